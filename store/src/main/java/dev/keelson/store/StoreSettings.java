@@ -10,5 +10,5 @@ package dev.keelson.store;
  *     parts, which costs it two flushes. Puts alone rarely come so far
  */
 public record StoreSettings(long blockCacheBytes, long memtableBytes, long recentBytes, long writeBytes) {
-  public static final StoreSettings DEFAULT = new StoreSettings(64L << 20, 64L << 20, 32L << 20, 32L << 20);
+  public static final StoreSettings DEFAULT = new StoreSettings(64L << 20, 64L << 20, 32L << 20, 16L << 20);
 }

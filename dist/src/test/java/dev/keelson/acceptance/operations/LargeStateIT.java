@@ -10,6 +10,7 @@ import dev.keelson.acceptance.cluster.Member;
 import dev.keelson.acceptance.cluster.Program;
 import dev.keelson.acceptance.wire.Wire;
 import dev.keelson.api.proto.etcd.CompactionRequest;
+import dev.keelson.api.proto.etcd.DeleteRangeRequest;
 import dev.keelson.api.proto.etcd.MemberAddRequest;
 import dev.keelson.api.proto.etcd.MemberListRequest;
 import dev.keelson.api.proto.etcd.PutRequest;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 final class LargeStateIT {
   private static final int VALUE_BYTES = 64 << 10;
   private static final int WRITERS = 16;
+  private static final long DELETED_BYTES = 400L << 20;
 
   /** The heap, network memory, RocksDB's caches and code; not the data. */
   private static final long RESIDENT_BYTES_MAX = 560L << 20;
@@ -89,6 +91,7 @@ final class LargeStateIT {
         writing.join();
       }
       measure("(the one that sent it)", member, () -> { });
+      measure("to delete " + (DELETED_BYTES >> 20) + " MB at once", member, () -> delete(member));
     }
   }
 
@@ -134,6 +137,19 @@ final class LargeStateIT {
 
   private static ByteString key(long number) {
     return PREFIX.concat(ByteString.copyFromUtf8("%08d".formatted(number)));
+  }
+
+  /** On a slow disk the request may time out; the deletion is done all the same. */
+  private static void delete(Member member) {
+    long keys = DELETED_BYTES / VALUE_BYTES;
+    long left = count(member, false) - keys;
+    Await.until("the keys are gone", LIMIT, member::log, () -> {
+      try (var wire = Wire.to(member, LIMIT)) {
+        wire.kv().deleteRange(DeleteRangeRequest.newBuilder().setKey(key(0)).setRangeEnd(key(keys)).build());
+        return true;
+      }
+    });
+    assertEquals(left, count(member, false));
   }
 
   private static void keepWriting(Member member, AtomicBoolean until) {

@@ -18,8 +18,11 @@ import java.util.Optional;
 
 /** Applies log entries to an engine, each in one batch unless it is very large. Owned by the applying thread. */
 public final class CommandApplier implements AutoCloseable {
-  /** What a batch may keep of its memory for the next entry. */
-  private static final long BATCH_BYTES_KEPT_MAX = 4 << 20;
+  /**
+   * How many times smaller than the first part of an entry the others are. RocksDB puts all of a write into one memory
+   * table, however small that should be, and limits only the number of these tables.
+   */
+  private static final int LATER_PARTS_DIVISOR = 16;
 
   private final Engine engine;
   private final AlarmApplier alarms;
@@ -28,7 +31,7 @@ public final class CommandApplier implements AutoCloseable {
   private final RecentVersions recent;
   private final Parts parts;
   private final long writeBytes;
-  private Batch batch;
+  private final Batch batch = new Batch(this::writePartIfFull);
   private boolean inParts;
   private StateRow state;
 
@@ -43,7 +46,6 @@ public final class CommandApplier implements AutoCloseable {
     this.engine = engine;
     this.parts = parts;
     this.writeBytes = writeBytes;
-    this.batch = newBatch();
     this.state = state;
     this.tree = new TreeApplier(treeState);
     this.alarms = new AlarmApplier(engine.newest());
@@ -67,7 +69,6 @@ public final class CommandApplier implements AutoCloseable {
   /** When it throws, nothing is written and this applier must not be used again. */
   public Outcome apply(LogPosition at, List<Submission> submissions) {
     requireNext(at);
-    renewBatch();
     var draft = new Draft(state, engine.applying(), batch, recent);
     tree.begin(engine.applying(), batch);
     var replies = new ArrayList<Reply>(submissions.size());
@@ -82,7 +83,6 @@ public final class CommandApplier implements AutoCloseable {
 
   public StateRow skip(LogPosition at) {
     requireNext(at);
-    renewBatch();
     write(new StateRow(state.revision(), state.compactedTo(), state.keyCount(), at));
     return state;
   }
@@ -134,9 +134,9 @@ public final class CommandApplier implements AutoCloseable {
   private void write(StateRow next) {
     batch.put(StateRow.rowKey(), next.encode());
     engine.write(batch);
+    batch.clear();
     state = next;
     if (inParts) {
-      batch.clear();
       engine.applying().unpin();
       parts.end();
       inParts = false;
@@ -144,7 +144,10 @@ public final class CommandApplier implements AutoCloseable {
   }
 
   /** The rest of the entry follows, and still reads the state from before the entry. */
-  private void writePart() {
+  private void writePartIfFull(long bytes) {
+    if (bytes <= (inParts ? writeBytes / LATER_PARTS_DIVISOR : writeBytes)) {
+      return;
+    }
     if (!inParts) {
       inParts = true;
       parts.begin();
@@ -152,19 +155,6 @@ public final class CommandApplier implements AutoCloseable {
     }
     engine.write(batch);
     batch.clear();
-  }
-
-  private Batch newBatch() {
-    return new Batch(writeBytes, this::writePart);
-  }
-
-  private void renewBatch() {
-    if (batch.sizeBytes() <= BATCH_BYTES_KEPT_MAX) {
-      batch.clear();
-      return;
-    }
-    batch.close();
-    batch = newBatch();
   }
 
   private void requireNext(LogPosition at) {

@@ -1,23 +1,25 @@
 package dev.keelson.store.engine;
 
+import java.util.function.LongConsumer;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /** Rows to be written together, collected outside the Java heap. Used by one thread. */
 public final class Batch implements AutoCloseable {
-  private final WriteBatch rows = new WriteBatch();
-  private final long bytesMax;
-  private final Runnable full;
+  /** What a batch may keep of its memory when it is cleared. */
+  private static final long BYTES_KEPT_MAX = 4 << 20;
+
+  private final LongConsumer grown;
+  private WriteBatch rows = new WriteBatch();
   private long bytes;
 
   public Batch() {
-    this(Long.MAX_VALUE, () -> { });
+    this(_ -> { });
   }
 
-  /** @param full called after a row that made it longer than {@code bytesMax}: writes and clears it */
-  public Batch(long bytesMax, Runnable full) {
-    this.bytesMax = bytesMax;
-    this.full = full;
+  /** @param grown called after each row with the bytes of all rows; may write and clear the batch */
+  public Batch(LongConsumer grown) {
+    this.grown = grown;
   }
 
   public void put(byte[] key, byte[] value) {
@@ -57,12 +59,13 @@ public final class Batch implements AutoCloseable {
     }
   }
 
-  public long sizeBytes() {
-    return rows.getDataSize();
-  }
-
   public void clear() {
-    rows.clear();
+    if (bytes > BYTES_KEPT_MAX) {
+      rows.close();
+      rows = new WriteBatch();
+    } else {
+      rows.clear();
+    }
     bytes = 0;
   }
 
@@ -73,9 +76,7 @@ public final class Batch implements AutoCloseable {
 
   private void added(int more) {
     bytes += more;
-    if (bytes > bytesMax) {
-      full.run();
-    }
+    grown.accept(bytes);
   }
 
   WriteBatch rows() {
