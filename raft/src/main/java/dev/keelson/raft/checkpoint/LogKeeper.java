@@ -51,7 +51,6 @@ public final class LogKeeper implements AutoCloseable {
   private final ApplierGate gate;
   private final Links links;
   private final Staging staging;
-  private final Path incoming;
   private final FaultHandler faults;
   private final long flushEntries;
   private final AtomicBoolean flushing = new AtomicBoolean();
@@ -80,7 +79,6 @@ public final class LogKeeper implements AutoCloseable {
     this.gate = gate;
     this.links = links;
     this.staging = staging;
-    this.incoming = staging.incoming();
     this.flushEntries = flushEntries;
     this.faults = faults;
     this.lastFlushed = gate.applied();
@@ -162,7 +160,7 @@ public final class LogKeeper implements AutoCloseable {
       LogPosition now = gate.flush();
       log.durableTo(now);
       log.purge(purgeable(lastFlushed.index(), log.needed(), log.isBeyond(KEPT_BYTES_MAX)));
-      Trees.remove(incoming); // the log continues, so the rest of the checkpoint is not needed
+      Trees.remove(staging.incoming()); // the log continues, so the rest of the checkpoint is not needed
       lastFlushed = now;
       flushes.incrementAndGet();
     } finally {
@@ -179,6 +177,7 @@ public final class LogKeeper implements AutoCloseable {
   }
 
   private LogPosition replace(long leaderId, Consumer<LogPosition> installed) {
+    Path incoming = staging.incoming();
     try {
       Files.createDirectories(incoming);
       FreeSpace.of(incoming).require(); // before all that came before is read again
@@ -198,14 +197,14 @@ public final class LogKeeper implements AutoCloseable {
 
   private LogPosition receive(long leaderId, byte[] known) throws IOException {
     try (Parts parts = links.parts(leaderId, Method.CHECKPOINT, known)) {
-      return CheckpointReceiver.receive(parts, incoming, FreeSpace.of(incoming));
+      return CheckpointReceiver.receive(parts, staging.incoming(), FreeSpace.of(staging.incoming()));
     }
   }
 
   /** A partly replaced state is a fault; one that could not be fetched is a temporary failure. */
   private boolean take(LogPosition position, Runnable afterInstall) throws IOException {
     try {
-      return gate.install(position, incoming, afterInstall);
+      return gate.install(position, staging.incoming(), afterInstall);
     } catch (IOException | RuntimeException broken) {
       faults.fault("a checkpoint cannot be installed", broken);
       throw broken;

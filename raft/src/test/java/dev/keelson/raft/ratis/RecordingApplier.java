@@ -26,6 +26,7 @@ final class RecordingApplier implements Applier {
   private static final String FILE = "state";
 
   private final Path directory;
+  private final Runnable beforeInstall;
   private final AtomicReference<State> state;
 
   /** Immutable, so that a test may look at any time. */
@@ -36,6 +37,12 @@ final class RecordingApplier implements Applier {
   }
 
   RecordingApplier(Path directory) throws IOException {
+    this(directory, () -> { });
+  }
+
+  /** @param beforeInstall may hold a checkpoint up, as a slow network does */
+  RecordingApplier(Path directory, Runnable beforeInstall) throws IOException {
+    this.beforeInstall = beforeInstall;
     this.directory = directory;
     Files.createDirectories(directory);
     Path file = directory.resolve(FILE);
@@ -98,6 +105,7 @@ final class RecordingApplier implements Applier {
 
   @Override
   public void install(Path source) throws IOException {
+    beforeInstall.run();
     Files.move(source.resolve(FILE), directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
     state.set(read(directory.resolve(FILE)));
   }

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,28 +71,46 @@ final class RecoveryTest {
     }
   }
 
+  /** If the log moved on while a checkpoint travels and clients write, the member would never catch up. */
   @Test
-  void a_member_that_was_away_for_too_long_gets_a_checkpoint_and_goes_on_from_there() throws Exception {
+  void a_member_that_was_away_for_too_long_gets_one_checkpoint_and_goes_on_from_there() throws Exception {
     try (TestCluster cluster = TestCluster.calm(3, directory, SNAPSHOT_ENTRIES)) {
       TestCluster.Running leader = cluster.leader();
-      long away = cluster.follower().id();
-      cluster.stop(away);
-      fillSegments(leader);
-      // The log is kept for who has answered a moment ago, and looked at again when more has come.
-      for (TestCluster.Running member : cluster.all()) {
-        Await.until("what is missing is gone", () -> {
-          put(leader, "more", "v");
-          return firstLogIndex(member.id()) > 0;
-        });
-      }
+      long away = leaveBehind(cluster);
+      var travels = new CompletableFuture<Void>();
+      var arrives = new CompletableFuture<Void>();
+      cluster.beforeInstall = () -> {
+        travels.complete(null);
+        arrives.join();
+      };
       TestCluster.Running back = cluster.start(away);
+      travels.get();
+      fillSegments(leader);
+      arrives.complete(null);
       Await.until("a checkpoint came", () -> back.replica().figures().checkpointsReceived() > 0);
       for (TestCluster.Running member : cluster.all()) {
         put(member, "k", "and on");
       }
       cluster.awaitSame(1);
+      assertEquals(1, back.replica().figures().checkpointsReceived());
       assertTrue(Files.notExists(directory.resolve(Long.toHexString(away)).resolve("checkpoints").resolve("outgoing")));
     }
+  }
+
+  /** Stops a follower, writes until the others have purged what it lacks, and returns its id. */
+  private long leaveBehind(TestCluster cluster) throws Exception {
+    TestCluster.Running leader = cluster.leader();
+    long away = cluster.follower().id();
+    cluster.stop(away);
+    fillSegments(leader);
+    // The log is kept for who has answered a moment ago, and looked at again when more has come.
+    for (TestCluster.Running member : cluster.all()) {
+      Await.until("what is missing is gone", () -> {
+        put(leader, "more", "v");
+        return firstLogIndex(member.id()) > 0;
+      });
+    }
+    return away;
   }
 
   @Test
@@ -274,7 +293,7 @@ final class RecoveryTest {
   @Test
   void a_taken_port_is_one_clear_sentence() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        NettyLoop loop = NettyLoop.start("door", _ -> {})) {
+        NettyLoop loop = NettyLoop.start("listener", _ -> {})) {
       InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), taken.getLocalPort());
       PeerListener peerListener = new PeerListener(loop, 1, 1, 1, PeerListener.Admission.ALL, new PeerTraffic());
       IOException refused = assertThrows(IOException.class, () -> peerListener.open(List.of(address)));

@@ -48,6 +48,7 @@ final class TestCluster implements AutoCloseable {
   private long starts;
   /** For members that start from now on. */
   int requestBytesMax = 1_536 * 1_024;
+  Runnable beforeInstall = () -> { };
 
   /** A member that is up. */
   record Running(long id, RatisReplica replica, RecordingApplier applier) {}
@@ -99,7 +100,8 @@ final class TestCluster implements AutoCloseable {
   }
 
   Running start(long id, ReplicaSettings.Start start) throws IOException {
-    RecordingApplier applier = new RecordingApplier(directory.resolve(Long.toHexString(id)).resolve("state"));
+    RecordingApplier applier =
+        new RecordingApplier(directory.resolve(Long.toHexString(id)).resolve("state"), beforeInstall);
     ReplicaDependencies dependencies = new ReplicaDependencies(
         applier,
         question -> CompletableFuture.completedFuture(

@@ -50,6 +50,7 @@ public final class PeerRpc implements RaftServerRpc {
   private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
 
   private final Parts parts;
+  private final DurableVotes votes;
   private final AtomicBoolean started = new AtomicBoolean();
   private final AppendConfirmations confirmations = new AppendConfirmations();
 
@@ -93,12 +94,13 @@ public final class PeerRpc implements RaftServerRpc {
 
   private PeerRpc(Parts parts, RaftServer server) {
     this.parts = parts;
+    this.votes = new DurableVotes(parts.files::forceNames);
     parts.peerListener.on(Method.APPEND, bytes -> handle(
         AppendEntriesRequestProto.parser(), bytes, AppendEntriesRequestProto::getServerRequest,
         request -> append(server, request, bytes.length)));
     parts.peerListener.on(Method.VOTE, bytes -> handle(
         RequestVoteRequestProto.parser(), bytes, RequestVoteRequestProto::getServerRequest,
-        request -> runBlocking(() -> vote(server, request))));
+        request -> runBlocking(() -> votes.answer(request, server::requestVote))));
     parts.peerListener.on(Method.ANNOUNCE_CHECKPOINT, bytes -> handle(
         InstallSnapshotRequestProto.parser(), bytes, InstallSnapshotRequestProto::getServerRequest,
         request -> runBlocking(() -> server.installSnapshot(request))));
@@ -138,10 +140,8 @@ public final class PeerRpc implements RaftServerRpc {
 
   @Override
   public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-    if (!request.getPreVote()) {
-      parts.files.forceNames(); // this member has voted for itself
-    }
-    return ask(request.getServerRequest(), Method.VOTE, request, RequestVoteReplyProto.parser());
+    return votes.request(request,
+        sent -> ask(sent.getServerRequest(), Method.VOTE, sent, RequestVoteReplyProto.parser()));
   }
 
   @Override
@@ -229,15 +229,6 @@ public final class PeerRpc implements RaftServerRpc {
   /** In the log or, when that begins later, in the state. */
   private static long last(RaftServer.Division self) {
     return Math.max(self.getRaftLog().getNextIndex() - 1, self.getInfo().getLastAppliedIndex());
-  }
-
-  /** Ratis writes its vote to a new file of the same name; without the name the vote would be forgotten. */
-  private RequestVoteReplyProto vote(RaftServer server, RequestVoteRequestProto request) throws IOException {
-    RequestVoteReplyProto reply = server.requestVote(request);
-    if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
-      parts.files.forceNames();
-    }
-    return reply;
   }
 
   /** What one of Ratis' blocking methods does, on a thread of its own: it may wait for the disk. */

@@ -1,0 +1,40 @@
+package dev.keelson.raft.ratis.rpc;
+
+import java.io.IOException;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+
+/**
+ * Lets no vote leave this member before it is on disk. Ratis renames a new file over the old one and does not force the
+ * directory, so after a power cut a member could vote a second time in one term. Any thread.
+ */
+record DurableVotes(Directory directory) {
+  /** Where the file with the vote is. */
+  @FunctionalInterface
+  interface Directory {
+    void force() throws IOException;
+  }
+
+  /** Another member, or this one's Ratis. */
+  @FunctionalInterface
+  interface Voter {
+    RequestVoteReplyProto ask(RequestVoteRequestProto request) throws IOException;
+  }
+
+  /** Asks another member. A candidate has voted for itself by then. */
+  RequestVoteReplyProto request(RequestVoteRequestProto request, Voter other) throws IOException {
+    if (!request.getPreVote()) {
+      directory.force();
+    }
+    return other.ask(request);
+  }
+
+  /** Answers a candidate. */
+  RequestVoteReplyProto answer(RequestVoteRequestProto request, Voter self) throws IOException {
+    RequestVoteReplyProto reply = self.ask(request);
+    if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
+      directory.force();
+    }
+    return reply;
+  }
+}
