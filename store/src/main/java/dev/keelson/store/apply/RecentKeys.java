@@ -17,6 +17,9 @@ final class RecentKeys implements KeySpace {
   private final RecentVersions recent;
   private final KeySpace all;
 
+  /** A transaction compares a key and then puts it. Searching all files for a new key twice was half of its cost. */
+  private @Nullable Bytes lastAbsent;
+
   RecentKeys(RecentVersions recent, KeySpace all) {
     this.recent = recent;
     this.all = all;
@@ -26,7 +29,18 @@ final class RecentKeys implements KeySpace {
   public @Nullable Version get(Bytes key) {
     Version known = recent.get(key);
     assert known == null || isNewest(known) : "remembered a version of " + key + " that is not the newest";
-    return known == null ? all.get(key) : known;
+    return known == null ? stored(key) : known;
+  }
+
+  private @Nullable Version stored(Bytes key) {
+    if (lastAbsent != null && lastAbsent.equals(key)) {
+      return null;
+    }
+    Version version = all.get(key);
+    if (version == null) {
+      lastAbsent = key;
+    }
+    return version;
   }
 
   /** What the memory saves; so only where assertions are on, as in all tests. */
