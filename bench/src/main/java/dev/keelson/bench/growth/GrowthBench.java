@@ -75,12 +75,12 @@ public final class GrowthBench {
           written = next;
           progress.accept("%,d of %,d keys".formatted(written, keys));
         }
-        seconds += secondsSince(began);
+        seconds += time.secondsSince(began);
         add("keys: write them", keys, seconds, cluster.target());
         add("keys: kill -9 to ready", keys, cluster.killAndRestart().toNanos() / 1e9, cluster.target());
         began = time.nanos();
         Workloads.count(store.name(), cluster.target(), keys);
-        add("keys: count them", keys, secondsSince(began), cluster.target());
+        add("keys: count them", keys, time.secondsSince(began), cluster.target());
       }
     }
   }
@@ -101,16 +101,12 @@ public final class GrowthBench {
       for (int objects : sizes.objects()) {
         var began = time.nanos();
         loads.fill(objects);
-        seconds += secondsSince(began);
+        seconds += time.secondsSince(began);
         add("ConfigMaps: create them", objects, seconds, cluster.target());
         var lists = loads.lists().run(cluster.target(), WINDOW).orFail("listing");
         add("ConfigMaps: list them", objects, lists.p50Micros() / 1e6, lists.rssBytesMax());
       }
     }
-  }
-
-  private double secondsSince(long nanos) {
-    return (time.nanos() - nanos) / 1e9;
   }
 
   private void add(String work, int count, double seconds, Target target) {

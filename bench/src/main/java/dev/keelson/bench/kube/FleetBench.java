@@ -55,7 +55,7 @@ public final class FleetBench {
       var began = time.nanos();
       try (var fleet = HollowNodes.start(program, nodes, cluster.kubeconfig(), under, time);
           var transport = new HttpsTransport(Kubeconfig.read(cluster.kubeconfig()), "keelson")) {
-        add(Line.of("%,d nodes registered".formatted(nodes), seconds(began), "-"));
+        add(Line.ofSeconds("%,d nodes registered".formatted(nodes), time.secondsSince(began), "-"));
         measure(cluster, fleet, new RestClient(transport));
       }
     }
@@ -72,14 +72,15 @@ public final class FleetBench {
       client.create(ResourceTypes.DEPLOYMENTS, "default", deployment("scaled", 0));
       time.pause(SETTLE);
       var began = time.nanos();
-      scale(client, SCALED_TO);
+      scale(client, "scaled", SCALED_TO);
       census.await(SCALED_TO, ROLL_OUT_MAX);
-      add(Line.of("scale 0 to " + SCALED_TO + ", all Running", seconds(began), "2 s"));
-      scale(client, 0);
+      add(Line.ofSeconds("scale 0 to " + SCALED_TO + ", all Running", time.secondsSince(began), "2 s"));
+      scale(client, "scaled", 0);
       census.await(0, ROLL_OUT_MAX);
       rollOut(client, census);
       idle("idle with these pods", cluster, fleet);
       add(Line.ofMegabytes("memory of the server", cluster.target().usage().get().rssBytesMax(), "-"));
+      rollOutAgain(client, census);
     }
   }
 
@@ -89,15 +90,34 @@ public final class FleetBench {
       client.create(ResourceTypes.DEPLOYMENTS, "default", deployment("load-" + i, pods / DEPLOYMENTS));
     }
     census.await(pods / DEPLOYMENTS * DEPLOYMENTS, ROLL_OUT_MAX);
-    add(Line.of("%,d pods by %d deployments, all Running".formatted(pods, DEPLOYMENTS), seconds(began),
-        "60 s for 10,000"));
+    add(Line.ofSeconds("%,d pods by %d deployments, all Running".formatted(pods, DEPLOYMENTS),
+        time.secondsSince(began), "60 s for 10,000"));
     add(Line.of("pods bound meanwhile", "%,.0f/s".formatted(census.boundPerSecond()), "-"));
   }
 
-  private static void scale(ApiClient client, int replicas) {
+  /** The first time, the server's code was new to Java's compilers. */
+  private void rollOutAgain(ApiClient client, PodCensus census) throws IOException, InterruptedException {
+    scaleAll(client, census, 0);
+    var began = time.nanos();
+    int all = scaleAll(client, census, pods / DEPLOYMENTS);
+    add(Line.of("the same pods once more, until Running", "%,.0f/s".formatted(all / time.secondsSince(began)),
+        "520/s"));
+  }
+
+  /** Returns how many pods run then. */
+  private static int scaleAll(ApiClient client, PodCensus census, int replicas)
+      throws IOException, InterruptedException {
+    for (int i = 0; i < DEPLOYMENTS; i++) {
+      scale(client, "load-" + i, replicas);
+    }
+    census.await(replicas * DEPLOYMENTS, ROLL_OUT_MAX);
+    return replicas * DEPLOYMENTS;
+  }
+
+  private static void scale(ApiClient client, String name, int replicas) {
     var body = JsonNodeFactory.instance.objectNode();
     body.putObject("spec").put("replicas", replicas);
-    client.patch(ResourceTypes.DEPLOYMENTS, new ObjectKey("default", "scaled"), Patch.merge(body));
+    client.patch(ResourceTypes.DEPLOYMENTS, new ObjectKey("default", name), Patch.merge(body));
   }
 
   private static ObjectNode deployment(String name, int replicas) {
@@ -124,10 +144,6 @@ public final class FleetBench {
 
   private static Line share(String title, long cpuNanos) {
     return Line.of(title, "%.1f %% of a core".formatted(cpuNanos * 100.0 / IDLE.toNanos()), "25 % together");
-  }
-
-  private String seconds(long beganNanos) {
-    return "%.1f s".formatted((time.nanos() - beganNanos) / 1e9);
   }
 
   private void add(Line line) {

@@ -79,7 +79,7 @@ public final class KubeBench {
     var began = time.nanos();
     try (var cluster = KubeCluster.start(choice.program(), 1, choice.under(), time)) {
       new Readiness(cluster.target().endpoints(), time).await();
-      add(Line.of("first start to /readyz", secondsSince(began), "3 s"));
+      add(Line.ofSeconds("first start to /readyz", time.secondsSince(began), "3 s"));
       var loads = ApiLoads.prepare(cluster);
       settle("one member", cluster, loads);
       if (wants(Part.IDLE)) {
@@ -124,17 +124,14 @@ public final class KubeBench {
       long before = cluster.target().usage().get().rssBytesMax();
       var began = time.nanos();
       loads.define();
-      add(Line.of(Definitions.COUNT + " definitions of 200 KB, three members", secondsSince(began), "-"));
+      add(Line.ofSeconds(Definitions.COUNT + " definitions of 200 KB, three members",
+          time.secondsSince(began), "-"));
       measure("discovery", cluster, loads.discovery(), "p50 50 ms");
       var last = measure("OpenAPI v3 of a group, 5 MB", cluster, loads.openApi(), "p50 50 ms");
       add(Line.ofMegabytes("growth of a member's memory", last.rssBytesMax() - before, "300 MB"));
       add(Line.of("longest pause of a member", pauses.longest().toMillis() + " ms", "-"));
       add(Line.of("changes of the leader", Long.toString(cluster.members().leadersSeen() - leaders), "0"));
     }
-  }
-
-  private String secondsSince(long nanos) {
-    return "%.1f s".formatted((time.nanos() - nanos) / 1e9);
   }
 
   private void upstream(Upstream upstream) throws IOException, InterruptedException {

@@ -25,6 +25,10 @@ record Line(String work, String figure, String p50, String p99, String cpu, Stri
     return new Line(work, figure, NONE, NONE, NONE, NONE, bar);
   }
 
+  static Line ofSeconds(String work, double seconds, String bar) {
+    return of(work, "%.1f s".formatted(seconds), bar);
+  }
+
   static Line ofMegabytes(String work, long bytes, String bar) {
     return of(work, "%.0f MB".formatted(bytes / 1e6), bar);
   }

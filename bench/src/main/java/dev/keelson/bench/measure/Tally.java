@@ -46,7 +46,7 @@ public final class Tally {
     var before = target.usage().get();
     time.pause(window.measured());
     var measured = latencies.getIntervalHistogram();
-    var seconds = (time.nanos() - from) / 1e9;
+    var seconds = time.secondsSince(from);
     var after = target.usage().get();
     stop();
     return new Outcome(measured.getTotalCount(), seconds, measured.getValueAtPercentile(50) / 1e3,

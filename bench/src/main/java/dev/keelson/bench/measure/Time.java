@@ -7,5 +7,9 @@ public interface Time {
   /** Only differences mean something. */
   long nanos();
 
+  default double secondsSince(long nanos) {
+    return (nanos() - nanos) / 1e9;
+  }
+
   void pause(Duration duration) throws InterruptedException;
 }
