@@ -295,7 +295,7 @@ wipe() {
   local name
   for name in "${members[@]}"; do rm -rf "${run:?}/$name.etcd" "$run/$name.log" "$run/$name.kubeconfig"; done
   for name in "${nodes[@]}"; do rm -rf "${run:?}/$name" "$run/$name.log"; done
-  rm -rf "${run:?}/pki" "$run/port-base" "$run/hollow.log" "$run/network" "$run/join" "$run"/{registry,doors}.*
+  rm -rf "${run:?}/pki" "$run/port-base" "$run/hollow.log" "$run/network" "$run/join" "$run"/{registry,forwarder}.*
   rmdir "$run" 2>/dev/null || true
   say "removed their data"
 }

@@ -203,8 +203,8 @@ http: {addr: "$hub_address:5000"}
 REGISTRY
   (in_group "$cluster-hub" setsid nsenter "--net=/run/netns/$cluster-hub" docker-registry serve "$run/registry.yml") \
     </dev/null >>"$run/registry.log" 2>&1 &
-  doors >"$run/doors.conf"
-  (in_group "$cluster-hub" setsid nginx -e stderr -c "$PWD/$run/doors.conf") </dev/null >>"$run/doors.log" 2>&1 &
+  forwarder_config >"$run/forwarder.conf"
+  (in_group "$cluster-hub" setsid nginx -e stderr -c "$PWD/$run/forwarder.conf") </dev/null >>"$run/forwarder.log" 2>&1 &
   start_registry_proxy
 }
 
@@ -216,9 +216,9 @@ start_registry_proxy() {
     "EXEC:dist/scripts/registry-proxy.sh $run/registry.key,nofork") </dev/null >>"$run/registry.log" 2>&1 &
 }
 
-doors() {
+forwarder_config() {
   local i
-  printf 'load_module /usr/lib/nginx/modules/ngx_stream_module.so;\ndaemon off;\npid %s/doors.pid;\nerror_log stderr crit;\n' "$PWD/$run"
+  printf 'load_module /usr/lib/nginx/modules/ngx_stream_module.so;\ndaemon off;\npid %s/forwarder.pid;\nerror_log stderr crit;\n' "$PWD/$run"
   printf 'events {}\nstream {\n  proxy_connect_timeout 2s;\n  proxy_timeout 1d;\n'
   for i in "${!nodes[@]}"; do
     printf '  server { listen 127.0.0.1:%s; proxy_pass %s:2379; }\n' "$(client_port "$i")" "$(node_address "$i")"
@@ -228,8 +228,8 @@ doors() {
 }
 
 # The programs of a node, as files that anybody can read. Three members share this machine's memory, so each has less room
-# for young objects than on a machine of its own, as it keeps all that it has once filled; and what the C library holds of
-# memory that is free goes back twice a minute.
+# for young objects than on a machine of its own, as it keeps all that it has once filled, and Java's quick compiler only.
+# KEELSON_JAVA_OPTS=-XX:TieredStopAtLevel=4 ./dev up gives them both compilers.
 write_services() {
   local i=$1 directory=$PWD/$run/${nodes[$1]} address initial_cluster='' j
   address=$(node_address "$i")
@@ -237,7 +237,7 @@ write_services() {
   mkdir -p "$directory/services"
   cat >"$directory/services/member" <<SERVICE
 #!/bin/sh
-export KEELSON_JAVA_OPTS="-Xms112m -XX:NewSize=48m \${KEELSON_JAVA_OPTS:-}"
+export KEELSON_JAVA_OPTS="-Xms112m -XX:NewSize=48m -XX:TieredStopAtLevel=1 \${KEELSON_JAVA_OPTS:-}"
 exec $PWD/$product/bin/keelson server --name ${members[$i]} --data-dir $directory/member \\
   --listen-client-urls http://127.0.0.1:2379,http://$address:2379 --insecure-client-urls \\
   --advertise-client-urls http://$address:2379 \\

@@ -1,6 +1,12 @@
 # Finds Java, for the programs in bin/. Read by sh, in which each step is one that the shell does by itself where it can: a
 # process that is not started saves two milliseconds.
 
+# With less inlining and fewer passes over loops, Java's thorough compiler is done in half the time
+# (docs/decisions/0006-launcher.md).
+# shellcheck disable=SC2034 # for the programs that read this
+quick_to_settle='-XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800 -XX:LoopOptsCount=5
+  -XX:-PartialPeelLoop -XX:LoopUnrollLimit=0 -XX:-UseLoopPredicate'
+
 # The release file tells a JDK's version without starting it (starting costs 40 ms).
 is_java_25() {
   [ -x "$1/bin/java" ] && [ -r "$1/release" ] && while IFS= read -r line; do
