@@ -78,11 +78,14 @@
 
     <!-- The JUnit tag that a plain run leaves out; ./dev test with the flag soak includes it. -->
     <tests.excluded>soak</tests.excluded>
-    <!-- Test classes wait as much as they compute, so three run at once on two cores, each in a process. -->
+    <!-- Test classes wait as much as they compute, so three run at once on two cores, each in a process. Those
+         that drive the product wait even more: for elections, leases and the time limits of real clients. -->
     <tests.processes>3</tests.processes>
+    <tests.processes.integration>4</tests.processes.integration>
+    <tests.tmp>${java.io.tmpdir}</tests.tmp>
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
     <!-- Tests are over before Java's thorough compiler pays: without it those of a module take a quarter less. -->
-    <tests.jvm.flags>${jvm.flags} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g</tests.jvm.flags>
+    <tests.jvm.flags>${jvm.flags} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g -Djava.io.tmpdir=${tests.tmp}</tests.jvm.flags>
   </properties>
 
   <dependencyManagement>
@@ -420,7 +423,7 @@
           <version>3.5.6</version>
           <configuration>
             <argLine>${tests.jvm.flags} -Dkeelson.fork=${surefire.forkNumber}</argLine>
-            <forkCount>${tests.processes}</forkCount>
+            <forkCount>${tests.processes.integration}</forkCount>
             <!-- By package, and not as the disk lists them: the last classes are short, so no process ends long before
                  the others. -->
             <runOrder>alphabetical</runOrder>

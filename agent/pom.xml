@@ -23,6 +23,11 @@
       <artifactId>keelson-model</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.keelson</groupId>
+      <artifactId>keelson-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- To a runtime over a unix socket. -->
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>

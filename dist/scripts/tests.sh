@@ -6,11 +6,11 @@
 readonly reruns_max=10 # more classes than this do not fail by accident
 
 run_tests() {
-  local options=() names=() started status=0
+  local options=() names=() soak='' tmp='' started status=0
   while (($#)); do
     case $1 in
       --fast) options+=(-DskipITs) ;;
-      --soak) options+=(-Dtests.excluded=none) ;;
+      --soak) options+=(-Dtests.excluded=none) soak=yes ;;
       -*) die "test does not know $1; ./dev help" ;;
       # A name given to Surefire would make it run integration tests too, before the product is assembled.
       *) names=("-Dtest=$1,!*IT" "-Dit.test=$1") ;;
@@ -22,12 +22,24 @@ run_tests() {
     /usr/lib/postgresql:postgresql patroni:patroni npm:npm faketime:faketime
   need_maven
   started=$(mktemp)
-  maven_tests "${options[@]}" "${names[@]}" || status=$?
+  [[ -n $soak ]] || tmp=$(directory_in_memory)
+  [[ -z $tmp ]] || options+=("-Dtests.tmp=$tmp")
+  maven_tests -T2 "${options[@]}" "${names[@]}" || status=$?
   ((status != 0)) || try_again "$started" "${options[@]}" || status=$?
   slowest "$started"
   summary "$started" $status || status=1
   rm -f "$started"
+  [[ -z $tmp ]] || rm -rf --one-file-system "$tmp"
   return $status
+}
+
+# Prints a new directory in memory, if there is room and programs may run from there. Tests force thousands of small files
+# to disk; those of power cuts and full disks have file systems of their own, and --soak uses the real disk.
+directory_in_memory() {
+  local free
+  free=$(df -k --output=avail /dev/shm 2>/dev/null | tail -n 1) || return 0
+  ((free > 8 << 20)) && ! findmnt -no OPTIONS /dev/shm | grep -q noexec || return 0
+  free=$(mktemp -d /dev/shm/keelson.XXXX) && chmod 1777 "$free" && echo "$free"
 }
 
 # A failed test does not end the run, so that the modules that stand on the failed one are tested too. What cannot be
@@ -51,7 +63,8 @@ try_again() {
   for class in "${failed[@]}"; do
     if [[ $class == *IT ]]; then integration+=,$class; else unit+=,$class; fi
   done
-  maven_tests "$@" -Dtests.processes=1 "-Dtest=$unit" "-Dit.test=$integration" || status=$?
+  maven_tests "$@" -Dtests.processes=1 -Dtests.processes.integration=1 \
+    "-Dtest=$unit" "-Dit.test=$integration" || status=$?
   for class in "${failed[@]}"; do
     failed_classes "$started" | grep -qxF "$class" || echo "flaky, passed when tried again alone: $class"
   done

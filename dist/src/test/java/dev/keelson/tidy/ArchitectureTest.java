@@ -11,6 +11,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -18,8 +19,16 @@ import java.util.Map;
 import java.util.Set;
 
 /** Who may know whom: api → raft → store, and each large dependency in one place. */
-@AnalyzeClasses(packages = "dev.keelson", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "dev.keelson", importOptions = ArchitectureTest.Product.class)
 final class ArchitectureTest {
+  /** Neither tests nor their fixtures. */
+  static final class Product implements ImportOption {
+    @Override
+    public boolean includes(Location location) {
+      return Predefined.DO_NOT_INCLUDE_TESTS.includes(location) && !location.contains("/orchestrator/fixture/");
+    }
+  }
+
   /** Reading any of these makes a run that no seed replays. */
   private static final Map<String, Set<String>> CLOCKS_AND_DICE = Map.of(
       "java.lang.System", Set.of("nanoTime", "currentTimeMillis"),

@@ -14,9 +14,12 @@ import java.util.stream.Stream;
  * @param environment what it is started with besides that of the test
  */
 public record Program(String name, Path executable, Map<String, String> environment) {
-  /** Most members of tests are over before Java's thorough compiler pays, which takes the processor from all others. */
-  private static final Map<String, String> SHORT_LIVED = Map.of("KEELSON_JAVA_OPTS",
-      "-XX:TieredStopAtLevel=1 " + requireNonNullElse(System.getenv("KEELSON_JAVA_OPTS"), ""));
+  private static final String JAVA_OPTIONS = "KEELSON_JAVA_OPTS";
+  private static final String OPTIONS_OF_THE_USER = requireNonNullElse(System.getenv(JAVA_OPTIONS), "");
+
+  /** Most servers of tests are over before Java's thorough compiler pays, which takes the processor from all others. */
+  public static final Map<String, String> SHORT_LIVED =
+      Map.of(JAVA_OPTIONS, "-XX:TieredStopAtLevel=1 " + OPTIONS_OF_THE_USER);
 
   /** What {@code -Dkeelson.target=reference} changes: every test then runs against the real etcd, to prove the test. */
   public static Program underTest() {
@@ -29,12 +32,12 @@ public record Program(String name, Path executable, Map<String, String> environm
   }
 
   public static Program ours() {
-    return new Program("keelson", ours("etcd"), SHORT_LIVED);
+    return new Program("keelson", ours("etcd"), Map.of());
   }
 
   /** As its users start it, for tests that measure it. */
   public Program asInstalled() {
-    return new Program(name, executable, Map.of());
+    return new Program(name, executable, Map.of(JAVA_OPTIONS, OPTIONS_OF_THE_USER));
   }
 
   /** The program that serves the Kubernetes API. */

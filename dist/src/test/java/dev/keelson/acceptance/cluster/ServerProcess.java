@@ -46,6 +46,7 @@ public final class ServerProcess {
     try {
       var builder = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
       builder.environment().keySet().removeIf(name -> name.startsWith("ETCD"));
+      builder.environment().putAll(Program.SHORT_LIVED);
       builder.environment().putAll(environment);
       var process = builder.start();
       ALIVE.add(process);

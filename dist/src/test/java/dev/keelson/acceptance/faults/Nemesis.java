@@ -49,7 +49,7 @@ final class Nemesis {
   /** @param between sees what goes between clients and members, and may change it */
   static List<Violation> run(Program program, long seed, Plan plan, ClientInterceptor between) {
     var random = RandomGeneratorFactory.<RandomGenerator.SplittableGenerator>of("L64X128MixRandom").create(seed);
-    var machines = Machines.arePossible() ? Optional.of(Machines.start(3)) : Optional.<Machines>empty();
+    var machines = plan.onMachines() ? Optional.of(Machines.start(3)) : Optional.<Machines>empty();
     try (var cluster = prepare(program, machines)) {
       cluster.members().forEach(Member::start);
       cluster.members().forEach(Member::awaitReady);

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /** Which faults there are, in which order, and what each is like: all drawn from a seed. */
-record Plan(List<Step> steps) {
+record Plan(List<Step> steps, boolean onMachines) {
   private static final int MEMBERS = 3;
   private static final int QUIET_STEPS = 16;
   private static final Duration STEP_MIN = Duration.ofSeconds(1);
@@ -57,16 +57,16 @@ record Plan(List<Step> steps) {
 
   /** Nothing happens for so long; and as there are writes after each step, a slow machine takes longer. */
   static Plan quiet(Duration lasts) {
-    return new Plan(Collections.nCopies(QUIET_STEPS, new Step(List.of(), lasts.dividedBy(QUIET_STEPS))));
+    return new Plan(Collections.nCopies(QUIET_STEPS, new Step(List.of(), lasts.dividedBy(QUIET_STEPS))), false);
   }
 
   /** Every kind of fault once or twice. */
-  static Plan draw(long seed, boolean withMachines) {
+  static Plan draw(long seed, boolean onMachines) {
     var random = new Random(seed);
     var steps = new ArrayList<Step>();
     var beside = new ArrayList<List<Fault>>();
     OF_PROCESSES.forEach(kind -> beside.add(new ArrayList<>(List.of(kind.apply(random)))));
-    if (withMachines) {
+    if (onMachines) {
       OF_DISKS.forEach(kind -> beside.add(new ArrayList<>(List.of(kind.apply(random)))));
       for (var kind : OF_NETWORKS) {
         if (random.nextBoolean()) {
@@ -82,7 +82,7 @@ record Plan(List<Step> steps) {
     beside.forEach(faults -> steps.add(step(random, faults)));
     steps.add(step(random, List.of(new Fault.OtherFlags(List.of(FLAGS.get(random.nextInt(FLAGS.size())))))));
     Collections.shuffle(steps, random);
-    return new Plan(List.copyOf(steps));
+    return new Plan(List.copyOf(steps), onMachines);
   }
 
   private static Step step(RandomGenerator random, List<Fault> faults) {

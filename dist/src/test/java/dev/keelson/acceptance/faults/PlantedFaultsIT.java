@@ -77,8 +77,8 @@ final class PlantedFaultsIT {
     };
   }
 
-  private static Set<Promise> broken(FaultyProxy liar) {
-    return Nemesis.run(Program.underTest(), SEED, Plan.quiet(TIME), liar).stream()
+  private static Set<Promise> broken(FaultyProxy proxy) {
+    return Nemesis.run(Program.underTest(), SEED, Plan.quiet(TIME), proxy).stream()
         .map(Violation::promise).collect(Collectors.toCollection(TreeSet::new));
   }
 

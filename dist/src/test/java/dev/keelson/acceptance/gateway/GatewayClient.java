@@ -86,7 +86,7 @@ final class GatewayClient implements AutoCloseable {
     var answers = new LinkedBlockingQueue<String>();
     var uri = URI.create(cluster.member(0).url(path).toString().replaceFirst("http", "ws"));
     try (var http = HttpClient.newHttpClient()) {
-      var socket = http.newWebSocketBuilder().buildAsync(uri, new Ears(answers)).join();
+      var socket = http.newWebSocketBuilder().buildAsync(uri, new Receiver(answers)).join();
       var said = new ArrayList<String>();
       for (var request : requests) {
         if (!request.isEmpty()) {
@@ -103,11 +103,11 @@ final class GatewayClient implements AutoCloseable {
   }
 
   /** Puts the parts of a message together. */
-  private static final class Ears implements WebSocket.Listener {
+  private static final class Receiver implements WebSocket.Listener {
     private final Queue<String> answers;
     private final StringBuilder begun = new StringBuilder();
 
-    Ears(Queue<String> answers) {
+    Receiver(Queue<String> answers) {
       this.answers = answers;
     }
 

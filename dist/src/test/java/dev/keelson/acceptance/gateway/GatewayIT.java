@@ -44,16 +44,16 @@ final class GatewayIT {
   }
 
   /** The list has made a user root, who has the role. */
-  private static List<String> withUsers(GatewayClient door) {
+  private static List<String> withUsers(GatewayClient client) {
     var said = new ArrayList<String>();
-    said.add(door.post("/v3/auth/enable", "{}"));
-    said.add(door.post("/v3/kv/range", "{\"key\":\"YQ==\"}"));
-    said.add(door.post("/v3/kv/range", "{\"key\":\"YQ==\"}", "Authorization", "nonsense"));
-    said.add(door.post("/v3/auth/authenticate", "{\"name\":\"root\",\"password\":\"wrong\"}"));
-    var token = door.token("root", "x");
-    said.add(door.post("/v3/kv/range", "{\"key\":\"YQ==\"}", "Authorization", token));
-    said.add(door.post("/v3/lock/lock", "{\"name\":\"YQ==\"}"));
-    said.add(door.post("/v3/auth/disable", "{}", "Authorization", token));
+    said.add(client.post("/v3/auth/enable", "{}"));
+    said.add(client.post("/v3/kv/range", "{\"key\":\"YQ==\"}"));
+    said.add(client.post("/v3/kv/range", "{\"key\":\"YQ==\"}", "Authorization", "nonsense"));
+    said.add(client.post("/v3/auth/authenticate", "{\"name\":\"root\",\"password\":\"wrong\"}"));
+    var token = client.token("root", "x");
+    said.add(client.post("/v3/kv/range", "{\"key\":\"YQ==\"}", "Authorization", token));
+    said.add(client.post("/v3/lock/lock", "{\"name\":\"YQ==\"}"));
+    said.add(client.post("/v3/auth/disable", "{}", "Authorization", token));
     return said;
   }
 
@@ -61,12 +61,12 @@ final class GatewayIT {
   void limits_of_time_and_size_are_etcds() {
     var lock = "{\"name\":\"bA==\"}";
     var large = "{\"key\":\"YQ==\",\"value\":\"%s\"}".formatted(base64("x".repeat(3_000_000)));
-    var said = Stream.of(etcd, ours).map(door -> {
-      door.post("/v3/lock/lock", lock);
+    var said = Stream.of(etcd, ours).map(client -> {
+      client.post("/v3/lock/lock", lock);
       return List.of(
-          door.post("/v3/lock/lock", lock, "Grpc-Timeout", "300m"),
-          door.post("/v3/kv/range", "{\"key\":\"YQ==\"}", "Grpc-Timeout", "zz"),
-          door.post("/v3/kv/put", large));
+          client.post("/v3/lock/lock", lock, "Grpc-Timeout", "300m"),
+          client.post("/v3/kv/range", "{\"key\":\"YQ==\"}", "Grpc-Timeout", "zz"),
+          client.post("/v3/kv/put", large));
     }).toList();
     assertEquals(said.getFirst(), said.getLast());
   }
@@ -79,11 +79,11 @@ final class GatewayIT {
 
   @Test
   void a_watch_is_a_line_for_each_response() {
-    for (var door : List.of(etcd, ours)) {
-      var put = door.post("/v3/kv/put", "{\"key\":\"d2F0Y2hlZA==\",\"value\":\"MQ==\"}");
+    for (var client : List.of(etcd, ours)) {
+      var put = client.post("/v3/kv/put", "{\"key\":\"d2F0Y2hlZA==\",\"value\":\"MQ==\"}");
       var revision = put.replaceFirst("(?s).*\"revision\":\"(\\d+)\".*", "$1");
       var create = "{\"create_request\":{\"key\":\"d2F0Y2hlZA==\",\"start_revision\":\"" + revision + "\"}}";
-      var lines = door.lines("/v3/watch", create, 2);
+      var lines = client.lines("/v3/watch", create, 2);
       assertTrue(lines.getFirst().endsWith("\"created\":true}}"), lines::toString);
       assertTrue(lines.getLast().contains("\"events\":[{\"kv\":{\"key\":\"d2F0Y2hlZA==\""), lines::toString);
     }
@@ -93,15 +93,15 @@ final class GatewayIT {
   void a_stream_takes_many_requests_in_a_body_and_further_ones_by_web_socket() {
     var watches = List.of("{\"create_request\":{\"key\":\"cw==\",\"watch_id\":\"7\"}}",
         "{\"create_request\":{\"key\":\"cw==\",\"watch_id\":\"8\"}}", "{\"cancel_request\":{\"watch_id\":\"7\"}}");
-    var said = Stream.of(etcd, ours).map(door -> Stream.of(
-        door.lines("/v3/watch", String.join("", watches), 3),
-        door.talk("/v3/watch", watches),
-        List.of(door.post("/v3/lease/grant", "{\"ID\":\"5\",\"TTL\":\"600\"}"), // and one that is not there
-            door.post("/v3/lease/keepalive", "{\"ID\":\"5\"}{\"ID\":\"6\"}")),
-        door.talk("/v3/lease/keepalive", List.of("{\"ID\":\"5\"}", "{\"ID\":\"6\"}", "{\"ID\":\"5\"}")),
-        door.talk("/v3/kv/range", List.of("{\"key\":\"bm9uZQ==\"}")),
-        door.talk("/v3/kv/range", List.of("x")),
-        door.talk("/v3/nothing", List.of("")))
+    var said = Stream.of(etcd, ours).map(client -> Stream.of(
+        client.lines("/v3/watch", String.join("", watches), 3),
+        client.talk("/v3/watch", watches),
+        List.of(client.post("/v3/lease/grant", "{\"ID\":\"5\",\"TTL\":\"600\"}"), // and one that is not there
+            client.post("/v3/lease/keepalive", "{\"ID\":\"5\"}{\"ID\":\"6\"}")),
+        client.talk("/v3/lease/keepalive", List.of("{\"ID\":\"5\"}", "{\"ID\":\"6\"}", "{\"ID\":\"5\"}")),
+        client.talk("/v3/kv/range", List.of("{\"key\":\"bm9uZQ==\"}")),
+        client.talk("/v3/kv/range", List.of("x")),
+        client.talk("/v3/nothing", List.of("")))
         .flatMap(List::stream).map(line -> line.replaceAll("\"revision\":\"\\d+\"", "\"revision\":\"...\"")).toList())
         .toList();
     assertEquals(String.join("\n", said.getFirst()), String.join("\n", said.getLast()));

@@ -27,7 +27,7 @@ final class LeaseClient implements AutoCloseable {
   private static final int LOOKING_ON = -1;
   private static final Duration BETWEEN_CALLS = Duration.ofMillis(100);
 
-  private final FailoverClient roamer;
+  private final FailoverClient client;
   private final Findings findings;
   private final RandomGenerator random;
   private final String prefix;
@@ -37,8 +37,8 @@ final class LeaseClient implements AutoCloseable {
   /** @param safeUntil the monotonic time before which the key cannot go away */
   private record Held(long lease, ByteString key, long safeUntil, int renewalsLeft) {}
 
-  LeaseClient(FailoverClient roamer, int ordinal, Findings findings, RandomGenerator random) {
-    this.roamer = roamer;
+  LeaseClient(FailoverClient client, int ordinal, Findings findings, RandomGenerator random) {
+    this.client = client;
     this.findings = findings;
     this.random = random;
     this.prefix = PREFIX + ordinal + "/";
@@ -58,7 +58,7 @@ final class LeaseClient implements AutoCloseable {
     long lease = random.nextLong(1, Long.MAX_VALUE);
     var key = ByteString.copyFromUtf8(prefix + sequence++);
     long sent = System.nanoTime();
-    return roamer.call(wire -> {
+    return client.call(wire -> {
       wire.lease().leaseGrant(LeaseGrantRequest.newBuilder().setID(lease).setTTL(TTL_SECONDS).build());
       return wire.kv().put(PutRequest.newBuilder().setKey(key).setLease(lease).build());
     }).map(_ -> new Held(lease, key, after(sent), random.nextInt(RENEWALS_MAX)));
@@ -70,7 +70,7 @@ final class LeaseClient implements AutoCloseable {
       return Optional.empty();
     }
     var next = now.renewalsLeft() > 0 ? renew(now) : Optional.of(now);
-    if (next.isEmpty() || roamer.call(wire -> isThere(wire, now.key())).orElse(true)) {
+    if (next.isEmpty() || client.call(wire -> isThere(wire, now.key())).orElse(true)) {
       return next;
     }
     check(next.get(), "its key is gone");
@@ -79,7 +79,7 @@ final class LeaseClient implements AutoCloseable {
 
   private Optional<Held> renew(Held now) {
     long sent = System.nanoTime();
-    var renewed = roamer.call(wire -> wire.keepAlive(now.lease()).getTTL());
+    var renewed = client.call(wire -> wire.keepAlive(now.lease()).getTTL());
     if (renewed.isPresent() && renewed.get() <= 0) {
       check(now, "a renewal says that it has ended");
       return Optional.empty();
@@ -99,8 +99,8 @@ final class LeaseClient implements AutoCloseable {
 
   private void revoke(Held now) {
     var request = LeaseRevokeRequest.newBuilder().setID(now.lease()).build();
-    var revoked = roamer.call(wire -> wire.lease().leaseRevoke(request));
-    if (revoked.isPresent() && roamer.call(wire -> isThere(wire, now.key())).orElse(false)) {
+    var revoked = client.call(wire -> wire.lease().leaseRevoke(request));
+    if (revoked.isPresent() && client.call(wire -> isThere(wire, now.key())).orElse(false)) {
       findings.add(Promise.LEASES_END, now.key().toStringUtf8() + " is there after its lease was revoked");
     }
   }
@@ -116,6 +116,6 @@ final class LeaseClient implements AutoCloseable {
   /** Once its thread has ended. */
   @Override
   public void close() {
-    roamer.close();
+    client.close();
   }
 }

@@ -24,7 +24,7 @@ final class RegisterClient implements AutoCloseable {
   private static final ByteString TWIN = ByteString.copyFromUtf8("+");
   private static final ByteString PAST_TWIN = ByteString.copyFromUtf8(",");
 
-  private final FailoverClient roamer;
+  private final FailoverClient client;
   private final RandomGenerator random;
   private final Registers registers;
   private final Findings findings;
@@ -33,11 +33,11 @@ final class RegisterClient implements AutoCloseable {
   private final Map<Integer, String> lastSeen = new HashMap<>();
   private int sequence;
 
-  RegisterClient(FailoverClient roamer, int ordinal, Registers registers, Findings findings, RandomGenerator random) {
+  RegisterClient(FailoverClient client, int ordinal, Registers registers, Findings findings, RandomGenerator random) {
     this.ordinal = ordinal;
     this.registers = registers;
     this.random = random;
-    this.roamer = roamer;
+    this.client = client;
     this.findings = findings;
   }
 
@@ -49,7 +49,7 @@ final class RegisterClient implements AutoCloseable {
   /** Once its thread has ended. */
   @Override
   public void close() {
-    roamer.close();
+    client.close();
   }
 
   void callOne() {
@@ -61,14 +61,14 @@ final class RegisterClient implements AutoCloseable {
       case 1 -> swap(register, key, value);
       default -> read(register, key);
     }
-    roamer.rest();
+    client.rest();
   }
 
   private void read(int register, ByteString key) {
     var both = RangeRequest.newBuilder().setKey(key).setRangeEnd(key.concat(PAST_TWIN)).build();
     long began = System.nanoTime();
     // A read that failed says nothing and changed nothing.
-    roamer.call(wire -> wire.kv().range(both)).ifPresent(answer -> {
+    client.call(wire -> wire.kv().range(both)).ifPresent(answer -> {
       long ended = System.nanoTime();
       var values = answer.getKvsList().stream().map(kv -> kv.getValue().toStringUtf8()).toList();
       if (!values.isEmpty() && (values.size() != 2 || !values.get(0).equals(values.get(1)))) {
@@ -101,7 +101,7 @@ final class RegisterClient implements AutoCloseable {
   private void change(int register, TxnRequest.Builder request, Function<TxnResponse, Operation.Kind> ifKnown,
       Operation.Kind ifUnknown) {
     long began = System.nanoTime();
-    var answer = roamer.call(wire -> wire.kv().txn(request.build()));
+    var answer = client.call(wire -> wire.kv().txn(request.build()));
     long ended = System.nanoTime();
     add(register, answer
         .map(known -> new Operation(ifKnown.apply(known), known.getHeader().getRevision(), began, ended))

@@ -15,23 +15,23 @@ final class Writer implements AutoCloseable {
   private static final ByteString SMALL = ByteString.copyFromUtf8("value");
   private static final int LARGE_EVERY = 10;
 
-  private final FailoverClient roamer;
+  private final FailoverClient client;
   private final int ordinal;
   private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
   private int sequence;
 
-  Writer(FailoverClient roamer, int ordinal) {
+  Writer(FailoverClient client, int ordinal) {
     this.ordinal = ordinal;
-    this.roamer = roamer;
+    this.client = client;
   }
 
   void writeOne() {
     var key = "%s%d/%06d".formatted(PREFIX, ordinal, sequence++);
     var request = PutRequest.newBuilder()
         .setKey(ByteString.copyFromUtf8(key)).setValue(sequence % LARGE_EVERY == 0 ? LARGE : SMALL).build();
-    roamer.call(wire -> wire.kv().put(request))
+    client.call(wire -> wire.kv().put(request))
         .ifPresent(response -> acknowledged.put(key, response.getHeader().getRevision()));
-    roamer.rest();
+    client.rest();
   }
 
   Map<String, Long> acknowledged() {
@@ -41,6 +41,6 @@ final class Writer implements AutoCloseable {
   /** Once its thread has ended. */
   @Override
   public void close() {
-    roamer.close();
+    client.close();
   }
 }

@@ -3,6 +3,7 @@ package dev.keelson.acceptance.kube;
 import dev.keelson.acceptance.cluster.Ports;
 import dev.keelson.acceptance.cluster.Program;
 import dev.keelson.acceptance.cluster.ServerProcess;
+import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -61,6 +62,14 @@ final class ApiProcess implements AutoCloseable {
     return open("*", true);
   }
 
+  /** As {@link #startWhole}, but every file is one that the server has written. */
+  static ApiProcess startFromNothing() {
+    var home = home();
+    int peer = Ports.free();
+    return open(home, home.resolve("pki"),
+        _ -> member(home, "m1", Ports.free(), peer, "m1=http://127.0.0.1:" + peer).toList());
+  }
+
   private static ApiProcess open(String controllers, boolean scheduler, String... more) {
     int peer = Ports.free();
     var usual = Stream.of("--controllers=" + controllers, "--scheduler=" + scheduler);
@@ -87,7 +96,7 @@ final class ApiProcess implements AutoCloseable {
 
   private static ApiProcess open(Function<Path, List<String>> store) {
     var home = home();
-    return open(home, home.resolve("pki"), store);
+    return open(home, TokenKeyFiles.in(home.resolve("pki")), store);
   }
 
   private static ApiProcess open(Path home, Path keys, Function<Path, List<String>> store) {

@@ -16,7 +16,8 @@ record Command(String output, int exit) {
   static Command run(List<String> words, Map<String, String> environment, Path directory, String input) {
     try {
       var builder = new ProcessBuilder(words).directory(directory.toFile()).redirectErrorStream(true);
-      builder.environment().put("GOMAXPROCS", "1"); // a kubectl that is over so soon gains nothing from more threads
+      // A kubectl that is over so soon gains nothing from more threads, nor from collecting its garbage.
+      builder.environment().putAll(Map.of("GOMAXPROCS", "1", "GOGC", "1000"));
       builder.environment().putAll(environment);
       var process = builder.start();
       try (var stdin = process.outputWriter(StandardCharsets.UTF_8)) {

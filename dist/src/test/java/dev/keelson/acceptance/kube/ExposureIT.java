@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ExposureIT {
   private static final Pattern LISTENING = Pattern.compile("127\\.0\\.0\\.1]?:(\\d+)");
 
-  private final ApiProcess server = ApiProcess.startWhole();
+  private final ApiProcess server = ApiProcess.startFromNothing();
 
   @AfterAll
   void stop() {

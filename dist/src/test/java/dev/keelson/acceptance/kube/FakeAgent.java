@@ -1,5 +1,6 @@
 package dev.keelson.acceptance.kube;
 
+import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -95,9 +96,12 @@ final class FakeAgent implements AutoCloseable {
       } else if (head.stream().anyMatch(line -> line.startsWith("Upgrade:"))) {
         send(out, String.join("\r\n", "HTTP/1.1 101 Switching Protocols", "Connection: Upgrade", "Upgrade: SPDY/3.1",
             "X-Stream-Protocol-Version: v4.channel.k8s.io", "", ""));
+        var buffered = new BufferedOutputStream(out);
         for (int next = in.read(); next >= 0; next = in.read()) {
-          out.write(Character.toUpperCase(next));
-          out.flush();
+          buffered.write(Character.toUpperCase(next));
+          if (!in.ready()) {
+            buffered.flush();
+          }
         }
       } else if (head.getFirst().equals("GET /stats/summary HTTP/1.1")) {
         send(out, "HTTP/1.1 200 OK\r\nContent-Length: " + SUMMARY.length() + "\r\n\r\n" + SUMMARY);

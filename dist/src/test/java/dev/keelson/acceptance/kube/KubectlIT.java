@@ -103,8 +103,8 @@ final class KubectlIT {
   }
 
   private List<String> play(Script script, String topic, Tool tool) throws IOException {
-    try (var desk = KubectlShell.open(tool, topic, server.kubeconfig(), FILES)) {
-      return script.steps().stream().map(step -> desk.run(step.command())).toList();
+    try (var shell = KubectlShell.open(tool, topic, server.kubeconfig(), FILES)) {
+      return script.steps().stream().map(step -> shell.run(step.command())).toList();
     }
   }
 

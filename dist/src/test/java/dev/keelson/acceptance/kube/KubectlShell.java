@@ -37,12 +37,12 @@ final class KubectlShell implements AutoCloseable {
     Files.createDirectory(home.resolve("tmp"));
     Files.createSymbolicLink(home.resolve("kubectl"), tool.path());
     Files.copy(kubeconfig, home.resolve("config"), StandardCopyOption.REPLACE_EXISTING);
-    var desk = new KubectlShell(home, files, topic + "-" + tool.label().replace('.', '-'));
-    desk.run("kubectl create namespace $NS && kubectl config set-context --current --namespace=$NS");
-    desk.run("printf '#!/bin/sh\nexec kubectl --kubeconfig=/dev/null --insecure-skip-tls-verify --server=%s \"$@\"\n'"
+    var shell = new KubectlShell(home, files, topic + "-" + tool.label().replace('.', '-'));
+    shell.run("kubectl create namespace $NS && kubectl config set-context --current --namespace=$NS");
+    shell.run("printf '#!/bin/sh\nexec kubectl --kubeconfig=/dev/null --insecure-skip-tls-verify --server=%s \"$@\"\n'"
         + " $(kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}') > $HOME/stranger"
         + " && chmod +x $HOME/stranger");
-    return desk;
+    return shell;
   }
 
   /** What the command prints, errors among it, with what differs from run to run masked. */

@@ -20,12 +20,23 @@ record RequestLoad(ApiProcess server, HttpClient client) {
 
   HttpResponse<String> ask(String method, String path, String type, String body)
       throws IOException, InterruptedException {
-    var request = HttpRequest.newBuilder(URI.create(server.url() + path)).timeout(LIMIT)
-        .header("Authorization", "Bearer master")
+    var request = request(path)
         .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
     if (!type.isEmpty()) {
       request.header("Content-Type", type);
     }
     return client.send(request.build(), BodyHandlers.ofString());
+  }
+
+  /** Of an answer that does not end by itself. */
+  int statusOfStream(String path) throws IOException, InterruptedException {
+    var answer = client.send(request(path).build(), BodyHandlers.ofInputStream());
+    answer.body().close();
+    return answer.statusCode();
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(URI.create(server.url() + path)).timeout(LIMIT)
+        .header("Authorization", "Bearer master");
   }
 }

@@ -59,7 +59,7 @@ record ResourceCheck(RequestLoad asker, String collection, ObjectNode sample, Js
     return switch (verb) {
       case "create" -> create();
       case "list" -> ask("GET", collection);
-      case "watch" -> ask("GET", collection + "?watch=true&timeoutSeconds=1&resourceVersion=0");
+      case "watch" -> asker.statusOfStream(collection + "?watch=true&resourceVersion=0");
       case "update" -> asker.ask("PUT", one(), JSON, asker.ask("GET", one(), "", "").body()).statusCode();
       case "patch" -> asker.ask("PATCH", one(), MERGE, "{\"metadata\":{\"labels\":{\"x\":\"y\"}}}").statusCode();
       case "delete" -> ask("DELETE", one());

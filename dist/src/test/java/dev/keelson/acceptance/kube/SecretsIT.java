@@ -25,13 +25,13 @@ final class SecretsIT {
   private static final String SECRETS = "/api/v1/namespaces/default/secrets";
   private static final String ACCOUNTS = "/api/v1/namespaces/default/serviceaccounts";
 
-  /** Each is said at one door alone, so that a failure names the leak. */
+  /** Each is sent to one place only, so that a failure names the leak. */
   private final Set<String> marks = new LinkedHashSet<>();
   /** What was answered to those who said too much. */
   private final List<String> told = new ArrayList<>();
 
-  private String mark(String door) {
-    var mark = "sesame4711" + door;
+  private String mark(String place) {
+    var mark = "sesame4711" + place;
     marks.add(mark);
     return mark;
   }

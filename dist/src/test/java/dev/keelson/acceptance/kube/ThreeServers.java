@@ -2,6 +2,7 @@ package dev.keelson.acceptance.kube;
 
 import dev.keelson.acceptance.cluster.Await;
 import dev.keelson.acceptance.cluster.Ports;
+import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ final class ThreeServers implements AutoCloseable {
   private static final int SIZE = 3;
   private static final Duration LEADER_LIMIT = Duration.ofMinutes(3);
 
-  private final Path keys = Files.createTempDirectory("keelson-keys-");
+  private final Path keys = TokenKeyFiles.in(Files.createTempDirectory("keelson-keys-"));
   private final List<Integer> clients = IntStream.range(0, SIZE).mapToObj(_ -> Ports.free()).toList();
   private final List<ApiProcess> members;
 

@@ -83,7 +83,9 @@ final class DiscoveryIT {
     var command = new ArrayList<>(network.commandPrefix());
     command.add("--wd=" + work);
     command.addAll(List.of(words));
-    return new ProcessBuilder(command).redirectErrorStream(true).start();
+    var builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.environment().putAll(Program.SHORT_LIVED);
+    return builder.start();
   }
 
   private static String run(Process script) throws IOException, InterruptedException {

@@ -101,9 +101,13 @@ public final class Disk {
   }
 
   private void unmount() {
-    // The kernel lets go of the files of a process that was killed shortly after it has ended.
+    whenReleased(directory, () -> space.run("umount " + directory));
+  }
+
+  /** The kernel lets go of the files of a process that was killed shortly after it has ended. */
+  static void whenReleased(Path directory, Runnable unmount) {
     Await.until("nobody uses " + directory, RELEASE_LIMIT, () -> "", () -> {
-      space.run("umount " + directory);
+      unmount.run();
       return true;
     });
   }

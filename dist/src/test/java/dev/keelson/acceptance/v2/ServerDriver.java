@@ -58,7 +58,7 @@ final class ServerDriver implements AutoCloseable {
   }
 
   /** Status and body alone, with {@code ~} for the directory: what tables hold. */
-  String tell(Request request) {
+  String transcript(Request request) {
     var answer = send(request);
     var body = new Mask(base).body(answer.body()).replace("/" + directory, "~").stripTrailing();
     return (answer.status() + " " + body).stripTrailing();

@@ -33,7 +33,7 @@ final class V2TableIT {
   private void play(Table.Section section) {
     side.begin(++sections);
     try {
-      section.rows().forEach(row -> assertEquals(row.answer(), side.tell(row.request()), row.line()));
+      section.rows().forEach(row -> assertEquals(row.answer(), side.transcript(row.request()), row.line()));
     } finally {
       side.end();
     }
