@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.account.Account;
 import dev.keelson.orchestrator.client.account.AccountTransport;
+import dev.keelson.orchestrator.program.controllers.Controllers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
+import dev.keelson.orchestrator.program.controllers.ControllersConfiguration;
 import dev.keelson.orchestrator.program.monitor.MonitorFlags;
 import dev.keelson.orchestrator.program.monitor.MonitorPages;
 import dev.keelson.orchestrator.scheduler.profile.BadConfiguration;

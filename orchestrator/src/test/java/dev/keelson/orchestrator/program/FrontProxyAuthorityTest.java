@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.program;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.FrontProxyFiles;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -22,7 +23,8 @@ final class FrontProxyAuthorityTest {
   private Path directory;
 
   private ClusterKeys keys(String authority) throws IOException {
-    var pki = new PkiDirectory(directory, new Issuer(SystemTime.CLOCK, new SecureRandom()), SystemTime.CLOCK);
+    var issuer = new Issuer(SystemTime.CLOCK, new SecureRandom());
+    var pki = new PkiDirectory(TokenKeyFiles.in(directory), issuer, SystemTime.CLOCK);
     var names = ServingNames.ofApiServer("localhost", List.of());
     pki.ensure(KeyFlags.NONE, names);
     var proxies = new FrontProxyFiles(Optional.of(directory.resolve(authority)), Optional.empty(), Optional.empty());

@@ -1,4 +1,4 @@
-package dev.keelson.orchestrator.program;
+package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.orchestrator.controller.balancer.AddressPool;
 import dev.keelson.orchestrator.controller.node.NodeAddressesController;
@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** The supported flags of kube-controller-manager. */
-final class ControllerFlags {
+public final class ControllerFlags {
   @Option(names = "--controllers", paramLabel = "NAME", split = ",", defaultValue = "*",
       description = "Which run: * for all, foo for one, -foo for all but one (default: ${DEFAULT-VALUE}). Takes"
           + " the names of kube-controller-manager, also of controllers that are not there.")
@@ -43,7 +43,7 @@ final class ControllerFlags {
    * @param serviceRanges that no node gets a part of, as CIDRs; empty if they are not known
    * @throws IOException that says what is wrong with the ranges of {@code --cluster-cidr} or with a file
    */
-  ControllerSettings settings(ControllerKeys usualKeys, String serviceRanges) throws IOException {
+  public ControllerSettings settings(ControllerKeys usualKeys, String serviceRanges) throws IOException {
     var settings = new ControllerSettings(
         ControllerNames.read(controllers), allocateNodeCidrs ? Optional.of(clusterCidr) : Optional.empty(),
         serviceRanges, balancers.isEmpty() ? Optional.empty() : Optional.of(AddressPool.parse(balancers)),

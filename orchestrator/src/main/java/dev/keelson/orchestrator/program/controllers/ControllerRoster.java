@@ -1,4 +1,4 @@
-package dev.keelson.orchestrator.program;
+package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The list of all controllers, each with its service account in kube-system. */
-final class ControllerRoster {
+public final class ControllerRoster {
   private final ControllerSettings settings;
 
   /**
@@ -29,7 +29,7 @@ final class ControllerRoster {
    * @param account empty for the program itself
    * @param source as it signs its events
    */
-  record Entry(String name, String account, String source, Function<ControllerContext, Controller> make) {
+  public record Entry(String name, String account, String source, Function<ControllerContext, Controller> make) {
     static final String PROGRAM = "";
 
     Entry(String name, String account, Function<ControllerContext, Controller> make) {
@@ -37,12 +37,12 @@ final class ControllerRoster {
     }
   }
 
-  ControllerRoster(ControllerSettings settings) {
+  public ControllerRoster(ControllerSettings settings) {
     this.settings = settings;
   }
 
   /** Those that the operator wants. */
-  List<Entry> wanted() {
+  public List<Entry> wanted() {
     return Stream.concat(all().stream(), ClusterControllers.of(settings).stream())
         .filter(entry -> settings.wants(entry.name())).toList();
   }

@@ -1,4 +1,4 @@
-package dev.keelson.orchestrator.program;
+package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.orchestrator.authn.TokenIssuer;
 import dev.keelson.orchestrator.controller.ControllerContext;
@@ -30,7 +30,7 @@ import dev.keelson.orchestrator.controller.volume.VolumeProtectionController;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.TokenKeys;
-import dev.keelson.orchestrator.program.ControllerRoster.Entry;
+import dev.keelson.orchestrator.program.controllers.ControllerRoster.Entry;
 import dev.keelson.orchestrator.user.Names.ServiceAccount;
 import java.security.SecureRandom;
 import java.util.ArrayList;

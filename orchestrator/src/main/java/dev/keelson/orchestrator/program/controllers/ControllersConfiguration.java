@@ -1,4 +1,4 @@
-package dev.keelson.orchestrator.program;
+package dev.keelson.orchestrator.program.controllers;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,10 +10,10 @@ import dev.keelson.orchestrator.client.election.ElectionTimes;
  * What {@code /configz} of {@code keelson controllers} shows: the settings that it has of a
  * KubeControllerManagerConfiguration, with the names of kube-controller-manager's own fields.
  */
-final class ControllersConfiguration {
+public final class ControllersConfiguration {
   private ControllersConfiguration() {}
 
-  static ObjectNode of(ControllerSettings settings, boolean elects, boolean ownAccounts) {
+  public static ObjectNode of(ControllerSettings settings, boolean elects, boolean ownAccounts) {
     var page = JsonNodeFactory.instance.objectNode();
     var configuration = page.putObject("kubecontrollermanager.config.k8s.io");
     var generic = configuration.putObject("Generic");
@@ -29,7 +29,7 @@ final class ControllersConfiguration {
   }
 
   /** As both programs show it. */
-  static ObjectNode election(boolean elects, ObjectKey lease) {
+  public static ObjectNode election(boolean elects, ObjectKey lease) {
     var times = ElectionTimes.USUAL;
     return JsonNodeFactory.instance.objectNode().put("LeaderElect", elects)
         .put("LeaseDuration", GoDuration.format(times.lease()))

@@ -1,4 +1,4 @@
-package dev.keelson.orchestrator.program;
+package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.api.etcd.Closer;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -44,7 +45,7 @@ final class ControllersTest {
           List.of("garbage-collector", "resourcequota"), Optional.empty(), "", Optional.empty(),
           ControllerKeys.none(List.of())));
       var informers = new InformerPool(api.user("core-reader"), new SplittableRandom(1));
-      parts.add(new Controllers(accounts(api), informers, roster, SystemTime.CLOCK, new SplittableRandom(1),
+      parts.add(new Controllers(accounts(api), informers, roster, InstantSource.system(), new SplittableRandom(1),
           new WorkMetrics()).run());
       new Eventually(api, ResourceTypes.RESOURCE_QUOTAS).that(() -> "nobody counts", () ->
           client.get(ResourceTypes.RESOURCE_QUOTAS, new ObjectKey("default", "q")).path("status").has("used"));

@@ -1,4 +1,4 @@
-package dev.keelson.orchestrator.program;
+package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Identity;
@@ -16,22 +16,22 @@ import java.util.Optional;
  * @param signer for certificate requests
  * @param signedFor how long a signed certificate is valid at most
  */
-record ControllerKeys(List<X509Certificate> rootAuthorities, Optional<TokenKeys> tokens, Optional<Identity> signer,
-    Duration signedFor) {
+public record ControllerKeys(List<X509Certificate> rootAuthorities, Optional<TokenKeys> tokens,
+    Optional<Identity> signer, Duration signedFor) {
   /** kube-controller-manager's --cluster-signing-duration. */
   static final Duration SIGNED_FOR = Duration.ofDays(365);
 
-  ControllerKeys {
+  public ControllerKeys {
     rootAuthorities = List.copyOf(rootAuthorities);
   }
 
   /** Nothing to sign with. */
-  static ControllerKeys none(List<X509Certificate> rootAuthorities) {
+  public static ControllerKeys none(List<X509Certificate> rootAuthorities) {
     return new ControllerKeys(rootAuthorities, Optional.empty(), Optional.empty(), SIGNED_FOR);
   }
 
   /** Those of an API server in the same process. */
-  static ControllerKeys of(ClusterKeys keys) {
+  public static ControllerKeys of(ClusterKeys keys) {
     return new ControllerKeys(keys.rootAuthorities(), Optional.of(keys.tokens()), keys.signer(), SIGNED_FOR);
   }
 }

@@ -1,4 +1,4 @@
-package dev.keelson.orchestrator.program;
+package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.server.ApiServer;
@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The users for programs within the server's process, with the names that the default roles use. */
-record LocalAccounts(ApiServer server) implements Controllers.Accounts {
+public record LocalAccounts(ApiServer server) implements Controllers.Accounts {
   private static final String AUTHENTICATED = "system:authenticated";
 
   @Override
@@ -15,7 +15,7 @@ record LocalAccounts(ApiServer server) implements Controllers.Accounts {
     return server.client(new User("system:kube-controller-manager", "", List.of(AUTHENTICATED), Map.of()));
   }
 
-  ApiClient scheduler() {
+  public ApiClient scheduler() {
     return server.client(new User("system:kube-scheduler", "", List.of(AUTHENTICATED), Map.of()));
   }
 

@@ -1,4 +1,4 @@
-package dev.keelson.orchestrator.program;
+package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.gotext.GoDuration;
 import dev.keelson.orchestrator.pki.Certificates;

@@ -1,4 +1,4 @@
-package dev.keelson.orchestrator.program;
+package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.orchestrator.controller.balancer.AddressPool;
 import java.util.List;
@@ -13,9 +13,9 @@ import java.util.Optional;
  * @param balancers addresses for services of type LoadBalancer; empty for none
  * @param keys what signs certificates and tokens
  */
-record ControllerSettings(List<String> controllers, Optional<String> clusterCidr, String serviceRanges,
+public record ControllerSettings(List<String> controllers, Optional<String> clusterCidr, String serviceRanges,
     Optional<AddressPool> balancers, ControllerKeys keys) {
-  ControllerSettings {
+  public ControllerSettings {
     controllers = List.copyOf(controllers);
   }
 

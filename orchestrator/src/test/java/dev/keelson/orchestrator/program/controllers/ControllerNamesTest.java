@@ -1,8 +1,9 @@
-package dev.keelson.orchestrator.program;
+package dev.keelson.orchestrator.program.controllers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.orchestrator.controller.balancer.AddressPool;
+import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.pki.PkiDirectory;
@@ -10,6 +11,7 @@ import dev.keelson.orchestrator.pki.ServingNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -31,7 +33,8 @@ final class ControllerNamesTest {
 
   @Test
   void each_controller_can_be_named(@TempDir Path directory) throws IOException {
-    var keys = new PkiDirectory(directory, new Issuer(SystemTime.CLOCK, new SecureRandom()), SystemTime.CLOCK)
+    var clock = InstantSource.system();
+    var keys = new PkiDirectory(TokenKeyFiles.in(directory), new Issuer(clock, new SecureRandom()), clock)
         .ensure(KeyFlags.NONE, ServingNames.ofApiServer("localhost", List.of()));
     var roster = new ControllerRoster(new ControllerSettings(List.of("*"), Optional.of("10.244.0.0/16"), "",
         Optional.of(AddressPool.parse(List.of("10.9.0.0/30"))), ControllerKeys.of(keys)));

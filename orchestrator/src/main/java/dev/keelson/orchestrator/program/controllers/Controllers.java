@@ -1,4 +1,4 @@
-package dev.keelson.orchestrator.program;
+package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.api.etcd.Closer;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -11,12 +11,12 @@ import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.controller.ControlLoop;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
-import dev.keelson.orchestrator.program.ControllerRoster.Entry;
+import dev.keelson.orchestrator.program.controllers.ControllerRoster.Entry;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 
 /** Runs the controllers while this process is the leader. */
-final class Controllers {
+public final class Controllers {
   static final ObjectKey LEASE = new ObjectKey("kube-system", "kube-controller-manager");
 
   private final Accounts accounts;
@@ -27,7 +27,7 @@ final class Controllers {
   private final WorkMetrics metrics;
 
   /** The users as which controllers act. */
-  interface Accounts {
+  public interface Accounts {
     /** The program itself: it may read everything. */
     ApiClient program();
 
@@ -35,7 +35,7 @@ final class Controllers {
     ApiClient account(String name);
   }
 
-  Controllers(Accounts accounts, InformerPool informers, ControllerRoster roster, InstantSource clock,
+  public Controllers(Accounts accounts, InformerPool informers, ControllerRoster roster, InstantSource clock,
       RandomGenerator.SplittableGenerator random, WorkMetrics metrics) {
     this.accounts = accounts;
     this.informers = informers;
@@ -46,12 +46,12 @@ final class Controllers {
   }
 
   /** Takes part in the leader election; controllers run while this process leads. */
-  AutoCloseable elect(String identity) {
+  public AutoCloseable elect(String identity) {
     return Election.start(accounts.program(), LEASE, identity, ElectionTimes.USUAL, clock, this::run);
   }
 
   /** Runs them now: all, or none when one of them cannot start. */
-  AutoCloseable run() {
+  public AutoCloseable run() {
     var parts = new Closer();
     try {
       start(parts);

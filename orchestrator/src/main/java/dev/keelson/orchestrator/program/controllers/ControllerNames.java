@@ -1,4 +1,4 @@
-package dev.keelson.orchestrator.program;
+package dev.keelson.orchestrator.program.controllers;
 
 import java.util.ArrayList;
 import java.util.List;
