@@ -7,11 +7,11 @@ import java.util.List;
  * A part of the history.
  *
  * @param nextRevision where to continue; the view's revision + 1 when this page reaches the view's end
- * @param untold whether the events of the revision before {@code nextRevision} are not available: they do not fit into
+ * @param skipped whether the events of the revision before {@code nextRevision} are not available: they do not fit into
  *     memory, or the state was imported without them. Then there are no commits, and whoever needs that revision has to
  *     read the state after it, as after a compaction
  */
-public record HistoryPage(List<Commit> commits, long nextRevision, boolean untold) {
+public record HistoryPage(List<Commit> commits, long nextRevision, boolean skipped) {
   public HistoryPage {
     commits = List.copyOf(commits);
   }

@@ -177,7 +177,7 @@ class CompactionTest {
     long deletion = driver.store().revision();
     driver.put("after", "");
     HistoryPage skipped = history(deletion).orElseThrow();
-    assertTrue(skipped.untold());
+    assertTrue(skipped.skipped());
     assertEquals(0, skipped.commits().size());
     assertEquals(deletion + 1, skipped.nextRevision());
     HistoryPage before = history(deletion - 1).orElseThrow();
@@ -187,11 +187,11 @@ class CompactionTest {
       HistoryPage small =
           view.history(deletion, (_, key) -> key.equals(Bytes.utf8("small")), true, Integer.MAX_VALUE).orElseThrow();
       assertEquals(1, small.commits().getFirst().events().size());
-      assertFalse(small.untold());
+      assertFalse(small.skipped());
       HistoryPage puts =
           view.history(deletion, (kind, _) -> kind == Event.Kind.PUT, true, Integer.MAX_VALUE).orElseThrow();
       assertEquals(List.of(deletion + 1), puts.commits().stream().map(Commit::revision).toList());
-      assertFalse(puts.untold());
+      assertFalse(puts.skipped());
     }
   }
 

@@ -64,7 +64,7 @@ class RestoreTest {
     driver.put("own", "");
     try (var view = driver.store().view()) {
       HistoryPage restored = view.history(5, (_, _) -> true, false, 1_000).orElseThrow();
-      assertTrue(restored.untold());
+      assertTrue(restored.skipped());
       assertEquals(6, restored.nextRevision());
       assertEquals(1, view.history(6, (_, _) -> true, false, 1_000).orElseThrow().commits().size());
     }
@@ -72,7 +72,7 @@ class RestoreTest {
     driver.run(new Command.Compact(6));
     try (var view = driver.store().view()) {
       HistoryPage own = view.history(6, (_, _) -> true, false, 1_000).orElseThrow();
-      assertFalse(own.untold());
+      assertFalse(own.skipped());
       assertEquals(1, own.commits().size());
     }
   }

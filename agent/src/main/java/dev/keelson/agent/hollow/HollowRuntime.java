@@ -29,7 +29,7 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
   private static final long IMAGE_BYTES = 50_000_000;
 
   /** 128 and SIGTERM's number. */
-  private static final int TOLD_TO_END = 143;
+  private static final int TERMINATED = 143;
 
   /** An object that was created just before the pod may appear in the watch just after it. */
   private static final Duration HEARSAY = Duration.ofMillis(100);
@@ -239,7 +239,7 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
     var time = simulatedRun.stopTime(pod);
     boolean killed = time.compareTo(grace) > 0;
     during(pod, name, pod.attempts.getOrDefault(name, 0), killed ? grace : time,
-        new Signal.Exited(name, End.of(killed ? Termination.KILLED : TOLD_TO_END)));
+        new Signal.Exited(name, End.of(killed ? Termination.KILLED : TERMINATED)));
   }
 
   private void answer(HollowPod pod, Duration delay, Signal signal) {

@@ -159,7 +159,7 @@ final class PodMachineTest {
   }
 
   @Test
-  void the_api_keeps_a_pod_until_its_surroundings_are_gone() {
+  void the_api_keeps_a_pod_until_its_sandbox_and_volumes_are_gone() {
     var story = Story.single("Always").sandboxed().starts("c").deleted(30).exits("c", 143);
     assertEquals("Failed c=Error143", story.shown());
     assertFalse(story.run().isRemovable());

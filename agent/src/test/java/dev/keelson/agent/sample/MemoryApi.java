@@ -33,13 +33,13 @@ public final class MemoryApi extends UnsupportedApi {
     var kind = known.containsKey(ObjectKey.of(object)) ? ChangeEvent.Type.MODIFIED : ChangeEvent.Type.ADDED;
     var stored = stamped(object);
     known.put(ObjectKey.of(object), stored);
-    tell(type, new ChangeEvent(kind, stored));
+    publish(type, new ChangeEvent(kind, stored));
   }
 
   public synchronized void remove(ResourceType type, ObjectKey key) {
     var object = objects.getOrDefault(type, Map.of()).remove(key);
     if (object != null) {
-      tell(type, new ChangeEvent(ChangeEvent.Type.DELETED, stamped(object)));
+      publish(type, new ChangeEvent(ChangeEvent.Type.DELETED, stamped(object)));
     }
   }
 
@@ -49,7 +49,7 @@ public final class MemoryApi extends UnsupportedApi {
     return copy;
   }
 
-  private void tell(ResourceType type, ChangeEvent event) {
+  private void publish(ResourceType type, ChangeEvent event) {
     var change = new Change(changes.size() + 1L, type, event);
     changes.add(change);
     watches.forEach(watch -> watch.offer(change));

@@ -11,6 +11,7 @@ import dev.keelson.agent.server.NodePods.NodePod;
 import dev.keelson.agent.server.NodePods.PodContainer;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.pki.CertificateForm;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Identity;
@@ -48,7 +49,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A door whose API server knows ann, who may see figures, by a token, and lets admin do everything. */
+/** A node's server whose API server knows ann, who may see figures, by a token, and lets admin do everything. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class NodeServerTest {
@@ -60,13 +61,13 @@ final class NodeServerTest {
 
   private final BlockingQueue<String> reviews = new LinkedBlockingQueue<>();
   private ClusterKeys keys;
-  private NodeServer door;
+  private NodeServer server;
   private HttpClient stranger;
   private HttpClient admin;
 
   @BeforeAll
   void open() throws Exception {
-    keys = new PkiDirectory(directory.resolve("pki"), ISSUER, Clock.systemUTC()).ensure(
+    keys = new PkiDirectory(TokenKeyFiles.in(directory.resolve("pki")), ISSUER, Clock.systemUTC()).ensure(
         new KeyFlags(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty()),
         ServingNames.ofApiServer("localhost", List.of(InetAddress.getLoopbackAddress())));
     Files.createDirectories(directory.resolve("logs/pods"));
@@ -75,7 +76,7 @@ final class NodeServerTest {
     var settings = new NodeServerSettings("n", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
         keys.serving(),
         keys.clientAuthorities(), directory.resolve("logs"), JSON.createObjectNode().put("a", "b"));
-    door = NodeServer.open(settings, new RestClient(new Reviews()), new NodePods() {
+    server = NodeServer.open(settings, new RestClient(new Reviews()), new NodePods() {
       @Override
       public Optional<NodePod> pod(String namespace, String name) {
         return Optional.of(nodePod()).filter(_ -> namespace.equals("default") && name.equals("p"));
@@ -95,7 +96,7 @@ final class NodeServerTest {
   void close() {
     stranger.shutdownNow();
     admin.shutdownNow();
-    door.close();
+    server.close();
   }
 
   private NodePod nodePod() {
@@ -197,7 +198,7 @@ final class NodeServerTest {
   }
 
   private String ask(HttpClient client, String path, String... headers) throws InterruptedException {
-    var request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + door.port() + path));
+    var request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + server.port() + path));
     try {
       var answer = client.send((headers.length == 0 ? request : request.headers(headers)).build(),
           BodyHandlers.ofString());
@@ -222,7 +223,7 @@ final class NodeServerTest {
   }
 
   private String post(HttpClient client, int bytes) throws Exception {
-    var request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + door.port() + "/nothing"))
+    var request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + server.port() + "/nothing"))
         .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[bytes])).build();
     var answer = client.send(request, BodyHandlers.ofString());
     return answer.statusCode() + " " + answer.body();

@@ -65,7 +65,7 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
   private @Nullable Runnable whenTaken;
   private int wanted;
   private boolean halfClosed;
-  private boolean halfCloseTold;
+  private boolean halfCloseDelivered;
 
   InProcessCall(
       MethodDescriptor<Q, R> method, Attributes attributes, CallMetrics metrics, LongSupplier nanos, Caller caller) {
@@ -167,8 +167,8 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
       whenTaken = null;
       next.run();
     }
-    if (to != null && halfClosed && !halfCloseTold && requests.isEmpty() && !over.get()) {
-      halfCloseTold = true;
+    if (to != null && halfClosed && !halfCloseDelivered && requests.isEmpty() && !over.get()) {
+      halfCloseDelivered = true;
       to.onHalfClose();
     }
   }

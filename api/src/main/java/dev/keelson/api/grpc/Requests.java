@@ -33,7 +33,7 @@ final class Requests<Q> {
   private final boolean gzip;
   private final Listener<Q> listener;
   private boolean ended;
-  private boolean endTold;
+  private boolean endDelivered;
   private boolean stopped;
 
   Requests(Stream stream, MethodDescriptor<Q, ?> method, CallSettings settings, boolean gzip, Listener<Q> listener) {
@@ -95,11 +95,11 @@ final class Requests<Q> {
   }
 
   private void notifyEnd() {
-    if (!ended || endTold || stopped) {
+    if (!ended || endDelivered || stopped) {
       return;
     }
     if (!reader.holds()) {
-      endTold = true;
+      endDelivered = true;
       listener.noMore();
     } else if (reader.hungry()) {
       throw Status.INTERNAL.withDescription("unexpected EOF").asRuntimeException();

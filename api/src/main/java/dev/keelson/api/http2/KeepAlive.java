@@ -12,7 +12,7 @@ final class KeepAlive {
   private final Runnable ping;
   private final long intervalNanos;
   private final long timeoutNanos;
-  private long heardNanos;
+  private long receivedNanos;
   private boolean waiting;
   private @Nullable Future<?> next;
 
@@ -36,7 +36,7 @@ final class KeepAlive {
 
   /** Anything at all came in. */
   void received() {
-    heardNanos = now();
+    receivedNanos = now();
     waiting = false;
   }
 
@@ -49,7 +49,7 @@ final class KeepAlive {
       var _ = context.close();
       return;
     }
-    long silentNanos = now() - heardNanos;
+    long silentNanos = now() - receivedNanos;
     if (silentNanos < intervalNanos) {
       look(intervalNanos - silentNanos);
       return;

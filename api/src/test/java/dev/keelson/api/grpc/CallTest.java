@@ -199,12 +199,12 @@ class CallTest {
   }
 
   @Test
-  void streams_end_and_unary_calls_finish_when_the_door_closes() throws Exception {
+  void streams_end_and_unary_calls_finish_when_the_server_closes() throws Exception {
     var asked = new CompletableFuture<StreamObserver<BytesValue>>();
     try (var house = new GrpcTestServer(Echo.unary((_, to) -> asked.complete(to)))) {
       var answer = ClientCalls.futureUnaryCall(house.channel().newCall(Echo.UNARY, CallOptions.DEFAULT), bytes(3));
       var to = asked.get();
-      var closing = CompletableFuture.runAsync(() -> house.door().close(Duration.ofSeconds(10)));
+      var closing = CompletableFuture.runAsync(() -> house.server().close(Duration.ofSeconds(10)));
       to.onNext(bytes(4));
       to.onCompleted();
       assertEquals(bytes(4), answer.get());

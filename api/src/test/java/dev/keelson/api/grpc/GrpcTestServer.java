@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A door on a free port, with readers, and channels to it. Closes all of them. */
+/** A server on a free port, with readers, and channels to it. Closes all of them. */
 public final class GrpcTestServer implements AutoCloseable {
   public static final HttpHandler HELLO = call -> call.respond(
       200, "text/plain", (call.method() + " " + call.path()).getBytes(StandardCharsets.UTF_8));
 
   private final ExecutorService readers = Executors.newFixedThreadPool(2);
-  private final HttpServer door;
+  private final HttpServer server;
   private final ManagedChannel channel;
 
   public GrpcTestServer(ServerServiceDefinition... services) throws IOException {
@@ -32,7 +32,7 @@ public final class GrpcTestServer implements AutoCloseable {
       ServerServiceDefinition... services)
       throws IOException {
     var anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    door = HttpServer.open(ListenAddress.plain(List.of(anyPort)), List.of(services), http, limits, metrics, readers);
+    server = HttpServer.open(ListenAddress.plain(List.of(anyPort)), List.of(services), http, limits, metrics, readers);
     channel = NettyChannelBuilder.forAddress(address())
         .usePlaintext()
         .maxInboundMessageSize(Integer.MAX_VALUE)
@@ -40,21 +40,21 @@ public final class GrpcTestServer implements AutoCloseable {
   }
 
   public InetSocketAddress address() {
-    return door.addresses().getFirst();
+    return server.addresses().getFirst();
   }
 
   public ManagedChannel channel() {
     return channel;
   }
 
-  public HttpServer door() {
-    return door;
+  public HttpServer server() {
+    return server;
   }
 
   @Override
   public void close() {
     channel.shutdownNow();
-    door.close();
+    server.close();
     readers.shutdownNow();
   }
 }

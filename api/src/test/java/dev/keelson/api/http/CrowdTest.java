@@ -60,7 +60,7 @@ class CrowdTest {
         wire.close();
       }
       while (!isServed(house)) {
-        // until the door has noticed that they are gone
+        // until the server has noticed that they are gone
       }
     }
   }

@@ -114,10 +114,10 @@ class Http1Test {
   }
 
   @Test
-  void an_idle_connection_hears_when_the_door_closes() throws Exception {
+  void an_idle_connection_hears_when_the_server_closes() throws Exception {
     try (var house = new GrpcTestServer(); var wire = new Wire(house.address())) {
       wire.send(get("/a")).readUntil("GET /a");
-      house.door().close();
+      house.server().close();
       assertEquals("", wire.readAll());
     }
   }

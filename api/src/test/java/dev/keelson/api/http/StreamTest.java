@@ -83,12 +83,12 @@ class StreamTest {
   }
 
   @Test
-  void a_door_that_closes_cuts_the_answer_off() throws Exception {
+  void a_server_that_closes_cuts_the_answer_off() throws Exception {
     try (var house = house(); var wire = new Wire(house.address())) {
       wire.send(request("GET", "1.1")).readUntil("\r\n\r\n");
       var gone = new CountDownLatch(1);
       streams.take().onDisconnect(gone::countDown);
-      house.door().close();
+      house.server().close();
       assertEquals("", wire.readAll());
       gone.await();
     }

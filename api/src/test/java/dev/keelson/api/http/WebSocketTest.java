@@ -62,9 +62,9 @@ class WebSocketTest {
 
   @Test
   void messages_go_both_ways_in_order_until_the_server_ends() throws Exception {
-    try (var door = open(HttpServerLimits.DEFAULT); var http = HttpClient.newHttpClient()) {
-      var heard = new Ears();
-      var client = http.newWebSocketBuilder().buildAsync(uri(door), heard).get();
+    try (var server = open(HttpServerLimits.DEFAULT); var http = HttpClient.newHttpClient()) {
+      var heard = new Receiver();
+      var client = http.newWebSocketBuilder().buildAsync(uri(server), heard).get();
       client.sendText("one", true).get();
       client.sendPing(ByteBuffer.wrap(new byte[] {1})).get();
       assertEquals(Set.of("one!", "pong"), Set.copyOf(heard.next(2))); // the server may answer a ping first
@@ -79,9 +79,9 @@ class WebSocketTest {
 
   @Test
   void a_message_that_is_too_long_ends_it() throws Exception {
-    try (var door = open(HttpServerLimits.DEFAULT.withBodies(10)); var http = HttpClient.newHttpClient()) {
-      var heard = new Ears();
-      var client = http.newWebSocketBuilder().buildAsync(uri(door), heard).get();
+    try (var server = open(HttpServerLimits.DEFAULT.withBodies(10)); var http = HttpClient.newHttpClient()) {
+      var heard = new Receiver();
+      var client = http.newWebSocketBuilder().buildAsync(uri(server), heard).get();
       client.sendText("123456", false).get();
       client.sendText("78901", true).get();
       assertEquals(List.of("closed 1009"), heard.next(1));
@@ -90,9 +90,9 @@ class WebSocketTest {
 
   @Test
   void a_frame_that_is_too_long_ends_it_with_the_same_word() throws Exception {
-    try (var door = open(HttpServerLimits.DEFAULT.withBodies(10)); var http = HttpClient.newHttpClient()) {
-      var heard = new Ears();
-      var client = http.newWebSocketBuilder().buildAsync(uri(door), heard).get();
+    try (var server = open(HttpServerLimits.DEFAULT.withBodies(10)); var http = HttpClient.newHttpClient()) {
+      var heard = new Receiver();
+      var client = http.newWebSocketBuilder().buildAsync(uri(server), heard).get();
       client.sendText("12345678901", true).get();
       assertEquals(List.of("closed 1009"), heard.next(1));
     }
@@ -104,7 +104,7 @@ class WebSocketTest {
     var hasty = new HttpServerLimits(1, usual.messageBytesMax(), usual.bodyBytesMax(), 100, 1 << 20,
         usual.pingIntervalMin(), usual.keepAliveInterval(), usual.keepAliveTimeout(), Duration.ofSeconds(1),
         usual.totals());
-    try (var door = open(hasty); var wire = new Wire(door.addresses().getFirst())) {
+    try (var server = open(hasty); var wire = new Wire(server.addresses().getFirst())) {
       // The example of RFC 6455, section 1.3, and a frame of which the half comes, together with the handshake.
       var head = wire.send(HANDSHAKE + "\u0081\u0085\0\0\0\0hel").readAll();
       assertEquals("""
@@ -124,11 +124,11 @@ class WebSocketTest {
     var small = new HttpServerLimits(1, usual.messageBytesMax(), usual.bodyBytesMax(), 100, 1 << 20,
         usual.pingIntervalMin(), usual.keepAliveInterval(), usual.keepAliveTimeout(), usual.requestArrivalMax(),
         new HttpServerLimits.Totals(2, 100, 1 << 20, 1 << 20));
-    try (var door = open(small); var first = new Wire(door.addresses().getFirst());
-        var second = new Wire(door.addresses().getFirst())) {
+    try (var server = open(small); var first = new Wire(server.addresses().getFirst());
+        var second = new Wire(server.addresses().getFirst())) {
       first.send(HANDSHAKE).readUntil("\r\n\r\n");
       second.send(HANDSHAKE).readUntil("\r\n\r\n");
-      try (var third = new Wire(door.addresses().getFirst())) {
+      try (var third = new Wire(server.addresses().getFirst())) {
         third.send("GET / HTTP/1.1\r\nHost: x\r\n\r\n").readUntil("plain");
       }
     }
@@ -136,7 +136,7 @@ class WebSocketTest {
 
   @Test
   void who_asks_for_another_version_stays_with_http() throws Exception {
-    try (var door = open(HttpServerLimits.DEFAULT); var wire = new Wire(door.addresses().getFirst())) {
+    try (var server = open(HttpServerLimits.DEFAULT); var wire = new Wire(server.addresses().getFirst())) {
       var answer = wire.send(HANDSHAKE.replace("Version: 13", "Version: 8")).readUntil("plain");
       assertTrue(answer.startsWith("HTTP/1.1 200 "), answer);
     }
@@ -147,12 +147,12 @@ class WebSocketTest {
         List.of(), WebSocketTest::answer, limits, CallMetrics.NONE, Runnable::run);
   }
 
-  private static URI uri(HttpServer door) {
-    return URI.create("ws://127.0.0.1:" + door.addresses().getFirst().getPort() + "/");
+  private static URI uri(HttpServer server) {
+    return URI.create("ws://127.0.0.1:" + server.addresses().getFirst().getPort() + "/");
   }
 
   /** What a client hears, whole messages only. */
-  private static final class Ears implements java.net.http.WebSocket.Listener {
+  private static final class Receiver implements java.net.http.WebSocket.Listener {
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     private String begun = "";
 

@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.KeyFlags;
@@ -47,7 +48,8 @@ public final class ExtensionServer implements AutoCloseable {
   public ExtensionServer(LiveApi api, Path directory, Map<String, String> pages)
       throws IOException, GeneralSecurityException {
     this.pages = Map.copyOf(pages);
-    var made = new PkiDirectory(directory, new Issuer(Clock.systemUTC(), new SecureRandom()), Clock.systemUTC())
+    var issuer = new Issuer(Clock.systemUTC(), new SecureRandom());
+    var made = new PkiDirectory(TokenKeyFiles.in(directory), issuer, Clock.systemUTC())
         .ensure(KeyFlags.NONE, new ServingNames(List.of("extra.default.svc"), List.of()));
     var own = made.serving();
     authorities = Base64.getEncoder().encodeToString(

@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.controller.ControlLoop;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.fixture.Patience;
+import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -61,7 +62,7 @@ public final class LiveApi implements AutoCloseable {
   private LiveApi(Path directory, InstantSource clock, AddressPolicy addressPolicy) {
     this.clock = clock;
     try {
-      keys = new PkiDirectory(directory, new Issuer(clock, new SecureRandom()), clock).ensure(
+      keys = new PkiDirectory(TokenKeyFiles.in(directory), new Issuer(clock, new SecureRandom()), clock).ensure(
           new KeyFlags(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty()),
           ServingNames.ofApiServer("localhost", List.of(InetAddress.getLoopbackAddress())));
       server = parts.add(open(keys, clock, addressPolicy));

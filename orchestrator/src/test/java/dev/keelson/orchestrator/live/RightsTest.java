@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Each kind of user tries everything, in a namespace where he has his role and in another one. {@code rights.txt} has
- * who comes past the door; what he asks about is not there, so nothing changes.
+ * who is authorized; what he asks about is not there, so nothing changes.
  */
 final class RightsTest {
   private static final ResourceType ROLE_BINDINGS =
@@ -62,7 +62,7 @@ final class RightsTest {
     });
   }
 
-  /** The lines of the file, once for each of their verbs: the verb, the resource, who comes past. */
+  /** The lines of the file, once for each of their verbs: the verb, the resource, who is authorized. */
   private static List<List<String>> expected() throws IOException {
     try (var in = Objects.requireNonNull(RightsTest.class.getResourceAsStream("rights.txt"))) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines()
@@ -76,7 +76,7 @@ final class RightsTest {
     return columns.replaceAll("\\s+", " ");
   }
 
-  /** Who comes past the door now. */
+  /** Who is authorized now. */
   private static String tried(Callers callers, String verb, String resource) throws IOException, InterruptedException {
     var asked = resource.startsWith("*") || resource.startsWith("/") ? List.of("") : List.of("own", "foreign");
     var past = new ArrayList<String>();
@@ -121,7 +121,7 @@ final class RightsTest {
 
   /** All resources and subresources, in all versions, whichever way they are asked for. */
   @Test
-  void who_has_no_role_comes_past_no_door() throws Exception {
+  void who_has_no_role_is_authorized_for_nothing() throws Exception {
     var past = new ArrayList<String>();
     try (var api = LiveApi.start(directory); var callers = new Callers(api)) {
       for (var resource : Registry.builtIn(Schema.load()).all().toList()) {

@@ -14,7 +14,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/** The store as it should be, in memory, with all of its weather to order. Everything is guarded by one lock. */
+/** The store as it should be, in memory, with transient failures on demand. One lock guards everything. */
 public final class MemoryStore implements ObjectStore {
   /** One object's change; no object for a deletion. */
   public record Step(long revision, String key, Optional<Stored> object) {}
@@ -220,7 +220,7 @@ public final class MemoryStore implements ObjectStore {
 
     private Optional<StoreChange> look() {
       if (closed) {
-        return Optional.of(new StoreChange.Broken("weather"));
+        return Optional.of(new StoreChange.Broken("transient"));
       }
       if (next < compactedTo) {
         return Optional.of(new StoreChange.Compacted(compactedTo));

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 
 /**
  * Controllers that see old news and whose requests fail. Each step lets one of them look at one object, or lets the
- * news of one resource through; the test does in between what it likes. Then the weather turns, and they must come to
+ * news of one resource through; the test does in between what it likes. Then the failures end, and they must come to
  * an end.
  */
 final class Storm implements AutoCloseable {
@@ -43,7 +43,7 @@ final class Storm implements AutoCloseable {
   private final InformerPool pool;
   private final SplittableRandom random;
   private final List<Function<ControllerContext, Controller>> makers = new ArrayList<>();
-  private final List<ManualControlLoop> desks = new ArrayList<>();
+  private final List<ManualControlLoop> loops = new ArrayList<>();
   private Informers informers;
   private volatile Duration passed = Duration.ZERO;
 
@@ -71,7 +71,7 @@ final class Storm implements AutoCloseable {
   void outage(Duration length) {
     var before = informers;
     informers = pool.open();
-    desks.clear();
+    loops.clear();
     passed = passed.plus(length);
     makers.forEach(this::start);
     before.close();
@@ -91,9 +91,9 @@ final class Storm implements AutoCloseable {
   private void start(Function<ControllerContext, Controller> make) {
     var context = new ControllerContext(client, informers, EventRecorder.NONE, this::now, random.split());
     var controller = make.apply(context);
-    var desk = new ManualControlLoop(controller, informers);
-    controller.watch(desk);
-    desks.add(desk);
+    var loop = new ManualControlLoop(controller, informers);
+    controller.watch(loop);
+    loops.add(loop);
   }
 
   int lostCreations() {
@@ -106,18 +106,18 @@ final class Storm implements AutoCloseable {
     if (!held.isEmpty() && random.nextInt(3) == 0) {
       bring(held.get(random.nextInt(held.size())));
     } else {
-      desks.get(random.nextInt(desks.size())).serveAny(random);
+      loops.get(random.nextInt(loops.size())).serveAny(random);
     }
   }
 
-  /** The weather is fine again: whatever controllers want to do is done until it holds; {@code world} does the rest. */
+  /** The failures are over: whatever controllers want to do is done until it holds; {@code world} does the rest. */
   void calm(String goal, Runnable world, BooleanSupplier holds) throws InterruptedException {
     client.calm();
     for (int round = 0; round < ROUNDS_MAX; round++) {
       hearAll();
       boolean idle = true;
-      for (var desk : desks) {
-        idle &= !desk.serveAll();
+      for (var loop : loops) {
+        idle &= !loop.serveAll();
       }
       if (holds.getAsBoolean()) {
         return;
@@ -125,7 +125,7 @@ final class Storm implements AutoCloseable {
       world.run();
       if (idle) {
         passed = passed.plus(LONG);
-        desks.forEach(ManualControlLoop::timeHasPassed);
+        loops.forEach(ManualControlLoop::timeHasPassed);
       }
     }
     assertTrue(holds.getAsBoolean(), () -> "never came to be: " + goal);

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever goes wrong on the way, sets of pods keep to their numbers, and end as they are wished. */
+/** Whatever goes wrong on the way, sets of pods keep to their numbers, and end as desired. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class StormTest {
   private static final int STEPS = 250;

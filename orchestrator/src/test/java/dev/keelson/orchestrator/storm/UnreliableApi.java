@@ -54,14 +54,14 @@ final class UnreliableApi implements ApiClient {
         lost.incrementAndGet();
         throw lost("answer");
       }
-      case 2 -> throw Refusals.internal("weather");
-      case 3 -> throw Refusals.tooManyRequests("weather", 1);
+      case 2 -> throw Refusals.internal("transient");
+      case 3 -> throw Refusals.tooManyRequests("transient", 1);
       default -> request.get();
     };
   }
 
   private static Unreachable lost(String what) {
-    return new Unreachable("the " + what + " was lost", new IOException("weather"));
+    return new Unreachable("the " + what + " was lost", new IOException("transient"));
   }
 
   @Override

@@ -27,7 +27,7 @@ public final class Leadership {
   private final AtomicLong changes = new AtomicLong();
   private LongPredicate connected = _ -> true;
   private MemberRole memberRole = new MemberRole.Leaderless(0);
-  private long leaderTold;
+  private long leaderAnnounced;
   private long leaderKnownSinceNanos;
 
   public Leadership(
@@ -41,11 +41,11 @@ public final class Leadership {
   }
 
   /**
-   * Must be called before the first review: {@code organ} is called for every later change, on the loop, in the order
-   * of registration.
+   * Must be called before the first review: {@code observer} is called for every later change, on the loop, in the
+   * order of registration.
    */
-  public void addListener(Consumer<MemberRole> organ) {
-    parts.add(organ);
+  public void addListener(Consumer<MemberRole> observer) {
+    parts.add(observer);
   }
 
   /** Before the first review: how to find out whether a member can be reached. */
@@ -79,7 +79,7 @@ public final class Leadership {
     if (now instanceof MemberRole.Leading(long term)) {
       listener.elected(term);
     }
-    parts.forEach(organ -> organ.accept(now));
+    parts.forEach(observer -> observer.accept(now));
   }
 
   /** The replica stops: it leads no more. */
@@ -109,14 +109,15 @@ public final class Leadership {
   }
 
   private void notifyOfLeader(long leader, long selfId) {
-    if (leader == leaderTold) {
+    if (leader == leaderAnnounced) {
       return;
     }
     if (leader == selfId) {
       LOG.info("{} became leader at term {}", Long.toHexString(selfId), memberRole.term());
     }
-    LOG.info("raft.node: {} {} at term {}", Long.toHexString(selfId), change(leaderTold, leader), memberRole.term());
-    leaderTold = leader;
+    LOG.info("raft.node: {} {} at term {}",
+        Long.toHexString(selfId), change(leaderAnnounced, leader), memberRole.term());
+    leaderAnnounced = leader;
     if (leader != 0) {
       leaderKnownSinceNanos = time.monotonicNanos();
       changes.incrementAndGet();

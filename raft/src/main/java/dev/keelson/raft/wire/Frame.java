@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
  */
 record Frame(Kind kind, long call, int method, Bytes payload) {
   /** Used instead of a call id for messages without a response. */
-  static final long TOLD = 0;
+  static final long ONE_WAY = 0;
 
   private static final int LENGTH_BYTES = 4;
   private static final int HEAD_BYTES = 1 + 8;

@@ -74,12 +74,13 @@ public final class Link {
   }
 
   /** Sends a message without a response, if there is a connection. Any thread. */
-  public void tell(Method method, Payload message) {
+  public void sendOneWay(Method method, Payload message) {
     loop.post(() -> {
       Channel up = channel.get();
       if (state.get() == State.UP && up != null) {
         traffic.sent(hello.to(), message.size());
-        ChannelFuture _ = up.writeAndFlush(Frame.request(up.alloc(), Frame.TOLD, method, message), up.voidPromise());
+        ChannelFuture _ =
+          up.writeAndFlush(Frame.request(up.alloc(), Frame.ONE_WAY, method, message), up.voidPromise());
       }
     });
   }

@@ -256,7 +256,7 @@ public final class PeerListener {
       long call = frame.call(); // the frame itself would stay in memory until the answer
       CompletableFuture<Payload> _ = handler.handle(frame.payload().array())
           .whenComplete((answer, refused) -> {
-            if (call == Frame.TOLD) {
+            if (call == Frame.ONE_WAY) {
               return;
             }
             if (answer != null) {

@@ -54,7 +54,7 @@ class LinkTest {
   private final NettyLoop loop = NettyLoop.start("link-test", faults::add);
   private final ReservedPorts ports = new ReservedPorts();
   private InetSocketAddress address = new InetSocketAddress(0);
-  private PeerListener door = door(CLUSTER);
+  private PeerListener server = server(CLUSTER);
   private Links links = links(Duration.ofSeconds(20));
 
   @BeforeEach
@@ -66,7 +66,7 @@ class LinkTest {
   @AfterEach
   void close() {
     links.close();
-    door.close();
+    server.close();
     loop.close();
     ports.close();
     assertEquals(List.of(), faults);
@@ -75,7 +75,7 @@ class LinkTest {
   @Test
   void answers_find_their_calls_whatever_order_they_come_in() throws Exception {
     List<CompletableFuture<Payload>> held = new ArrayList<>();
-    door.on(Method.ASK, request -> {
+    server.on(Method.ASK, request -> {
       CompletableFuture<Payload> answer = new CompletableFuture<>();
       held.add(answer);
       if (held.size() == 3) {
@@ -85,7 +85,7 @@ class LinkTest {
       }
       return answer;
     });
-    door.open(List.of(address));
+    server.open(List.of(address));
     List<CompletableFuture<byte[]>> calls = List.of(ask("a"), ask("b"), ask("c"));
     for (int i = 0; i < 3; i++) {
       assertArrayEquals(new byte[] {(byte) i}, calls.get(i).get());
@@ -95,11 +95,11 @@ class LinkTest {
   @Test
   void requests_are_heard_in_the_order_in_which_they_were_made() throws Exception {
     List<Integer> heard = new ArrayList<>();
-    door.on(Method.FORWARD, request -> {
+    server.on(Method.FORWARD, request -> {
       heard.add(ByteBuffer.wrap(request).getInt());
       return CompletableFuture.completedFuture(Payload.of(new byte[0]));
     });
-    door.open(List.of(address));
+    server.open(List.of(address));
     List<CompletableFuture<byte[]>> calls = new ArrayList<>();
     List<Integer> made = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {
@@ -114,8 +114,8 @@ class LinkTest {
 
   @Test
   void a_no_comes_with_its_reason() throws Exception {
-    door.on(Method.ASK, _ -> CompletableFuture.failedFuture(new IllegalStateException("not today")));
-    door.open(List.of(address));
+    server.on(Method.ASK, _ -> CompletableFuture.failedFuture(new IllegalStateException("not today")));
+    server.open(List.of(address));
     assertEquals("not today", failure(ask("?")).getMessage());
     assertEquals("no READ_INDEX here", failure(links.call(CALLED, Method.READ_INDEX, new byte[0])).getMessage());
   }
@@ -128,8 +128,8 @@ class LinkTest {
     onLoop(links::reconnect);
     assertArrayEquals("hello".getBytes(UTF_8), ask("hello").get());
     assertFalse(links.to(CALLED).isDown());
-    door.close();
-    door = door(CLUSTER);
+    server.close();
+    server = server(CLUSTER);
     failure(ask("gone"));
     echo();
     onLoop(links::reconnect);
@@ -153,9 +153,9 @@ class LinkTest {
   @Test
   void what_is_not_answered_in_time_fails_alone() throws Exception {
     links = links(Duration.ofMillis(1));
-    door.on(Method.ASK, _ -> new CompletableFuture<>());
-    door.on(Method.READ_INDEX, request -> CompletableFuture.completedFuture(Payload.of(request)));
-    door.open(List.of(address));
+    server.on(Method.ASK, _ -> new CompletableFuture<>());
+    server.on(Method.READ_INDEX, request -> CompletableFuture.completedFuture(Payload.of(request)));
+    server.open(List.of(address));
     CompletableFuture<byte[]> late = ask("?");
     while (!late.isDone()) {
       onLoop(_ -> links.sweep());
@@ -166,10 +166,10 @@ class LinkTest {
 
   @Test
   void a_connection_that_leaves_a_request_unanswered_is_given_up_with_all_its_calls() throws Exception {
-    door.on(Method.APPEND, _ -> new CompletableFuture<>());
-    door.on(Method.ASK, _ -> new CompletableFuture<>());
-    door.on(Method.READ_INDEX, request -> CompletableFuture.completedFuture(Payload.of(request)));
-    door.open(List.of(address));
+    server.on(Method.APPEND, _ -> new CompletableFuture<>());
+    server.on(Method.ASK, _ -> new CompletableFuture<>());
+    server.on(Method.READ_INDEX, request -> CompletableFuture.completedFuture(Payload.of(request)));
+    server.open(List.of(address));
     links.call(CALLED, Method.READ_INDEX, new byte[0]).get();
     CompletableFuture<byte[]> other = ask("?");
     CompletableFuture<byte[]> late =
@@ -178,8 +178,8 @@ class LinkTest {
       onLoop(_ -> links.sweep());
     }
     failure(other);
-    door.close();
-    door = door(CLUSTER);
+    server.close();
+    server = server(CLUSTER);
     echo();
     assertArrayEquals("new".getBytes(UTF_8), ask("new").get());
   }
@@ -188,9 +188,9 @@ class LinkTest {
   void a_connection_on_which_nobody_answers_a_probe_is_given_up() throws Exception {
     AtomicLong now = new AtomicLong();
     links = links(Duration.ofDays(1), now::get);
-    door.on(Method.PROBE, _ -> new CompletableFuture<>());
-    door.on(Method.ASK, _ -> new CompletableFuture<>());
-    door.open(List.of(address));
+    server.on(Method.PROBE, _ -> new CompletableFuture<>());
+    server.on(Method.ASK, _ -> new CompletableFuture<>());
+    server.open(List.of(address));
     CompletableFuture<byte[]> vote = ask("?");
     CompletableFuture<Void> probe = links.probe(CALLED);
     onLoop(_ -> { }); // both are on their way
@@ -203,11 +203,11 @@ class LinkTest {
   @Test
   void what_comes_late_on_a_connection_that_its_caller_gave_up_is_not_done() throws Exception {
     List<String> done = new ArrayList<>();
-    door.on(Method.FORWARD, request -> {
+    server.on(Method.FORWARD, request -> {
       done.add(new String(request, UTF_8));
       return CompletableFuture.completedFuture(Payload.of(request));
     });
-    door.open(List.of(address));
+    server.open(List.of(address));
     try (Socket first = new Socket(address.getAddress(), address.getPort());
         Socket second = new Socket(address.getAddress(), address.getPort())) {
       say(first, Frame.encode(UnpooledByteBufAllocator.DEFAULT, Frame.Kind.HELLO, 0,
@@ -227,14 +227,14 @@ class LinkTest {
 
   @Test
   void a_member_of_another_cluster_is_refused() throws Exception {
-    door = door(0xdead);
+    server = server(0xdead);
     echo();
     failure(ask("?"));
   }
 
   @Test
   void a_browser_is_shown_a_page() throws Exception {
-    door.show((method, path) -> CompletableFuture.completedFuture(
+    server.show((method, path) -> CompletableFuture.completedFuture(
         new PeerPages.Page("200 OK", Map.of("Content-Type", "text/plain"), Bytes.utf8(method + " " + path))));
     echo();
     try (Socket browser = new Socket(address.getAddress(), address.getPort())) {
@@ -250,7 +250,7 @@ class LinkTest {
     links.whenExpelled(() -> told.complete(null));
     echo();
     ask("as a member").get();
-    door.expel(Set.of(CALLER));
+    server.expel(Set.of(CALLER));
     failure(ask("as a stranger"));
     told.get();
   }
@@ -273,7 +273,7 @@ class LinkTest {
   void parts_come_no_faster_than_they_are_taken() throws Exception {
     int count = 200;
     AtomicInteger sent = new AtomicInteger();
-    door.onParts(Method.CHECKPOINT, (_, sink) -> Thread.ofVirtual().start(() -> {
+    server.onParts(Method.CHECKPOINT, (_, sink) -> Thread.ofVirtual().start(() -> {
       try {
         for (int i = 0; i < count; i++) {
           sink.put(new byte[PAYLOAD_BYTES_MAX / 4]);
@@ -284,7 +284,7 @@ class LinkTest {
         sink.fail(lost.toString());
       }
     }));
-    door.open(List.of(address));
+    server.open(List.of(address));
     Iterator<byte[]> parts = links.parts(CALLED, Method.CHECKPOINT, new byte[0]);
     int taken = 0;
     while (parts.hasNext()) {
@@ -297,8 +297,8 @@ class LinkTest {
 
   @Test
   void parts_that_break_off_end_in_a_failure() throws Exception {
-    door.onParts(Method.CHECKPOINT, (_, sink) -> sink.fail("another checkpoint is being sent"));
-    door.open(List.of(address));
+    server.onParts(Method.CHECKPOINT, (_, sink) -> sink.fail("another checkpoint is being sent"));
+    server.open(List.of(address));
     Iterator<byte[]> parts = links.parts(CALLED, Method.CHECKPOINT, new byte[0]);
     UncheckedIOException refused = assertThrows(UncheckedIOException.class, parts::hasNext);
     assertTrue(refused.toString().contains("another checkpoint is being sent"), refused.toString());
@@ -306,8 +306,8 @@ class LinkTest {
 
   @Test
   void parts_that_cease_to_come_end_in_a_failure() throws Exception {
-    door.onParts(Method.CHECKPOINT, (_, _) -> { });
-    door.open(List.of(address));
+    server.onParts(Method.CHECKPOINT, (_, _) -> { });
+    server.open(List.of(address));
     try (Parts parts = PartStream.open(new Hello(CLUSTER, CALLER, CALLED), Method.CHECKPOINT, new byte[0],
         URI.create("http://127.0.0.1:" + address.getPort()),
         new Dialer(loop, PAYLOAD_BYTES_MAX, Optional.empty()), Duration.ofMillis(1))) {
@@ -317,8 +317,8 @@ class LinkTest {
   }
 
   private void echo() throws IOException {
-    door.on(Method.ASK, request -> CompletableFuture.completedFuture(Payload.of(request)));
-    door.open(List.of(address));
+    server.on(Method.ASK, request -> CompletableFuture.completedFuture(Payload.of(request)));
+    server.open(List.of(address));
   }
 
   private CompletableFuture<byte[]> ask(String question) {
@@ -348,7 +348,7 @@ class LinkTest {
     frame.release();
   }
 
-  private PeerListener door(long cluster) {
+  private PeerListener server(long cluster) {
     return new PeerListener(loop, cluster, CALLED, PAYLOAD_BYTES_MAX, PeerListener.Admission.ALL, new PeerTraffic());
   }
 

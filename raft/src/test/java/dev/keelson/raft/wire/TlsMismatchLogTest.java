@@ -20,7 +20,7 @@ class TlsMismatchLogTest {
   private final List<String> said = new ArrayList<>();
   private final TlsMismatchLog trouble = new TlsMismatchLog(said::add);
 
-  private final class Ear extends ChannelInboundHandlerAdapter {
+  private final class Receiver extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
       trouble.broke(context, cause);
@@ -41,14 +41,14 @@ class TlsMismatchLogTest {
   void a_caller_without_tls_is_named_where_there_is_some() throws Exception {
     SSLEngine engine = SSLContext.getDefault().createSSLEngine();
     engine.setUseClientMode(false);
-    var secure = new EmbeddedChannel(new SslHandler(engine), new Ear());
+    var secure = new EmbeddedChannel(new SslHandler(engine), new Receiver());
     secure.writeInbound(Unpooled.wrappedBuffer(new byte[64]));
     assertTrue(said.getFirst().contains("speaks without TLS, and this member does not"), said.toString());
   }
 
   @Test
-  void certificates_that_do_not_fit_are_said_once_and_weather_never() {
-    var channel = new EmbeddedChannel(new Ear());
+  void certificates_that_do_not_fit_are_said_once_and_transient_failures_never() {
+    var channel = new EmbeddedChannel(new Receiver());
     channel.pipeline().fireExceptionCaught(new IOException("reset", new IOException("by peer")));
     assertEquals(List.of(), said);
     channel.pipeline().fireExceptionCaught(new IOException(new SSLHandshakeException("unknown authority")));

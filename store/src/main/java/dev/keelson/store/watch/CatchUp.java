@@ -93,7 +93,7 @@ final class CatchUp {
     Optional<EventBatch> batch = Optional.empty();
     for (Watcher watcher : watchers) {
       if (watcher.state().equals(new WatcherState.CatchingUp(from))) {
-        if (page.get().untold()) {
+        if (page.get().skipped()) {
           watcherRegistry.compacted(watcher, page.get().nextRevision());
         } else {
           batch = batch.isPresent() ? batch : batch(watcher.group.want, page.get());

@@ -38,7 +38,7 @@ final class ClientStream {
     return !full;
   }
 
-  boolean tellsProgress() {
+  boolean reportsProgress() {
     return !progressTimer.equals(Loop.Timer.NONE);
   }
 

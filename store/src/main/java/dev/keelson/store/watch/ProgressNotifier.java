@@ -34,7 +34,7 @@ final class ProgressNotifier {
 
   /** Makes sure that {@code tick} is called regularly if the stream has a watcher with progress notifications. */
   void watch(ClientStream stream, Runnable tick) {
-    if (!stream.tellsProgress() && stream.watchers.values().stream().anyMatch(watcher -> watcher.progress)) {
+    if (!stream.reportsProgress() && stream.watchers.values().stream().anyMatch(watcher -> watcher.progress)) {
       stream.progressTimer(loop.after(jittered(), tick));
     }
   }

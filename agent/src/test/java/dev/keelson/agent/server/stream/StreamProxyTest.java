@@ -45,7 +45,7 @@ final class StreamProxyTest {
 
   private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final FakeRuntime runtime = new FakeRuntime();
-  private final HttpServer door = HttpServer.open(
+  private final HttpServer server = HttpServer.open(
       ListenAddress.plain(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))), List.of(),
       call -> Thread.ofVirtual().start(() -> answer(call)), HttpServerLimits.DEFAULT, CallMetrics.NONE, Runnable::run);
 
@@ -54,7 +54,7 @@ final class StreamProxyTest {
   @AfterEach
   void end() throws IOException {
     client.shutdownNow();
-    door.close();
+    server.close();
     runtime.close();
   }
 
@@ -111,7 +111,7 @@ final class StreamProxyTest {
   }
 
   private int port() {
-    return door.addresses().getFirst().getPort();
+    return server.addresses().getFirst().getPort();
   }
 
   /** The first byte says which channel. */

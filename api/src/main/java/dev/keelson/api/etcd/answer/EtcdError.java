@@ -24,7 +24,7 @@ public enum EtcdError {
   FUTURE_REVISION(Status.Code.OUT_OF_RANGE, "mvcc: required revision is a future revision"),
   /** Ours, as the two behind it: etcd takes the memory that it needs. */
   ANSWER_TOO_LONG(Status.Code.RESOURCE_EXHAUSTED, "answer does not fit into memory: ask for fewer keys"),
-  DONE_UNTOLD(Status.Code.RESOURCE_EXHAUSTED,
+  DONE_UNANSWERED(Status.Code.RESOURCE_EXHAUSTED,
       "request has been done, but its answer does not fit into memory: ask for fewer keys, or not for their values"),
   TOO_MUCH_TO_SORT(Status.Code.RESOURCE_EXHAUSTED,
       "too many keys to sort in memory: ask with a limit, or in ascending order of the keys"),

@@ -28,7 +28,7 @@ class ErrorsTest {
   }
 
   @Test
-  void weather_wrapped_by_a_future_is_recognised() {
+  void a_transient_failure_wrapped_by_a_future_is_recognised() {
     var transientFailure = new CompletionException(new ReplicationException(Kind.TIMED_OUT_CONNECTION_LOST, "x"));
 
     assertStatus(Status.Code.UNAVAILABLE, "etcdserver: request timed out, possibly due to connection lost",

@@ -36,7 +36,7 @@ public final class CapturedCall<Q, A> extends ServerCall<Q, A> {
     return new CapturedCall<>(service, method, headers);
   }
 
-  /** The client sends; a service that did not ask for it yet has it wrong, because the door would keep it. */
+  /** The client sends; a service that did not ask for it yet has it wrong, because the server would keep it. */
   public void receive(Q request) {
     if (requested == 0) {
       throw new AssertionError("the service does not read now");

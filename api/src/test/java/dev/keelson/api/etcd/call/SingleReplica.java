@@ -22,14 +22,14 @@ public final class SingleReplica extends ReplicaWithoutPeers {
   private static final long ID = 8;
 
   private final Applier applier;
-  private final LeaderQueries desk;
+  private final LeaderQueries queries;
   private final List<Command> proposed = new ArrayList<>();
   private long index;
   private boolean leads = true;
 
-  public SingleReplica(Applier applier, LeaderQueries desk) {
+  public SingleReplica(Applier applier, LeaderQueries queries) {
     this.applier = applier;
-    this.desk = desk;
+    this.queries = queries;
   }
 
   public void leads(boolean does) {
@@ -62,7 +62,7 @@ public final class SingleReplica extends ReplicaWithoutPeers {
 
   @Override
   public CompletableFuture<byte[]> askLeader(byte[] question, Duration timeout) {
-    return whileLeading(() -> desk.answer(question));
+    return whileLeading(() -> queries.answer(question));
   }
 
   @Override

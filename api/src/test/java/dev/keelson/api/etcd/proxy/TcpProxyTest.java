@@ -50,10 +50,10 @@ final class TcpProxyTest {
 
   /** Answers one octet with a sentence, and hangs up. */
   private static ServerSocket greeting(String name) throws IOException {
-    var door = listen();
+    var listening = listen();
     Thread.ofVirtual().start(() -> {
-      while (!door.isClosed()) {
-        try (var client = door.accept()) {
+      while (!listening.isClosed()) {
+        try (var client = listening.accept()) {
           var said = name + " heard " + (char) client.getInputStream().read();
           client.getOutputStream().write(said.getBytes(US_ASCII));
         } catch (IOException closed) {
@@ -61,6 +61,6 @@ final class TcpProxyTest {
         }
       }
     });
-    return door;
+    return listening;
   }
 }

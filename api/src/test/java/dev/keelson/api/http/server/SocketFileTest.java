@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The door as a file. */
+/** The server as a file. */
 @Timeout(30)
 class SocketFileTest {
   @TempDir private Path directory;
@@ -30,9 +30,9 @@ class SocketFileTest {
   @Test
   void clients_connect_by_the_file_until_the_server_ends() throws Exception {
     var file = directory.resolve("localhost:2379");
-    try (var door = open(file)) {
+    try (var listener = open(file)) {
       assertEquals("GET /a http true", ask(file));
-      assertEquals(List.of(), door.addresses());
+      assertEquals(List.of(), listener.addresses());
     }
     assertFalse(Files.exists(file));
   }
@@ -92,8 +92,8 @@ class SocketFileTest {
   }
 
   private static HttpServer open(Path file) throws IOException {
-    var entrance = ListenAddress.plain(UnixDomainSocketAddress.of(file));
-    return HttpServer.open(List.of(entrance), List.of(), SocketFileTest::answer, HttpServerLimits.DEFAULT,
+    var listener = ListenAddress.plain(UnixDomainSocketAddress.of(file));
+    return HttpServer.open(List.of(listener), List.of(), SocketFileTest::answer, HttpServerLimits.DEFAULT,
         CallMetrics.NONE, Runnable::run);
   }
 

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The door behind TLS. */
+/** The server behind TLS. */
 @Timeout(30)
 class TlsTest {
   private static final String REQUEST = "GET /a HTTP/1.1\r\nHost: localhost\r\n\r\n";
@@ -65,8 +65,8 @@ class TlsTest {
   @ParameterizedTest
   @EnumSource(Version.class)
   void both_versions_of_http_come_in(Version version) throws Exception {
-    try (var door = open(server.tls()); var http = http(version, Keys.anonymous(server))) {
-      var answer = send(http, door, "/a");
+    try (var listener = open(server.tls()); var http = http(version, Keys.anonymous(server))) {
+      var answer = send(http, listener, "/a");
       assertEquals(version, answer.version());
       assertEquals("GET https [] true", answer.body());
     }
@@ -75,27 +75,27 @@ class TlsTest {
   @ParameterizedTest
   @EnumSource(Version.class)
   void a_certificate_that_the_client_shows_is_handed_on_whoever_signed_it(Version version) throws Exception {
-    try (var door = open(server.tls()); var http = http(version, client.calling(server))) {
-      assertEquals("GET https [CN=client] true", send(http, door, "/a").body());
+    try (var listener = open(server.tls()); var http = http(version, client.calling(server))) {
+      assertEquals("GET https [CN=client] true", send(http, listener, "/a").body());
     }
   }
 
   @ParameterizedTest
   @EnumSource(Version.class)
   void a_header_of_the_answer_may_come_twice(Version version) throws Exception {
-    try (var door = open(server.tls()); var http = http(version, Keys.anonymous(server))) {
+    try (var listener = open(server.tls()); var http = http(version, Keys.anonymous(server))) {
       assertEquals(
-          List.of("299 - \"one\"", "299 - \"two\""), send(http, door, "/a").headers().allValues("warning"));
+          List.of("299 - \"one\"", "299 - \"two\""), send(http, listener, "/a").headers().allValues("warning"));
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
   void a_session_that_is_resumed_remembers_the_certificate(String protocol) throws Exception {
-    try (var door = open(server.tls())) {
+    try (var listener = open(server.tls())) {
       var context = client.calling(server);
-      var first = exchange(door, context, protocol);
-      var second = exchange(door, context, protocol);
+      var first = exchange(listener, context, protocol);
+      var second = exchange(listener, context, protocol);
       assertEquals(first.getCreationTime(), second.getCreationTime(), "resumed");
     }
   }
@@ -104,22 +104,22 @@ class TlsTest {
   @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
   void an_operators_key_may_be_rsa(String protocol) throws Exception {
     var rsa = Keys.make(directory, "rsa-" + protocol, "RSA", "-keysize", "2048");
-    try (var door = open(rsa.tls())) {
-      assertEquals(rsa.certificate(), exchange(door, Keys.anonymous(rsa), protocol).getPeerCertificates()[0]);
+    try (var listener = open(rsa.tls())) {
+      assertEquals(rsa.certificate(), exchange(listener, Keys.anonymous(rsa), protocol).getPeerCertificates()[0]);
     }
   }
 
   @Test
   void old_tls_is_refused() throws Exception {
-    try (var door = open(server.tls())) {
+    try (var listener = open(server.tls())) {
       var context = Keys.anonymous(server);
-      assertThrows(SSLException.class, () -> exchange(door, context, "TLSv1.1"));
+      assertThrows(SSLException.class, () -> exchange(listener, context, "TLSv1.1"));
     }
   }
 
   @Test
   void who_speaks_plainly_is_told_so() throws Exception {
-    try (var door = open(server.tls()); var wire = new Wire(door.addresses().getFirst())) {
+    try (var listener = open(server.tls()); var wire = new Wire(listener.addresses().getFirst())) {
       assertEquals(
           "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n",
           wire.send(REQUEST).readAll());
@@ -131,9 +131,9 @@ class TlsTest {
   void one_address_may_take_tls_and_plain_text(Version version) throws Exception {
     var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     var both = ListenAddress.plain(any).and(ListenAddress.secure(any, server.tls()));
-    try (var door = open(both, HttpServerLimits.DEFAULT); var http = http(version, Keys.anonymous(server))) {
-      assertEquals("GET https [] true", send(http, door, "/a").body());
-      var plain = URI.create("http://localhost:" + door.addresses().getFirst().getPort() + "/a");
+    try (var listener = open(both, HttpServerLimits.DEFAULT); var http = http(version, Keys.anonymous(server))) {
+      assertEquals("GET https [] true", send(http, listener, "/a").body());
+      var plain = URI.create("http://localhost:" + listener.addresses().getFirst().getPort() + "/a");
       assertEquals("GET http [] true",
           http.send(HttpRequest.newBuilder(plain).build(), BodyHandlers.ofString()).body());
     }
@@ -145,7 +145,7 @@ class TlsTest {
     var hasty = new HttpServerLimits(1, limits.messageBytesMax(), limits.bodyBytesMax(), 100, 1 << 20,
         limits.pingIntervalMin(), limits.keepAliveInterval(), limits.keepAliveTimeout(), Duration.ofSeconds(2),
         limits.totals());
-    try (var door = open(server.tls(), hasty); var wire = new Wire(door.addresses().getFirst())) {
+    try (var listener = open(server.tls(), hasty); var wire = new Wire(listener.addresses().getFirst())) {
       wire.send("\26\3\1\1\0\1");
       assertEquals("", wire.readAll());
     }
@@ -154,9 +154,9 @@ class TlsTest {
   @Test
   void a_new_identity_is_shown_from_then_on() throws Exception {
     var tls = server.tls();
-    try (var door = open(tls)) {
+    try (var listener = open(tls)) {
       tls.replace(client.key(), List.of(client.certificate()), List.of());
-      var shown = exchange(door, Keys.anonymous(client), "TLSv1.3").getPeerCertificates();
+      var shown = exchange(listener, Keys.anonymous(client), "TLSv1.3").getPeerCertificates();
       assertEquals(client.certificate(), shown[0]);
     }
   }
@@ -174,22 +174,22 @@ class TlsTest {
     return open(ListenAddress.secure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls), limits);
   }
 
-  private HttpServer open(ListenAddress entrance, HttpServerLimits limits) throws IOException {
-    return HttpServer.open(List.of(entrance), List.of(), handler, limits, CallMetrics.NONE, Runnable::run);
+  private HttpServer open(ListenAddress listener, HttpServerLimits limits) throws IOException {
+    return HttpServer.open(List.of(listener), List.of(), handler, limits, CallMetrics.NONE, Runnable::run);
   }
 
   private static HttpClient http(Version version, SSLContext context) {
     return HttpClient.newBuilder().version(version).sslContext(context).build();
   }
 
-  private static HttpResponse<String> send(HttpClient http, HttpServer door, String path) throws Exception {
-    var uri = URI.create("https://localhost:" + door.addresses().getFirst().getPort() + path);
+  private static HttpResponse<String> send(HttpClient http, HttpServer listener, String path) throws Exception {
+    var uri = URI.create("https://localhost:" + listener.addresses().getFirst().getPort() + path);
     return http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
   }
 
   /** One request on a connection of its own. */
-  private static SSLSession exchange(HttpServer door, SSLContext context, String protocol) throws IOException {
-    var to = door.addresses().getFirst();
+  private static SSLSession exchange(HttpServer listener, SSLContext context, String protocol) throws IOException {
+    var to = listener.addresses().getFirst();
     try (var plain = new Socket(to.getAddress(), to.getPort());
         var socket = (SSLSocket) context.getSocketFactory().createSocket(plain, "localhost", to.getPort(), true)) {
       socket.setEnabledProtocols(new String[] {protocol});

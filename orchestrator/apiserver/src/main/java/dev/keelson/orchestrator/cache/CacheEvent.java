@@ -38,7 +38,7 @@ final class CacheEvent {
   }
 
   /** Whether a watcher that has received everything up to {@code after} needs another revision for this event. */
-  boolean isToldBefore(long after) {
+  boolean isDeliveredBefore(long after) {
     return receivedRevision < after;
   }
 

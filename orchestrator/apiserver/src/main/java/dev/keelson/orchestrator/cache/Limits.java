@@ -49,7 +49,7 @@ final class Limits {
   static final Duration NOTIFY_INTERVAL_MAX = Duration.ofMillis(100);
 
   /** Up to this number of watchers, events are delivered immediately. */
-  static final int TOLD_AT_ONCE_MAX = 64;
+  static final int NOTIFIED_AT_ONCE_MAX = 64;
 
   /** About once a minute, as kube-apiserver. */
   static final Duration BOOKMARK_INTERVAL = Duration.ofSeconds(60);
@@ -61,7 +61,9 @@ final class Limits {
 
   /** How long events are collected after some that concerned so many watchers. */
   static Duration notifyInterval(long watchers) {
-    Duration fair = watchers <= TOLD_AT_ONCE_MAX ? Duration.ZERO : NOTIFY_INTERVAL_PER_WATCHER.multipliedBy(watchers);
+    Duration fair = watchers <= NOTIFIED_AT_ONCE_MAX
+        ? Duration.ZERO
+        : NOTIFY_INTERVAL_PER_WATCHER.multipliedBy(watchers);
     return fair.compareTo(NOTIFY_INTERVAL_MAX) > 0 ? NOTIFY_INTERVAL_MAX : fair;
   }
 }

@@ -56,7 +56,7 @@ final class WatcherPosition {
       return Optional.empty();
     }
     Optional<Change> change = event.seenBy(selection);
-    return event.isToldBefore(after) ? change.map(shown -> shown.notBefore(after)) : change;
+    return event.isDeliveredBefore(after) ? change.map(shown -> shown.notBefore(after)) : change;
   }
 
   /** Waits for an event that is wanted, for {@link #close}, or until patience ends. */

@@ -92,7 +92,7 @@ class AllocationPropertiesTest {
         stored.put("s" + step, service);
         allocation.keep();
       }
-    } catch (Refusal | FakeLedger.WeatherException expected) {
+    } catch (Refusal | FakeLedger.TransientException expected) {
       assertNothingIsShared();
     }
   }

@@ -12,8 +12,8 @@ final class FakeLedger implements Ledger {
   private BooleanSupplier fault = () -> false;
   private int revision;
 
-  /** Weather: the outcome is unknown to the caller. */
-  static final class WeatherException extends RuntimeException {
+  /** A transient failure: the outcome is unknown to the caller. */
+  static final class TransientException extends RuntimeException {
     private static final long serialVersionUID = 1;
   }
 
@@ -84,7 +84,7 @@ final class FakeLedger implements Ledger {
 
   private void strike() {
     if (fault.getAsBoolean()) {
-      throw new WeatherException();
+      throw new TransientException();
     }
   }
 }

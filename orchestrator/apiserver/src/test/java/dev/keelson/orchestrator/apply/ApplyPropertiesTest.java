@@ -99,7 +99,7 @@ final class ApplyPropertiesTest {
   }
 
   @Property(tries = 1)
-  void a_wish_nested_too_deeply_is_refused() {
+  void a_configuration_nested_too_deeply_is_refused() {
     var deep = "{spec:".repeat(900) + "1" + "}".repeat(900);
     assertThrows(Refusal.class, () -> new Objects("v1", "Pod").apply("a", deep));
   }

@@ -107,7 +107,7 @@ final class ApplyTest {
     assertEquals("[z:A@00{f:data:{f:a:}}, before-first-apply:U@00{f:data:{.:,f:a:,f:b:}}]", map.managers());
   }
 
-  /** Letters are names of containers: live, wished, merged. */
+  /** Letters are names of containers: live, applied, merged. */
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       abc  | c   | abc
@@ -119,7 +119,7 @@ final class ApplyTest {
       ab   | xby | axby
       abcd | cxa | bcdxa
       """)
-  void wished_items_keep_their_order_and_live_ones_theirs(String live, String desired, String merged) {
+  void applied_items_keep_their_order_and_live_ones_theirs(String live, String desired, String merged) {
     pod.update("u", "{spec:{containers:" + containers(live) + "}}")
         .apply("a", "{spec:{containers:" + containers(desired) + "}}");
     assertEquals(containers(merged).replace('\'', '"').replace("name", "\"name\"").replace(" ", ""),
@@ -226,7 +226,7 @@ final class ApplyTest {
       {metadata:{finalizers:['a', null]}} | T .metadata.finalizers: element 1: associative list without keys has an \
         element that's an explicit null
       """)
-  void a_wish_that_is_not_of_its_shape_is_a_bad_request(String desired, String message) {
+  void a_configuration_that_is_not_of_its_shape_is_a_bad_request(String desired, String message) {
     var refusal = assertThrows(Refusal.class, () -> pod.apply("a", desired));
     assertEquals(400, refusal.code());
     var expected = message.startsWith("T ")
@@ -236,7 +236,7 @@ final class ApplyTest {
   }
 
   @Test
-  void a_wish_of_another_kind_is_a_bad_request() {
+  void a_configuration_of_another_kind_is_a_bad_request() {
     var refusal = assertThrows(Refusal.class, () -> pod.applied(
         new Writer("a", "v1", ""), map.complete("{}"), false));
     assertEquals("invalid object type: /v1, Kind=ConfigMap", refusal.text());

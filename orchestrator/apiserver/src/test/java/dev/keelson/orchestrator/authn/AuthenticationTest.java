@@ -64,24 +64,24 @@ class AuthenticationTest {
 
   @Test
   void certificates_that_prove_nothing_are_refused() {
-    var door = at(NOW, true);
+    var authentication = at(NOW, true);
     var stranger = client(theirs, "mia", List.of(), Duration.ofHours(1)).certificate();
-    assertThrows(Refusal.class, () -> door.authenticate(FakeCall.with().showing(stranger)));
+    assertThrows(Refusal.class, () -> authentication.authenticate(FakeCall.with().showing(stranger)));
     assertThrows(Refusal.class,
-        () -> door.authenticate(FakeCall.with().showing(ours.serving().certificate())), "not for clients");
+        () -> authentication.authenticate(FakeCall.with().showing(ours.serving().certificate())), "not for clients");
     var self = theirs.signer().orElseThrow().certificate();
-    assertThrows(Refusal.class, () -> door.authenticate(FakeCall.with().showing(self)));
+    assertThrows(Refusal.class, () -> authentication.authenticate(FakeCall.with().showing(self)));
   }
 
   @Test
   void a_certificate_that_was_good_ends_on_time() {
     var mia = client(ours, "mia", List.of(), Duration.ofHours(1)).certificate();
     var time = new Instant[] {NOW};
-    var door = new Authentication(NO_PROXY, new ClientCertificates(ours.clientAuthorities(), () -> time[0]),
+    var authentication = new Authentication(NO_PROXY, new ClientCertificates(ours.clientAuthorities(), () -> time[0]),
         new Tokens(List.of()), List.of("api"), true);
-    assertEquals("mia", door.authenticate(FakeCall.with().showing(mia)).name());
+    assertEquals("mia", authentication.authenticate(FakeCall.with().showing(mia)).name());
     time[0] = NOW.plus(Duration.ofMinutes(61));
-    assertThrows(Refusal.class, () -> door.authenticate(FakeCall.with().showing(mia)));
+    assertThrows(Refusal.class, () -> authentication.authenticate(FakeCall.with().showing(mia)));
   }
 
   @ParameterizedTest
@@ -147,22 +147,23 @@ class AuthenticationTest {
   @Test
   void a_front_proxy_names_users_and_nobody_else_does() {
     var proxies = new ClientCertificates(theirs.clientAuthorities(), InstantSource.fixed(NOW));
-    var door = new Authentication(new FrontProxyUsers(proxies, ProxyHeaders.USUAL),
+    var authentication = new Authentication(new FrontProxyUsers(proxies, ProxyHeaders.USUAL),
         new ClientCertificates(ours.clientAuthorities(), InstantSource.fixed(NOW)), new Tokens(List.of()),
         List.of("api"), true);
     var headers = new String[] {"X-Remote-User", "jane", "X-Remote-Group", "dev", "X-Remote-Group", "ops",
         "X-Remote-Extra-Acme.com%2Fproject", "x"};
     var proxy = client(theirs, "front-proxy-client", List.of(), Duration.ofHours(1)).certificate();
     assertEquals(new User("jane", "", List.of("dev", "ops", "system:authenticated"),
-        Map.of("acme.com/project", List.of("x"))), door.authenticate(FakeCall.with(headers).showing(proxy)));
+        Map.of("acme.com/project", List.of("x"))), authentication.authenticate(FakeCall.with(headers).showing(proxy)));
     var octets = "J\u00c3\u00bcrgen"; // in UTF-8, as it comes from a connection
-    assertEquals("J\u00fcrgen", door.authenticate(FakeCall.with("X-Remote-User", octets).showing(proxy)).name());
+    assertEquals("J\u00fcrgen",
+        authentication.authenticate(FakeCall.with("X-Remote-User", octets).showing(proxy)).name());
     assertEquals("J\u00fcrgen", Impersonation.of(FakeCall.with("Impersonate-User", octets)).orElseThrow().name());
     var mia = client(ours, "mia", List.of(), Duration.ofHours(1)).certificate();
-    assertEquals("mia", door.authenticate(FakeCall.with(headers).showing(mia)).name());
-    assertEquals(User.ANONYMOUS, door.authenticate(FakeCall.with(headers)));
+    assertEquals("mia", authentication.authenticate(FakeCall.with(headers).showing(mia)).name());
+    assertEquals(User.ANONYMOUS, authentication.authenticate(FakeCall.with(headers)));
     var other = client(theirs, "other", List.of(), Duration.ofHours(1)).certificate();
-    assertThrows(Refusal.class, () -> door.authenticate(FakeCall.with(headers).showing(other)));
-    assertThrows(Refusal.class, () -> door.authenticate(FakeCall.with().showing(proxy)), "it names nobody");
+    assertThrows(Refusal.class, () -> authentication.authenticate(FakeCall.with(headers).showing(other)));
+    assertThrows(Refusal.class, () -> authentication.authenticate(FakeCall.with().showing(proxy)), "it names nobody");
   }
 }

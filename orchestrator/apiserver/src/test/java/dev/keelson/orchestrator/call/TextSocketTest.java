@@ -32,15 +32,16 @@ import org.junit.jupiter.api.Timeout;
 class TextSocketTest {
   private final CompletableFuture<TextSocket> opened = new CompletableFuture<>();
   private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-  private final HttpServer door;
+  private final HttpServer server;
   private final WebSocket client;
 
   TextSocketTest() throws IOException {
     var here = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    door = HttpServer.open(ListenAddress.plain(List.of(here)), List.of(), this::serve, HttpServerLimits.DEFAULT,
+    server = HttpServer.open(ListenAddress.plain(List.of(here)), List.of(), this::serve, HttpServerLimits.DEFAULT,
         CallMetrics.NONE, Runnable::run);
     client = HttpClient.newHttpClient().newWebSocketBuilder()
-        .buildAsync(URI.create("ws://127.0.0.1:" + door.addresses().getFirst().getPort() + "/"), new Ears()).join();
+        .buildAsync(URI.create("ws://127.0.0.1:" + server.addresses().getFirst().getPort() + "/"), new Receiver())
+        .join();
   }
 
   private void serve(HttpCall call) {
@@ -50,7 +51,7 @@ class TextSocketTest {
   @AfterEach
   void close() {
     client.abort();
-    door.close();
+    server.close();
   }
 
   @Test
@@ -86,7 +87,7 @@ class TextSocketTest {
     return String.valueOf(heard.poll(20, TimeUnit.SECONDS));
   }
 
-  private final class Ears implements WebSocket.Listener {
+  private final class Receiver implements WebSocket.Listener {
     private final StringBuilder text = new StringBuilder();
 
     @Override

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.keelson.api.http.Header;
+import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.pki.CertificateForm;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -40,7 +41,7 @@ final class DialerTest {
   }
 
   private ClusterKeys keys() throws IOException {
-    return new PkiDirectory(directory, ISSUER, InstantSource.system())
+    return new PkiDirectory(TokenKeyFiles.in(directory), ISSUER, InstantSource.system())
         .ensure(KeyFlags.NONE, ServingNames.ofApiServer("localhost", List.of()));
   }
 
@@ -92,7 +93,7 @@ final class DialerTest {
   @Test
   void a_certificate_that_does_not_hold_is_refused_in_the_words_of_upstream() throws Exception {
     var keys = keys();
-    var strangers = new PkiDirectory(directory.resolve("strangers"), ISSUER, InstantSource.system())
+    var strangers = new PkiDirectory(TokenKeyFiles.in(directory.resolve("strangers")), ISSUER, InstantSource.system())
         .ensure(KeyFlags.NONE, ServingNames.ofApiServer("localhost", List.of()));
     var refused = "tls: failed to verify certificate: x509: ";
     try (var known = new TlsListener(keys.serving()); var strange = new TlsListener(strangers.serving());

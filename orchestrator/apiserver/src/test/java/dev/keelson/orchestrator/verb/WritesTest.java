@@ -138,7 +138,7 @@ final class WritesTest {
   }
 
   @Test
-  void generation_counts_changes_of_the_wish_and_not_of_labels_or_status() {
+  void generation_counts_changes_of_the_spec_and_not_of_labels_or_status() {
     bench.create(deployments, "{'metadata':{'name':'d'},'spec':{'replicas':1}}");
     var labelled = bench.update(write(deployments, "d", ""),
         "{'metadata':{'name':'d','namespace':'default','labels':{'a':'b'}},'spec':{'replicas':1}}", false);

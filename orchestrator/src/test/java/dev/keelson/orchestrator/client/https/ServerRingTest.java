@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pki.CertificateForm;
@@ -64,7 +65,7 @@ class ServerRingTest {
 
   /** Leads to a server, and swallows everything once it is cut. */
   private static final class Wire implements AutoCloseable {
-    private final ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final int server;
     private volatile boolean cut;
 
@@ -74,7 +75,7 @@ class ServerRingTest {
     }
 
     int port() {
-      return door.getLocalPort();
+      return socket.getLocalPort();
     }
 
     void cut() {
@@ -84,7 +85,7 @@ class ServerRingTest {
     private void serve() {
       try {
         while (true) {
-          var here = door.accept();
+          var here = socket.accept();
           var there = new Socket(InetAddress.getLoopbackAddress(), server);
           var _ = Thread.ofVirtual().start(() -> pass(here, there));
           var _ = Thread.ofVirtual().start(() -> pass(there, here));
@@ -109,7 +110,7 @@ class ServerRingTest {
 
     @Override
     public void close() throws IOException {
-      door.close();
+      socket.close();
     }
   }
 
@@ -117,7 +118,7 @@ class ServerRingTest {
     var clock = Clock.systemUTC();
     var admin = CertificateForm.client("kubernetes-admin", List.of("system:masters"), Duration.ofDays(1));
     var file = directory.resolve(name);
-    new PkiDirectory(directory, new Issuer(clock, new SecureRandom()), clock)
+    new PkiDirectory(TokenKeyFiles.in(directory), new Issuer(clock, new SecureRandom()), clock)
         .ensureKubeconfig(file, "https://127.0.0.1:" + port, api.keys(), admin);
     return file;
   }

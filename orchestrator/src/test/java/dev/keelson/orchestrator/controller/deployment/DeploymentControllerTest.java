@@ -141,7 +141,7 @@ final class DeploymentControllerTest {
     changes.await("rolled out", () -> isRolledOut("b"));
   }
 
-  /** Templates change in mid-rollout, pods vanish, others write: sizes stay in bounds, and the last wish comes true. */
+  /** Templates change in mid-rollout, pods vanish, others write: sizes stay in bounds, and the last spec is reached. */
   @Test
   void whatever_happens_the_last_template_is_rolled_out() throws InterruptedException {
     long seed = Long.getLong("seed", 20_261_121);

@@ -117,7 +117,7 @@ final class ReplicaControllerTest {
         pods.inNamespace("default").getFirst().at("/metadata/ownerReferences/0/kind").asText());
   }
 
-  /** Pods vanish, the wish changes, others write: there are never more pods than were ever wanted. */
+  /** Pods vanish, the spec changes, others write: there are never more pods than were ever wanted. */
   @Test
   void whatever_happens_the_number_comes_back() throws InterruptedException {
     long seed = Long.getLong("seed", 20_261_121);

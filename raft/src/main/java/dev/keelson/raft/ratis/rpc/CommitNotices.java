@@ -32,7 +32,7 @@ final class CommitNotices {
     try {
       AppendEntriesRequestProto request = appender.nextHeartbeat();
       if (request != null) {
-        link.tell(Method.APPEND, RaftMessages.payload(request));
+        link.sendOneWay(Method.APPEND, RaftMessages.payload(request));
       }
     } catch (RaftLogIOException | RuntimeException unreadable) {
       LOG.debug("{}: the commit is not told", appender, unreadable); // the log is closing

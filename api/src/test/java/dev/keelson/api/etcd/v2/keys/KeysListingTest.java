@@ -41,7 +41,7 @@ class KeysListingTest {
   private final DirectLoop loop = new DirectLoop();
   private final TreeHub hub = new TreeHub(loop);
   private Store store;
-  private TreeService desk;
+  private TreeService service;
 
   @BeforeEach
   void open() throws IOException {
@@ -49,7 +49,7 @@ class KeysListingTest {
     store = Store.open(directory.resolve("store"), StoreSettings.DEFAULT, news);
     var replica = new SingleReplica(store, _ -> CompletableFuture.completedFuture(new byte[0]));
     var reads = new Reads(replica, Duration.ofSeconds(1), Runnable::run);
-    desk = new TreeService(store.tree(), hub, replica, reads, Duration.ofSeconds(1), () -> NOW);
+    service = new TreeService(store.tree(), hub, replica, reads, Duration.ofSeconds(1), () -> NOW);
   }
 
   @AfterEach
@@ -87,13 +87,13 @@ class KeysListingTest {
     var client = new Client();
     client.takes = 0;
     TreeCursor cursor = cursor("/", true);
-    new KeysListing(desk, cursor, client).start();
+    new KeysListing(service, cursor, client).start();
     client.gone.orElseThrow().run();
     assertThrows(IllegalStateException.class, cursor::next);
   }
 
   private void set(String path, boolean dir, String value) {
-    desk.submit(new TreeCommand.Set(TreePath.key(path), dir, Bytes.utf8(value), desk.ttl(5))).join();
+    service.submit(new TreeCommand.Set(TreePath.key(path), dir, Bytes.utf8(value), service.ttl(5))).join();
   }
 
   private String held(String path, boolean recursive) {
@@ -116,7 +116,7 @@ class KeysListingTest {
     private boolean ended;
 
     String hears(String path, boolean recursive) {
-      new KeysListing(desk, cursor(path, recursive), this).start();
+      new KeysListing(service, cursor(path, recursive), this).start();
       assertTrue(ended);
       return pieces.stream().map(piece -> new String(piece, UTF_8)).collect(Collectors.joining());
     }

@@ -10,6 +10,11 @@ import java.util.List;
  */
 record NetworkView(Versions whole) implements Versions {
   @Override
+  public boolean hidesFields() {
+    return true;
+  }
+
+  @Override
   public ObjectNode toStored(ObjectNode object) {
     throw new IllegalStateException("a view of pods is for lists and watches");
   }

@@ -56,7 +56,7 @@ public record Served(Resource resource, Resource stored, Versions versions, Obje
 
   /** Whether what the cache has is not what the client is to see. */
   public boolean isConverted() {
-    return !resource.equals(stored) || versions instanceof NetworkView
+    return !resource.equals(stored) || versions.hidesFields()
         || stored.custom().filter(Custom::isConvertedElsewhere).isPresent();
   }
 

@@ -20,6 +20,11 @@ public interface Versions {
     return fromStored(other.toStored(object));
   }
 
+  /** Whether clients of the stored version, too, see something else than what is stored. */
+  default boolean hidesFields() {
+    return false;
+  }
+
   static Versions builtIn(Resource resource, Resource stored) {
     return new Versions() {
       @Override

@@ -92,7 +92,7 @@ public final class BinderController implements Controller {
       }
       case ClaimStep.Lose(var reason, var message) -> lose(claim, reason, message);
       case ClaimStep.Wait _ -> bindingWriter.phase(claim, "Pending", _ -> { });
-      case ClaimStep.Tell(var type, var reason, var message) -> {
+      case ClaimStep.Report(var type, var reason, var message) -> {
         bindingWriter.phase(claim, "Pending", _ -> { });
         events.record(claim, type, reason, message);
       }

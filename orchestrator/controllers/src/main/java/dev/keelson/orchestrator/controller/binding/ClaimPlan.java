@@ -65,11 +65,11 @@ final class ClaimPlan {
       return new ClaimStep.Bind(volume.get());
     }
     if (!view.isFree()) {
-      return new ClaimStep.Tell(EventType.WARNING, "FailedBinding",
+      return new ClaimStep.Report(EventType.WARNING, "FailedBinding",
           "volume \"" + view.name() + "\" already bound to a different claim.");
     }
     var mismatch = view.mismatch(claim);
-    return mismatch.isEmpty() ? new ClaimStep.Bind(volume.get()) : new ClaimStep.Tell(EventType.WARNING,
+    return mismatch.isEmpty() ? new ClaimStep.Bind(volume.get()) : new ClaimStep.Report(EventType.WARNING,
         "VolumeMismatch", "Cannot bind to requested volume \"" + view.name() + "\": " + mismatch);
   }
 
@@ -83,7 +83,7 @@ final class ClaimPlan {
     if (waitsForPod) {
       // The scheduler then chooses one of the existing volumes, and reserves it.
       return claim.selectedNode().isEmpty()
-          ? new ClaimStep.Tell(EventType.NORMAL, "WaitForFirstConsumer",
+          ? new ClaimStep.Report(EventType.NORMAL, "WaitForFirstConsumer",
               "waiting for first consumer to be created before binding")
           : provision();
     }
@@ -94,7 +94,7 @@ final class ClaimPlan {
   private ClaimStep provision() {
     var name = claim.storageClass();
     if (name.isEmpty()) {
-      return new ClaimStep.Tell(EventType.NORMAL, "FailedBinding",
+      return new ClaimStep.Report(EventType.NORMAL, "FailedBinding",
           "no persistent volumes available for this claim and no storage class is set");
     }
     if (storageClass.isEmpty()) {
@@ -107,6 +107,6 @@ final class ClaimPlan {
   }
 
   private static ClaimStep failed(String why) {
-    return new ClaimStep.Tell(EventType.WARNING, "ProvisioningFailed", why);
+    return new ClaimStep.Report(EventType.WARNING, "ProvisioningFailed", why);
   }
 }

@@ -9,7 +9,7 @@ sealed interface ClaimStep {
   record Wait() implements ClaimStep {}
 
   /** It stays without a volume, and an event tells the user why. */
-  record Tell(EventType type, String reason, String message) implements ClaimStep {}
+  record Report(EventType type, String reason, String message) implements ClaimStep {}
 
   /** It belongs together with this volume; whatever is not written of that yet is to be written. */
   record Bind(ObjectNode volume) implements ClaimStep {}

@@ -95,8 +95,8 @@ public final class CronJobController implements Controller {
 
   /** Whether a job can be started now if no other jobs are running than the known ones. */
   private static boolean mayStart(CronJob cronJob, List<ChildJob> cachedJobs, Instant now) {
-    var unheard = uids(ActiveJobs.missing(cronJob, cachedJobs).stream());
-    return CronPlan.of(cronJob, ActiveJobs.of(cronJob, cachedJobs, unheard), now).start().isPresent();
+    var unobserved = uids(ActiveJobs.missing(cronJob, cachedJobs).stream());
+    return CronPlan.of(cronJob, ActiveJobs.of(cronJob, cachedJobs, unobserved), now).start().isPresent();
   }
 
   private static Set<String> uids(Stream<JsonNode> references) {

@@ -19,9 +19,9 @@ final class DeploymentStatus {
     var status = deployment.path("status") instanceof ObjectNode last ? last.deepCopy() : deployment.objectNode();
     var reason = DeploymentConditions.reason(status, DeploymentConditions.PROGRESSING);
     boolean paused = deployment.path("spec").path("paused").asBoolean(false);
-    boolean toldPaused = reason.equals("DeploymentPaused");
+    boolean reportedPaused = reason.equals("DeploymentPaused");
     // A rollout that exceeded its deadline is reported as such, even if it is paused.
-    if (!Progress.isMeasured(deployment) || reason.equals(Progress.TIMED_OUT) || paused == toldPaused) {
+    if (!Progress.isMeasured(deployment) || reason.equals(Progress.TIMED_OUT) || paused == reportedPaused) {
       return status;
     }
     DeploymentConditions.put(status, paused

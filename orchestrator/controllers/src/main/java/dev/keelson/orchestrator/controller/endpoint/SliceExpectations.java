@@ -47,7 +47,7 @@ final class SliceExpectations {
   }
 
   /** Whether the cache contains everything that was written for this owner. */
-  boolean allHeard(ObjectKey owner) {
+  boolean allObserved(ObjectKey owner) {
     var echoes = byOwner.get(owner);
     if (echoes == null) {
       return true;

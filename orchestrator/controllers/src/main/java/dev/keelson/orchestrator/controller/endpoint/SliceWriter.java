@@ -46,7 +46,7 @@ final class SliceWriter {
   }
 
   boolean isUpToDate(ObjectKey service) {
-    return sliceExpectations.allHeard(service);
+    return sliceExpectations.allObserved(service);
   }
 
   void forget(ObjectKey service) {

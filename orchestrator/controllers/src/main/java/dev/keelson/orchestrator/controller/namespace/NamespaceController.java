@@ -35,18 +35,18 @@ public final class NamespaceController implements Controller {
   private final Indexer namespaces;
   private final Indexer pods;
   private final InstantSource clock;
-  private final Duration hearsay;
+  private final Duration settling;
 
   public NamespaceController(ControllerContext context) {
     this(context, HEARSAY);
   }
 
-  NamespaceController(ControllerContext context, Duration hearsay) {
+  NamespaceController(ControllerContext context, Duration settling) {
     this.client = context.client();
     this.namespaces = context.informers().of(ResourceTypes.NAMESPACES);
     this.pods = context.informers().of(ResourceTypes.PODS);
     this.clock = context.clock();
-    this.hearsay = hearsay;
+    this.settling = settling;
   }
 
   @Override
@@ -88,7 +88,7 @@ public final class NamespaceController implements Controller {
   }
 
   private Instant receivedByAll(ObjectNode namespace) {
-    return Times.parse(Metadata.text(namespace, "deletionTimestamp")).plus(hearsay);
+    return Times.parse(Metadata.text(namespace, "deletionTimestamp")).plus(settling);
   }
 
   private Outcome empty(ObjectKey key, ObjectNode namespace) {

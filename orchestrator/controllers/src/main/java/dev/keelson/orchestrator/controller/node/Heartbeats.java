@@ -71,7 +71,7 @@ final class Heartbeats {
    */
   private void forgiveOwnAbsence(Instant now) {
     if (now.isAfter(zones.at().plus(Limits.MONITOR_GRACE.dividedBy(2)))) {
-      byNode.replaceAll((_, heard) -> new Heartbeat(heard.reported(), heard.renewed(), now));
+      byNode.replaceAll((_, last) -> new Heartbeat(last.reported(), last.renewed(), now));
     }
   }
 }

@@ -58,7 +58,7 @@ final class BehaviorTest {
   }
 
   @Test
-  void wishes_are_remembered_for_their_window() {
+  void recommendations_are_remembered_for_their_window() {
     lately.desired(KEY, 7, 5, NOW);
     lately.desired(KEY, 3, 5, NOW.plusSeconds(60));
     assertEquals(7, lately.highest(KEY, Duration.ofSeconds(90), NOW.plusSeconds(60)));

@@ -87,7 +87,8 @@ final class UsagePlanTest {
     "30 | 9 | 1 | 10 | 10 | True TooManyReplicas",
     "0  | 3 | 2 | 10 | 2  | True TooFewReplicas",
   })
-  void a_wish_is_followed_within_limits(int wanted, int current, int least, int most, int replicas, String limited) {
+  void a_recommendation_is_followed_within_limits(
+      int wanted, int current, int least, int most, int replicas, String limited) {
     var pace = ScalingRate.of(wanted, current, least, most);
     assertEquals(replicas, pace.replicas());
     assertEquals(limited, pace.limited().status() + " " + pace.limited().reason());

@@ -37,11 +37,11 @@ final class BindingPlanTest {
       "3Gi | 'storageClassName: slow, selector: {matchLabels: {disk: large}}' | Bind large",
       "30Gi | storageClassName: slow                             | Provision example.com/disk",
       "3Gi | 'storageClassName: slow, accessModes: [ReadWriteMany]' | Provision example.com/disk",
-      "3Gi | storageClassName: none                              | Tell ProvisioningFailed",
-      "30Gi | storageClassName: ''                               | Tell FailedBinding",
+      "3Gi | storageClassName: none                              | Report ProvisioningFailed",
+      "30Gi | storageClassName: ''                               | Report FailedBinding",
       "3Gi | storageClassName: slow, volumeName: large           | Bind large",
-      "3Gi | storageClassName: slow, volumeName: small           | Tell VolumeMismatch",
-      "3Gi | storageClassName: slow, volumeName: taken           | Tell FailedBinding",
+      "3Gi | storageClassName: slow, volumeName: small           | Report VolumeMismatch",
+      "3Gi | storageClassName: slow, volumeName: taken           | Report FailedBinding",
       "3Gi | storageClassName: slow, volumeName: nowhere         | Wait"})
   void a_claim_gets_the_smallest_volume_that_suits_it(String size, String spec, String step) {
     assertEquals(step, text(claim("c", "", size, spec)));
@@ -60,7 +60,7 @@ final class BindingPlanTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
       "promised |                                          | Bind mine",
-      "c        |                                          | Tell WaitForFirstConsumer",
+      "c        |                                          | Report WaitForFirstConsumer",
       "c        | volume.kubernetes.io/selected-node: n1   | Provision example.com/disk"})
   void some_wait_for_their_pod(String name, String annotation, String step) {
     var claim = claim(name, annotation == null ? "" : annotation, "3Gi", "storageClassName: slow");
@@ -88,7 +88,7 @@ final class BindingPlanTest {
   private static String text(ClaimStep step) {
     return switch (step) {
       case ClaimStep.Wait _ -> "Wait";
-      case ClaimStep.Tell(var _, var reason, var _) -> "Tell " + reason;
+      case ClaimStep.Report(var _, var reason, var _) -> "Report " + reason;
       case ClaimStep.Bind(var volume) -> "Bind " + Metadata.name(volume);
       case ClaimStep.Provision(var provisioner) -> "Provision " + provisioner;
       case ClaimStep.Lose(var reason, var _) -> "Lose " + reason;

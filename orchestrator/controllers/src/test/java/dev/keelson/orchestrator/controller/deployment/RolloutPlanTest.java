@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each set of replicas is written as {@code template:replicas/available}, the oldest first; the wish is template b. */
+/** Each set of replicas is written as {@code template:replicas/available}, the oldest first; b is desired. */
 final class RolloutPlanTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {

@@ -65,7 +65,7 @@ class NodePlansTest {
   }
 
   @Test
-  void conditions_and_an_operators_wish_keep_new_pods_away_and_other_taints_stay() {
+  void conditions_and_a_cordon_keep_new_pods_away_and_other_taints_stay() {
     var node = node("{type: MemoryPressure, status: 'True'}, {type: DiskPressure, status: 'False'},"
         + "{type: Ready, status: 'True'}", "unschedulable: true, taints: [{key: mine, value: v, effect: NoExecute},"
         + " {key: node.kubernetes.io/pid-pressure, effect: NoSchedule}]");

@@ -117,7 +117,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   public Flow open(Request request) {
     try {
       var response = exchange(request(request).build(), BodyHandlers.ofInputStream());
-      return new Flow(response.statusCode(), new HeardStream(response.body()));
+      return new Flow(response.statusCode(), new ObservedStream(response.body()));
     } catch (InterruptedException ending) {
       throw interrupted(ending);
     }
@@ -137,10 +137,10 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   }
 
   /** Notes that something has come. */
-  private final class HeardStream extends FilterInputStream {
+  private final class ObservedStream extends FilterInputStream {
     private final AtomicBoolean open = new AtomicBoolean(true);
 
-    HeardStream(InputStream body) {
+    ObservedStream(InputStream body) {
       super(body);
       pending.incrementAndGet();
     }

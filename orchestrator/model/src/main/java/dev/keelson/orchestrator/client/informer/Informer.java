@@ -43,7 +43,7 @@ public final class Informer implements AutoCloseable {
   private final Consumer<ObjectNode> trimming;
   private final Objects objects = new Objects();
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
-  private final ReentrantLock telling = new ReentrantLock();
+  private final ReentrantLock notifying = new ReentrantLock();
   private final CompletableFuture<Void> synced = new CompletableFuture<>();
   private final AtomicReference<Optional<ChangeStream>> stream = new AtomicReference<>(Optional.empty());
   private final Thread thread;
@@ -89,12 +89,12 @@ public final class Informer implements AutoCloseable {
 
   /** Calls the listener for all existing objects, and then for every change, until the returned task is run. */
   public Runnable listen(Listener listener) {
-    telling.lock();
+    notifying.lock();
     try {
       objects.all().forEach(object -> listener.changed(Optional.empty(), Optional.of(object)));
       listeners.add(listener);
     } finally {
-      telling.unlock();
+      notifying.unlock();
     }
     return () -> listeners.remove(listener);
   }
@@ -203,20 +203,20 @@ public final class Informer implements AutoCloseable {
   private void put(ObjectNode object) {
     var key = ObjectKey.of(object);
     objects.get(key).filter(old -> !Metadata.uid(old).equals(Metadata.uid(object))).ifPresent(_ -> remove(key));
-    telling.lock();
+    notifying.lock();
     try {
       publish(objects.put(object), Optional.of(object));
     } finally {
-      telling.unlock();
+      notifying.unlock();
     }
   }
 
   private void remove(ObjectKey key) {
-    telling.lock();
+    notifying.lock();
     try {
       objects.remove(key).ifPresent(before -> publish(Optional.of(before), Optional.empty()));
     } finally {
-      telling.unlock();
+      notifying.unlock();
     }
   }
 

@@ -15,13 +15,13 @@ import java.util.Optional;
  * @param opinionatedPods how many pods on the nodes want something of other pods
  */
 public record Snapshot(List<NodeInfo> nodes, Map<String, Integer> ordinals, Map<String, List<PodInfo>> nominated,
-    int opinionatedPods, ClusterObjects surroundings) {
+    int opinionatedPods, ClusterObjects cluster) {
   /** For tests and tools: of these nodes, in this order. */
-  public static Snapshot of(List<NodeInfo> nodes, ClusterObjects surroundings) {
+  public static Snapshot of(List<NodeInfo> nodes, ClusterObjects cluster) {
     var ordinals = new HashMap<String, Integer>();
     nodes.forEach(node -> ordinals.put(node.name(), ordinals.size()));
     var opinionated = nodes.stream().mapToInt(node -> node.opinionated().size()).sum();
-    return new Snapshot(List.copyOf(nodes), Collections.unmodifiableMap(ordinals), Map.of(), opinionated, surroundings);
+    return new Snapshot(List.copyOf(nodes), Collections.unmodifiableMap(ordinals), Map.of(), opinionated, cluster);
   }
 
   public int size() {

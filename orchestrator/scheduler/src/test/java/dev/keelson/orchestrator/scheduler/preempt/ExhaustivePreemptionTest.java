@@ -42,7 +42,7 @@ final class ExhaustivePreemptionTest {
     }
   }
 
-  /** Without wishes that more pods may fulfil: then whoever fits still fits when others go. */
+  /** Without affinities that more pods may fulfil: then whoever fits still fits when others go. */
   private static PodInfo simple(PodInfo pod) {
     var terms = new PodTerms(List.of(), List.of(), pod.constraints().pods().forbidden(), List.of());
     var constraints = new PodConstraints(pod.constraints().nodes(), pod.constraints().tolerations(), terms, List.of());

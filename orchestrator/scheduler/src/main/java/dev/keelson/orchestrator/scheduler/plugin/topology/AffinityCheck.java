@@ -24,7 +24,7 @@ record AffinityCheck(PodInfo pod, TermMatches matches, TopologyCounts wanted, To
       Optional.of(FilterFailure.passing("node(s) didn't satisfy existing pods anti-affinity rules"));
 
   static AffinityCheck of(PodInfo pod, Snapshot snapshot) {
-    var check = new AffinityCheck(pod, new TermMatches(snapshot.surroundings()), new TopologyCounts(),
+    var check = new AffinityCheck(pod, new TermMatches(snapshot.cluster()), new TopologyCounts(),
         new TopologyCounts(), new TopologyCounts());
     var terms = pod.constraints().pods();
     var looksAtAll = !terms.required().isEmpty() || !terms.forbidden().isEmpty();

@@ -71,7 +71,7 @@ public final class InterPodAffinity implements Filter, Score {
     if (!hasPreferences && (snapshot.opinionatedPods() == 0 || !heedsPreferencesOfOthers)) {
       return Scores.noOpinion();
     }
-    var weights = new AffinityWeights(pod, snapshot.surroundings());
+    var weights = new AffinityWeights(pod, snapshot.cluster());
     for (var node : snapshot.nodes()) {
       if (hasPreferences) {
         node.pods().forEach(other -> weights.addOwn(node, other));

@@ -69,7 +69,7 @@ public final class PodTopologySpread implements Filter, Score {
     if (fitting.isEmpty()) {
       return List.of();
     }
-    var siblings = snapshot.surroundings().siblings(pod);
+    var siblings = snapshot.cluster().siblings(pod);
     return siblings.isEmpty() ? List.of() : fitting.stream()
         .map(rule -> new SpreadRule(rule.topologyKey(), rule.skewMax(), rule.required(), siblings,
             rule.minDomains(), rule.honoursNodeAffinity(), rule.honoursTaints()))

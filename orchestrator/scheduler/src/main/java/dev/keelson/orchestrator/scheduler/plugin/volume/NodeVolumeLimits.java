@@ -28,15 +28,15 @@ public final class NodeVolumeLimits implements Filter {
 
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
-    var wanted = attachments(pod, snapshot.surroundings()).collect(Collectors.toUnmodifiableSet());
+    var wanted = attachments(pod, snapshot.cluster()).collect(Collectors.toUnmodifiableSet());
     return wanted.isEmpty()
         ? new Preparation.Content()
-        : new Preparation.Ask(node -> fits(node, wanted, snapshot.surroundings()) ? Optional.empty() : TOO_MANY);
+        : new Preparation.Ask(node -> fits(node, wanted, snapshot.cluster()) ? Optional.empty() : TOO_MANY);
   }
 
-  private static Stream<Attachment> attachments(PodInfo pod, ClusterObjects surroundings) {
+  private static Stream<Attachment> attachments(PodInfo pod, ClusterObjects cluster) {
     return pod.demand().claims().stream().flatMap(claim ->
-        switch (surroundings.claim(pod.id().namespace(), claim.name())) {
+        switch (cluster.claim(pod.id().namespace(), claim.name())) {
           case Claim.Bound(var volume) -> volume.attachment().stream();
           // Which one it will be does not matter, if only it is counted once.
           case Claim.Waiting waiting ->
@@ -45,12 +45,12 @@ public final class NodeVolumeLimits implements Filter {
         });
   }
 
-  private static boolean fits(NodeInfo node, Set<Attachment> wanted, ClusterObjects surroundings) {
-    var most = surroundings.attachmentsMax(node.name());
+  private static boolean fits(NodeInfo node, Set<Attachment> wanted, ClusterObjects cluster) {
+    var most = cluster.attachmentsMax(node.name());
     if (wanted.stream().noneMatch(each -> most.containsKey(each.driver()))) {
       return true;
     }
-    var there = node.pods().stream().flatMap(pod -> attachments(pod, surroundings)).collect(Collectors.toSet());
+    var there = node.pods().stream().flatMap(pod -> attachments(pod, cluster)).collect(Collectors.toSet());
     var more = wanted.stream().filter(each -> !there.contains(each)).toList();
     return more.stream().map(Attachment::driver).distinct().allMatch(driver ->
         count(there, driver) + count(more, driver) <= most.getOrDefault(driver, Integer.MAX_VALUE));

@@ -34,7 +34,7 @@ public final class VolumeBinding implements Filter {
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     var reaches = new ArrayList<VolumeTopology>();
     for (var wanted : pod.demand().claims()) {
-      var claim = snapshot.surroundings().claim(pod.id().namespace(), wanted.name());
+      var claim = snapshot.cluster().claim(pod.id().namespace(), wanted.name());
       var refusal = refusal(wanted, claim);
       if (refusal.isPresent()) {
         return new Preparation.Refuse(refusal.get());
@@ -43,7 +43,7 @@ public final class VolumeBinding implements Filter {
         reaches.add(volume.reach());
       }
     }
-    var waiting = VolumeChoice.waiting(pod, snapshot.surroundings());
+    var waiting = VolumeChoice.waiting(pod, snapshot.cluster());
     return reaches.isEmpty() && waiting.isEmpty()
         ? new Preparation.Content() : new Preparation.Ask(node -> objection(node.facts(), reaches, waiting));
   }

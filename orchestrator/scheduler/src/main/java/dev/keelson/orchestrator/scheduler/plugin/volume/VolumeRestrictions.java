@@ -28,7 +28,7 @@ public final class VolumeRestrictions implements Filter {
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     var exclusive = pod.demand().claims().stream().map(VolumeClaim::name)
-        .filter(claim -> snapshot.surroundings().isExclusive(pod.id().namespace(), claim))
+        .filter(claim -> snapshot.cluster().isExclusive(pod.id().namespace(), claim))
         .collect(Collectors.toUnmodifiableSet());
     if (exclusive.isEmpty() && pod.demand().disks().isEmpty()) {
       return new Preparation.Content();

@@ -28,7 +28,7 @@ public final class VolumeZone implements Filter {
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     var zones = new ArrayList<Map<String, Set<String>>>();
     for (var wanted : pod.demand().claims()) {
-      if (snapshot.surroundings().claim(pod.id().namespace(), wanted.name()) instanceof Claim.Bound(var volume)
+      if (snapshot.cluster().claim(pod.id().namespace(), wanted.name()) instanceof Claim.Bound(var volume)
           && !volume.zones().isEmpty()) {
         zones.add(volume.zones());
       }

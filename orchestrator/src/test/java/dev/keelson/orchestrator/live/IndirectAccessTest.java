@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ways to what one may not do, by what one may. */
-final class SideDoorsTest {
+final class IndirectAccessTest {
   private static final ResourceType ROLE_BINDINGS =
       new ResourceType("rbac.authorization.k8s.io", "v1", "rolebindings", "RoleBinding");
   private static final ResourceType ROLES = new ResourceType("rbac.authorization.k8s.io", "v1", "roles", "Role");
