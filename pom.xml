@@ -82,10 +82,9 @@
          that drive the product wait even more: for elections, leases and the time limits of real clients. -->
     <tests.processes>3</tests.processes>
     <tests.processes.integration>4</tests.processes.integration>
-    <tests.tmp>${java.io.tmpdir}</tests.tmp>
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
     <!-- Tests are over before Java's thorough compiler pays: without it those of a module take a quarter less. -->
-    <tests.jvm.flags>${jvm.flags} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g -Djava.io.tmpdir=${tests.tmp}</tests.jvm.flags>
+    <tests.jvm.flags>${jvm.flags} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g</tests.jvm.flags>
   </properties>
 
   <dependencyManagement>

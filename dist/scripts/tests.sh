@@ -6,7 +6,7 @@
 readonly reruns_max=10 # more classes than this do not fail by accident
 
 run_tests() {
-  local options=() names=() soak='' tmp='' started status=0
+  local options=() names=() soak='' started status=0
   while (($#)); do
     case $1 in
       --fast) options+=(-DskipITs) ;;
@@ -19,27 +19,17 @@ run_tests() {
   done
   need_packages etcd:etcd-server etcdctl:etcd-client curl:curl ip:iproute2 ps:procps cc:gcc /usr/include/stdio.h:libc6-dev \
     nft:nftables mkfs.ext4:e2fsprogs iptables:iptables conntrack:conntrack dig:bind9-dnsutils \
-    /usr/lib/postgresql:postgresql patroni:patroni npm:npm faketime:faketime
+    npm:npm faketime:faketime
+  [[ -z $soak ]] || need_packages /usr/lib/postgresql:postgresql patroni:patroni
   need_maven
   started=$(mktemp)
-  [[ -n $soak ]] || tmp=$(directory_in_memory)
-  [[ -z $tmp ]] || options+=("-Dtests.tmp=$tmp")
   maven_tests -T2 "${options[@]}" "${names[@]}" || status=$?
   ((status != 0)) || try_again "$started" "${options[@]}" || status=$?
   slowest "$started"
+  left_out "$started"
   summary "$started" $status || status=1
   rm -f "$started"
-  [[ -z $tmp ]] || rm -rf --one-file-system "$tmp"
   return $status
-}
-
-# Prints a new directory in memory, if there is room and programs may run from there. Tests force thousands of small files
-# to disk; those of power cuts and full disks have file systems of their own, and --soak uses the real disk.
-directory_in_memory() {
-  local free
-  free=$(df -k --output=avail /dev/shm 2>/dev/null | tail -n 1) || return 0
-  ((free > 8 << 20)) && ! findmnt -no OPTIONS /dev/shm | grep -q noexec || return 0
-  free=$(mktemp -d /dev/shm/keelson.XXXX) && chmod 1777 "$free" && echo "$free"
 }
 
 # A failed test does not end the run, so that the modules that stand on the failed one are tested too. What cannot be
@@ -86,13 +76,19 @@ slowest() {
   reports "$1" | sed -E 's/.* name="([^"]*)".*/\0 \1/; s/.* time="([0-9.]+)".* ([^ ]+)$/  \1 \2/' | sort -rn | head
 }
 
-# Prints the counts; fails when any test did.
+# What tests could not try on this machine, such as power cuts without root. They pass all the same.
+left_out() {
+  find . -path '*/target/*-reports/TEST-*.xml' -newer "$1" -exec grep -hoE 'not run here: [^]]*' {} + | sort -u || true
+}
+
+# Prints the counts; fails when any test did, or none ran.
 summary() {
   reports "$1" | awk -v status="$2" '
     function count(name) { return match($0, " " name "=\"[0-9]+") ? substr($0, RSTART + length(name) + 3, RLENGTH) + 0 : 0 }
     { run += count("tests"); failed += count("errors") + count("failures"); skipped += count("skipped") }
     END {
       if (status != 0) print "the build failed before or beside the tests: see the first ERROR above"
+      else if (run == 0) print "no test ran: is the name right? Classes that take long need --soak"
       printf "%d passed, %d failed, %d skipped\n", run - failed - skipped, failed, skipped
-      exit failed > 0 }'
+      exit failed > 0 || run == 0 }'
 }

@@ -17,9 +17,15 @@ public record Program(String name, Path executable, Map<String, String> environm
   private static final String JAVA_OPTIONS = "KEELSON_JAVA_OPTS";
   private static final String OPTIONS_OF_THE_USER = requireNonNullElse(System.getenv(JAVA_OPTIONS), "");
 
-  /** Most servers of tests are over before Java's thorough compiler pays, which takes the processor from all others. */
-  public static final Map<String, String> SHORT_LIVED =
-      Map.of(JAVA_OPTIONS, "-XX:TieredStopAtLevel=1 " + OPTIONS_OF_THE_USER);
+  /**
+   * Most servers of tests are over before Java's thorough compiler pays, which takes the processor from all others.
+   * Without its profiles and without a copy of the start cache, a start takes a seventh less.
+   */
+  public static final Map<String, String> SHORT_LIVED = Map.of(JAVA_OPTIONS, "-XX:TieredStopAtLevel=1"
+      + " -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0 " + OPTIONS_OF_THE_USER);
+
+  /** For servers that are measured, or that encrypt much: the quick compiler does that twenty times slower. */
+  public static final Map<String, String> AS_INSTALLED = Map.of(JAVA_OPTIONS, OPTIONS_OF_THE_USER);
 
   /** What {@code -Dkeelson.target=reference} changes: every test then runs against the real etcd, to prove the test. */
   public static Program underTest() {
@@ -37,7 +43,7 @@ public record Program(String name, Path executable, Map<String, String> environm
 
   /** As its users start it, for tests that measure it. */
   public Program asInstalled() {
-    return new Program(name, executable, Map.of(JAVA_OPTIONS, OPTIONS_OF_THE_USER));
+    return new Program(name, executable, AS_INSTALLED);
   }
 
   /** The program that serves the Kubernetes API. */

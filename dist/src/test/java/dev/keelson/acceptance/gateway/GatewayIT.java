@@ -64,11 +64,16 @@ final class GatewayIT {
     var said = Stream.of(etcd, ours).map(client -> {
       client.post("/v3/lock/lock", lock);
       return List.of(
-          client.post("/v3/lock/lock", lock, "Grpc-Timeout", "300m"),
+          deadline(client.post("/v3/lock/lock", lock, "Grpc-Timeout", "300m"), client.equals(etcd)),
           client.post("/v3/kv/range", "{\"key\":\"YQ==\"}", "Grpc-Timeout", "zz"),
           client.post("/v3/kv/put", large));
     }).toList();
     assertEquals(said.getFirst(), said.getLast());
+  }
+
+  /** When etcd's server notices a deadline before its gateway does, which is chance, it calls the error unknown. */
+  private static String deadline(String answer, boolean ofEtcd) {
+    return ofEtcd ? answer.replaceFirst("^500 (.*deadline exceeded\",\"code\":)2", "504 $14") : answer;
   }
 
   private static List<String> requests() throws IOException {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -30,6 +31,7 @@ final class ApiProcess implements AutoCloseable {
   private final Path home;
   private final Path keys;
   private final List<String> command;
+  private final Map<String, String> environment = new HashMap<>(Map.of("KEELSON_HEAP", HEAP));
   private final int port = Ports.free();
   private ServerProcess process;
 
@@ -116,7 +118,7 @@ final class ApiProcess implements AutoCloseable {
   }
 
   private ServerProcess launch() {
-    var started = ServerProcess.start(command, Map.of("KEELSON_HEAP", HEAP), home);
+    var started = ServerProcess.start(command, environment, home);
     if (!started.awaitReady(READY_LIMIT)) {
       started.kill();
       throw new AssertionError("the API server is not ready:\n" + started.tail());
@@ -138,6 +140,13 @@ final class ApiProcess implements AutoCloseable {
   void killAndRestart() {
     kill();
     restart();
+  }
+
+  /** From now on it has both of Java's compilers. */
+  ApiProcess asInstalled() {
+    environment.putAll(Program.AS_INSTALLED);
+    killAndRestart();
+    return this;
   }
 
   long pid() {

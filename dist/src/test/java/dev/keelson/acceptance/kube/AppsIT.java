@@ -45,7 +45,7 @@ final class AppsIT {
   @TestFactory
   Stream<DynamicTest> an_application_does_what_its_users_expect() throws IOException {
     if (Tool.installed().isEmpty()) {
-      System.out.println("applications: not installed, there is no kubectl on this machine");
+      System.out.println("not run here: applications, which need kubectl");
       return Stream.empty();
     }
     try (var files = Files.list(APPS)) {

@@ -49,7 +49,7 @@ final class HollowIT {
   @TestFactory
   Stream<DynamicTest> what_people_type_shows_what_they_expect() throws IOException {
     if (Stream.of(System.getenv("PATH").split(":", -1)).noneMatch(each -> isExecutable(Path.of(each, "kubectl")))) {
-      System.out.println("kubectl: not run, there is none on this machine");
+      System.out.println("not run here: plays on hollow nodes, which need kubectl");
       return Stream.empty();
     }
     open();

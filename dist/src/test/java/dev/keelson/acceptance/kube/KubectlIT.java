@@ -13,8 +13,6 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
@@ -22,9 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Command lines, and what each kubectl that is there prints for them. A file of lines is played by the oldest, the
- * newest and one of the others in turn, at once, each in a namespace of its own; with {@code --soak} by the rest as
- * well. With {@code -Drewrite=true} the files are recorded anew.
+ * Command lines, and what each kubectl that is there prints for them. A file of lines is played by the oldest and the
+ * newest at once, each in a namespace of its own; with {@code --soak} by the rest as well. With
+ * {@code -Drewrite=true} the files are recorded anew.
  */
 final class KubectlIT {
   private static final Path FILES = Path.of("src", "test", "resources", "kubectl").toAbsolutePath();
@@ -51,26 +49,22 @@ final class KubectlIT {
   Stream<DynamicTest> every_kubectl_prints_what_it_should() throws IOException {
     var tools = Tool.installed();
     System.out.println("kubectl: " + tools.stream().map(Tool::label).toList());
-    System.out.println("kubectl, not run for they are not on this machine: " + Tool.missing(tools));
-    return Stream.concat(plays(turn -> REWRITE ? tools : Tool.chosen(tools, turn)),
+    Tool.missing(tools).forEach(version -> System.out.println("not run here: kubectl " + version));
+    return Stream.concat(plays(REWRITE ? tools : Tool.ends(tools)),
         Stream.of(DynamicTest.dynamicTest("there are enough lines", KubectlIT::checkLength)));
   }
 
   @Tag("soak")
   @TestFactory
-  Stream<DynamicTest> so_do_those_whose_turn_it_is_not() throws IOException {
+  Stream<DynamicTest> so_do_the_versions_in_between() throws IOException {
     var tools = Tool.installed();
-    return REWRITE ? Stream.empty() : plays(turn -> {
-      var others = new ArrayList<>(tools);
-      others.removeAll(Tool.chosen(tools, turn));
-      return others;
-    });
+    var others = new ArrayList<>(tools);
+    others.removeAll(Tool.ends(tools));
+    return REWRITE ? Stream.empty() : plays(others);
   }
 
-  private Stream<DynamicTest> plays(IntFunction<List<Tool>> players) throws IOException {
-    var files = files();
-    return IntStream.range(0, files.size()).mapToObj(turn -> DynamicTest.dynamicTest(
-        name(files.get(turn)), () -> play(files.get(turn), players.apply(turn))));
+  private Stream<DynamicTest> plays(List<Tool> players) throws IOException {
+    return files().stream().map(file -> DynamicTest.dynamicTest(name(file), () -> play(file, players)));
   }
 
   private static void checkLength() throws IOException {

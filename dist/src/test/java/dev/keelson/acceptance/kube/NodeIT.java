@@ -77,7 +77,7 @@ final class NodeIT {
   @Test
   void kubectl_top_tells_what_the_agent_says() throws Exception {
     if (Tool.installed().isEmpty()) {
-      System.out.println("kubectl top: not run, there is no kubectl on this machine");
+      System.out.println("not run here: kubectl top, which needs kubectl");
       return;
     }
     try (var server = ApiProcess.startForProxies(); var agent = new FakeAgent(home)) {

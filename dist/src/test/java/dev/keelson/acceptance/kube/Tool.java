@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A kubectl.
@@ -44,15 +43,10 @@ record Tool(String label, Path path) {
     }
   }
 
-  /** The oldest, the newest, and one of the others, which take turns. */
-  static List<Tool> chosen(List<Tool> installed, int turn) {
+  /** The oldest and the newest. */
+  static List<Tool> ends(List<Tool> installed) {
     var versions = installed.stream().filter(tool -> !tool.label().equals(PLAIN)).toList();
-    if (versions.size() < 2) {
-      return installed;
-    }
-    var ends = List.of(versions.getFirst(), versions.getLast());
-    var others = installed.stream().filter(tool -> !ends.contains(tool)).toList();
-    return Stream.concat(ends.stream(), Stream.of(others.get(turn % others.size()))).toList();
+    return versions.size() < 2 ? installed : List.of(versions.getFirst(), versions.getLast());
   }
 
   static List<String> missing(List<Tool> installed) {

@@ -39,6 +39,7 @@ public final class Machines implements AutoCloseable {
    */
   private static boolean tryOut() {
     if (!"root".equals(System.getProperty("user.name")) || !Files.exists(Path.of("/dev/loop-control"))) {
+      System.out.println("not run here: faults of disks, networks and clocks, which need root and loop devices");
       return false;
     }
     try {
@@ -54,7 +55,7 @@ public final class Machines implements AutoCloseable {
       }
       return true;
     } catch (IllegalStateException | UncheckedIOException | AssertionError refused) {
-      System.out.println("machines: not possible here: " + refused.getMessage());
+      System.out.println("not run here: faults of disks, networks and clocks: " + refused.getMessage());
       return false;
     }
   }

@@ -26,7 +26,6 @@ final class MachinesIT {
   @Test
   void a_disk_without_power_keeps_what_was_forced_and_nothing_else() {
     if (!Machines.arePossible()) {
-      System.out.println("machines: not tried, because making them needs root");
       return;
     }
     try (var machines = Machines.start(1)) {

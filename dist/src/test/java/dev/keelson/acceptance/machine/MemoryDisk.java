@@ -13,7 +13,7 @@ public record MemoryDisk(Path directory) implements AutoCloseable {
           List.of("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "keelson-test", directory.toString()));
       return Optional.of(new MemoryDisk(directory));
     } catch (IllegalStateException refused) {
-      System.out.println("no file system of its own, which needs root: " + refused.getMessage());
+      System.out.println("not run here: a file system of its own, which needs root: " + refused.getMessage());
       return Optional.empty();
     }
   }

@@ -100,7 +100,19 @@ final class PodsIT {
 
   @Order(2)
   @Test
+  void pods_leave_nothing_behind() {
+    startAndDelete(15);
+  }
+
+  /** Slow: it keeps two cores busy for a minute. */
+  @Tag("soak")
+  @Order(2)
+  @Test
   void a_hundred_pods_leave_nothing_behind() {
+    startAndDelete(100);
+  }
+
+  private static void startAndDelete(int count) {
     // What other tests have left to run may end in between, or start again.
     nodes.succeeds("kubectl delete deployments,statefulsets,pods --all --cascade=foreground --grace-period=1");
     // The first pod of a node makes what stays for all, such as the bridge.
@@ -114,7 +126,7 @@ final class PodsIT {
     }
     assertTrue(first.contains("node1\nnode2\nnode3\n"), first);
     var before = KernelState.of(nodes);
-    nodes.succeeds(pods.formatted("many", 100));
+    nodes.succeeds(pods.formatted("many", count));
     KernelState.untilNothingIsAddedTo(before, nodes);
   }
 

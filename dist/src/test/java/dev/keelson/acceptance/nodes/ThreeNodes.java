@@ -55,6 +55,9 @@ final class ThreeNodes implements AutoCloseable {
       succeeds("for certificates in $KEELSON_RUN/node{1,2,3}/etc/ssl/certs; do mkdir -p $certificates"
           + " && echo '" + outside.authority() + "' >$certificates/outside.pem; done");
       this.real = run(NODES_POSSIBLE).exit() == 0;
+      if (!real) {
+        System.out.println("not run here: containers, which need root and namespaces");
+      }
       this.told = succeeds("./dev up", UP_MAX);
       if (real && run("./dev node 1 true").exit() != 0) {
         throw new AssertionError("this machine can have nodes, but ./dev up has made none:\n" + told);
