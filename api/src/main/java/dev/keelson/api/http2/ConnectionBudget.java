@@ -11,31 +11,38 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>Outboxes are counted on any thread; the rest belongs to the event loop.
  */
 public final class ConnectionBudget {
+  /** Added to the count of a closed connection, whose streams may still report from other threads. */
+  private static final long CLOSED = Long.MIN_VALUE / 2;
+
   private final AtomicLong outboxBytes = new AtomicLong();
   private final ReservationQueue.Share largeRequests = new ReservationQueue.Share();
   private final Queue<Runnable> waiting = new ArrayDeque<>(0);
   private long answerBytes;
   private final RequestBudget requestBudget;
+  private final OutboxBudget outboxBudget;
   private final Runnable begun;
   private long unfinishedBytes;
   private boolean taking;
   private boolean closed;
 
   /** @param begun runs when something unfinished is here, at least when before there was nothing */
-  ConnectionBudget(RequestBudget requestBudget, Runnable begun) {
+  ConnectionBudget(RequestBudget requestBudget, OutboxBudget outboxBudget, Runnable begun) {
+    this.outboxBudget = outboxBudget;
     this.requestBudget = requestBudget;
     this.begun = begun;
   }
 
   /** Some stream has that many bytes more (or less) to send. Any thread. */
   public void outbox(long moreBytes) {
-    outboxBytes.addAndGet(moreBytes);
+    if (outboxBytes.getAndAdd(moreBytes) > CLOSED / 2) {
+      outboxBudget.add(moreBytes);
+    }
   }
 
   /** Whether a stream with so many bytes to send may add to them. Each may have a small share, whatever others have. */
   public boolean isWritable(long ownBytes) {
     return ownBytes < Http2Limits.STREAM_OUTBOX_SHARE_BYTES
-        || outboxBytes.get() < Http2Limits.CONNECTION_OUTBOX_BYTES_MAX;
+        || (outboxBytes.get() < Http2Limits.CONNECTION_OUTBOX_BYTES_MAX && outboxBudget.hasRoom());
   }
 
   /** Whether sending this many bytes makes {@link #isWritable} true for a stream again. */
@@ -105,6 +112,9 @@ public final class ConnectionBudget {
 
   /** The connection is gone, and all that it held. */
   void close() {
+    if (!closed) {
+      outboxBudget.add(-outboxBytes.getAndAdd(CLOSED));
+    }
     requestBudget.take(-unfinishedBytes, 0);
     unfinishedBytes = 0;
     closed = true;

@@ -47,7 +47,7 @@ public final class Session extends Http2ConnectionHandler {
       StreamRouter router) {
     super(decoder, encoder, settings);
     this.limits = limits;
-    this.budget = new ConnectionBudget(limits.requestBudget(), this::sweepLater);
+    this.budget = new ConnectionBudget(limits.requestBudget(), limits.outboxBudget(), this::sweepLater);
     this.strikes = strikes;
     this.frames = new Frames(this, router);
     decoder.frameListener(frames);

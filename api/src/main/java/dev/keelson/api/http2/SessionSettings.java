@@ -16,4 +16,5 @@ public record SessionSettings(
     Duration keepAliveTimeout,
     Duration arrivalMax,
     RequestBudget requestBudget,
+    OutboxBudget outboxBudget,
     BooleanSupplier crowded) {}

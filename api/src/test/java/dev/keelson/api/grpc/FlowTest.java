@@ -11,9 +11,11 @@ import dev.keelson.api.grpc.message.WireMessage;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.CompletableFuture;
@@ -137,6 +139,38 @@ class FlowTest {
       assertFalse(client.closed.get().isOk());
       message.closed.await();
       assertEquals(1, message.closes.get());
+    }
+  }
+
+  /** A watcher would miss events and never know. */
+  @Test
+  void a_stream_does_not_go_on_after_a_message_for_which_there_was_no_memory() throws Exception {
+    var tooMuch = new WireMessage.Whole() {
+      @Override
+      public long wireSize() {
+        return 1;
+      }
+
+      @Override
+      public void writeTo(ByteBuf out) {
+        throw new OutOfMemoryError("Cannot reserve direct buffer memory");
+      }
+    };
+    var service = ServerServiceDefinition.builder(Echo.SERVICE)
+        .addMethod(Echo.wired(Echo.LIST), ServerCalls.asyncServerStreamingCall((_, to) -> {
+          var _ = CompletableFuture.runAsync(() -> { // as the watch hub, which is not on the connection's loop
+            to.onNext(tooMuch);
+            to.onCompleted();
+          });
+        })).build();
+    try (var house = new GrpcTestServer(service)) {
+      var client = new SlowClient();
+      var call = house.channel().newCall(Echo.LIST, CallOptions.DEFAULT);
+      call.start(client, new Metadata());
+      call.request(2);
+      call.sendMessage(bytes(0));
+      call.halfClose();
+      assertEquals(Status.Code.INTERNAL, client.closed.get().getCode());
     }
   }
 

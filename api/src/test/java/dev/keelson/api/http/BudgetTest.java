@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
+import dev.keelson.api.grpc.CallMetrics;
 import dev.keelson.api.grpc.Echo;
 import dev.keelson.api.grpc.GrpcTestServer;
+import dev.keelson.api.http.server.HttpServerLimits;
+import dev.keelson.api.http.server.HttpServerLimits.Totals;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,6 +30,7 @@ class BudgetTest {
   private static final int WINDOW_BYTES = 65_535;
   private static final long BUDGET_BYTES = 16 << 20;
   private static final long UNFINISHED_BYTES = 48 << 20;
+  private static final int PIECE_BYTES = 10_000;
   private static final int HEAD_BYTES = 2 << 10;
   /** Large messages whose rest may come do not count. */
   private static final long ADMITTED_BYTES = 8 << 20;
@@ -33,25 +39,55 @@ class BudgetTest {
   @Test
   void streams_that_nobody_reads_hold_no_more_together_than_the_budget_and_a_small_share_each() throws Exception {
     int streams = 100;
-    int piece = 10_000;
     var sent = new AtomicInteger();
-    var service = Echo.list((_, to) -> {
-      var call = (ServerCallStreamObserver<BytesValue>) to;
-      while (call.isReady()) {
-        call.onNext(BytesValue.of(ByteString.copyFrom(new byte[piece])));
-        sent.incrementAndGet();
-      }
-    });
-    try (var house = new GrpcTestServer(service); var wire = new Wire(house.address())) {
+    try (var house = new GrpcTestServer(flood(sent)); var wire = new Wire(house.address())) {
       greet(wire);
       for (int i = 0; i < streams; i++) {
         wire.send(call(1 + 2 * i, "List") + Wire.frame(DATA, END_STREAM, 1 + 2 * i, message(0)));
       }
       awaitAllTaken(wire);
-      long held = (long) sent.get() * piece;
+      long held = (long) sent.get() * PIECE_BYTES;
       assertTrue(held >= BUDGET_BYTES, "a stream alone may hold more than its share: " + held);
-      assertTrue(held <= BUDGET_BYTES + WINDOW_BYTES + streams * (64L << 10) + streams * 2L * piece, "held: " + held);
+      assertTrue(held <= BUDGET_BYTES + WINDOW_BYTES + streams * (64L << 10) + streams * 2L * PIECE_BYTES,
+          "held: " + held);
     }
+  }
+
+  /** As watchers that do not read for a while: they lose nothing if they are made to wait, and much if hung up on. */
+  @Test
+  void streams_of_many_connections_are_made_to_wait_before_they_would_be_hung_up_on() throws Exception {
+    int connections = 20;
+    long unreadBytesMax = 8 << 20;
+    var usual = HttpServerLimits.DEFAULT;
+    var limits = new HttpServerLimits(1, usual.messageBytesMax(), usual.bodyBytesMax(), usual.concurrentStreamsMax(),
+        usual.streamOutboxBytesMax(), usual.pingIntervalMin(), usual.keepAliveInterval(), usual.keepAliveTimeout(),
+        usual.requestArrivalMax(), new Totals(1_000, 1_000, 8 << 20, unreadBytesMax));
+    var sent = new AtomicInteger();
+    var wires = new ArrayList<Wire>();
+    try (var house = new GrpcTestServer(limits, CallMetrics.NONE, _ -> { }, flood(sent))) {
+      for (int i = 0; i < connections; i++) {
+        wires.add(new Wire(house.address()));
+        greet(wires.getLast());
+        wires.getLast().send(call(1, "List") + Wire.frame(DATA, END_STREAM, 1, message(0)));
+        awaitAllTaken(wires.getLast());
+      }
+      assertTrue((long) sent.get() * PIECE_BYTES < unreadBytesMax, "pieces: " + sent.get());
+      for (var wire : wires) {
+        awaitAllTaken(wire); // it is still there
+        wire.close();
+      }
+    }
+  }
+
+  /** Sends for as long as its client seems to be ready, and counts the pieces. */
+  private static ServerServiceDefinition flood(AtomicInteger sent) {
+    return Echo.list((_, to) -> {
+      var call = (ServerCallStreamObserver<BytesValue>) to;
+      while (call.isReady()) {
+        call.onNext(BytesValue.of(ByteString.copyFrom(new byte[PIECE_BYTES])));
+        sent.incrementAndGet();
+      }
+    });
   }
 
   @Test

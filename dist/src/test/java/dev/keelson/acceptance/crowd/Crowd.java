@@ -18,6 +18,7 @@ import dev.keelson.api.proto.etcd.WatchResponse;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
+import io.grpc.Status;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -26,12 +27,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Clients who are many, or ask for much. They stay until they are closed. */
 abstract sealed class Crowd implements AutoCloseable {
@@ -230,16 +233,18 @@ abstract sealed class Crowd implements AutoCloseable {
 
     @Override
     void press(Member member) throws Exception {
-      var complete = new CountDownLatch(count);
-      var calls = IntStream.range(0, count).mapToObj(_ -> watch(member, complete)).toList();
+      var complete = Stream.generate(CompletableFuture<Void>::new).limit(count).toList();
+      var calls = complete.stream().map(each -> watch(member, each)).toList();
       writeLargeValues(member);
       for (var call : calls) {
         call.request(VALUES + 1); // each has one event at least, and the first says that there is a watch
       }
-      await(complete);
+      for (var each : complete) {
+        each.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      }
     }
 
-    private ClientCall<WatchRequest, WatchResponse> watch(Member member, CountDownLatch complete) {
+    private ClientCall<WatchRequest, WatchResponse> watch(Member member, CompletableFuture<Void> complete) {
       ClientCall<WatchRequest, WatchResponse> call =
           keep(Wire.to(member, LIMIT)).channel().newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
       call.start(new ClientCall.Listener<>() {
@@ -249,8 +254,13 @@ abstract sealed class Crowd implements AutoCloseable {
         public void onMessage(WatchResponse response) {
           events += response.getEventsCount();
           if (response.getEventsCount() > 0 && events == VALUES) {
-            complete.countDown();
+            complete.complete(null);
           }
+        }
+
+        @Override
+        public void onClose(Status status, Metadata trailers) {
+          complete.completeExceptionally(status.asException());
         }
       }, new Metadata());
       call.sendMessage(WatchRequest.newBuilder().setCreateRequest(

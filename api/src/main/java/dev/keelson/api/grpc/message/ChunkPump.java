@@ -48,8 +48,14 @@ final class ChunkPump {
     if (making || over || inFlight >= GrpcLimits.CHUNKS_IN_FLIGHT_BYTES_MAX || (inFlight > 0 && stream.isCrowded())) {
       return;
     }
+    ByteBuf piece;
+    try {
+      piece = stream.allocator().buffer(GrpcLimits.CHUNK_BYTES);
+    } catch (OutOfMemoryError ofDirectMemory) {
+      fail(ofDirectMemory);
+      return;
+    }
     making = true;
-    ByteBuf piece = stream.allocator().buffer(GrpcLimits.CHUNK_BYTES);
     if (!prefixed) {
       prefixed = true;
       piece.writeByte(0).writeInt((int) missing);

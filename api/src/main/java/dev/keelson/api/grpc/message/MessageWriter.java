@@ -81,19 +81,28 @@ public final class MessageWriter {
   }
 
   private void writeWhole(WireMessage.Whole message) {
+    ByteBuf frame;
+    try {
+      frame = frame(message);
+    } catch (RuntimeException | OutOfMemoryError broken) { // of direct memory: the stream must not go on with a gap
+      listener.failed(broken);
+      return;
+    }
+    int bytes = frame.readableBytes();
+    stream.writeData(frame, false).addListener(_ -> listener.sent(bytes));
+  }
+
+  private ByteBuf frame(WireMessage.Whole message) {
     int size = Math.toIntExact(message.wireSize());
     ByteBuf frame = stream.allocator().buffer(GrpcLimits.PREFIX_BYTES + size);
     try {
       frame.writeByte(0).writeInt(size);
       message.writeTo(frame);
       checkSize(size, frame.readableBytes() - GrpcLimits.PREFIX_BYTES);
-    } catch (RuntimeException broken) {
+      return frame.retain();
+    } finally {
       frame.release();
-      listener.failed(broken);
-      return;
     }
-    int bytes = frame.readableBytes();
-    stream.writeData(frame, false).addListener(_ -> listener.sent(bytes));
   }
 
   private static void checkSize(int promised, int written) {

@@ -60,6 +60,8 @@ public record HttpServerLimits(
     /** Answers wait in direct memory, which connections need for other things too. */
     private static final int UNREAD_SHARE_DIRECT = 2;
 
+    private static final int OUTBOX_SHARE = 4;
+
     /** The rest is for the store's files, and for other ports of the process. */
     private static final int OPEN_FILES_SHARE = 2;
 
@@ -67,6 +69,11 @@ public record HttpServerLimits(
       long connections = Math.min(heapBytes / CONNECTION_BYTES, openFilesMax / OPEN_FILES_SHARE);
       return new Totals(atMost(connections), atMost(heapBytes / GREETING_BYTES),
           heapBytes / UNANSWERED_SHARE, Math.min(heapBytes / UNREAD_SHARE, directBytes / UNREAD_SHARE_DIRECT));
+    }
+
+    /** Streams that hold more together get a small share each, so that they stay below {@link #unreadBytesMax}. */
+    long outboxBytesMax() {
+      return unreadBytesMax / OUTBOX_SHARE;
     }
 
     private static int atMost(long count) {

@@ -16,6 +16,7 @@ import dev.keelson.api.http.connection.UnsentData;
 import dev.keelson.api.http.h1.DateHeader;
 import dev.keelson.api.http.h1.Http1Connection;
 import dev.keelson.api.http.h1.Http1Writer;
+import dev.keelson.api.http2.OutboxBudget;
 import dev.keelson.api.http2.RequestBudget;
 import dev.keelson.api.http2.Session;
 import dev.keelson.api.http2.SessionBuilder;
@@ -61,6 +62,7 @@ final class Pipelines {
         limits.keepAliveTimeout(),
         limits.requestArrivalMax(),
         budget,
+        new OutboxBudget(limits.totals().outboxBytesMax()),
         slow::isCrowded);
     var calls = new CallSettings(limits.messageBytesMax(), limits.streamOutboxBytesMax(), metrics, readers);
     this.grpc = new GrpcRouter(services, calls);
