@@ -29,7 +29,7 @@ record Options(Plan plan, Optional<Path> json, Optional<Path> markdown) {
              bench api [--quick] [--only=idle,creates,gets,list,watch,three,definitions,upstream]
                        [--keelson=PROGRAM] [--kube-apiserver=PROGRAM]
              bench growth [--quick] [--only=keys,watchers,objects] [--keelson=PROGRAM]
-             bench profile [--only=NAME] [--seconds=N] [--keelson=PROGRAM]
+             bench profile [--only=NAME] [--seconds=N] [--keelson=PROGRAM] [--kube-apiserver=PROGRAM]
              bench fleet [--nodes=N] [--pods=N] [--keelson=PROGRAM]
              bench proxy [--services=N]
 
@@ -39,7 +39,7 @@ record Options(Plan plan, Optional<Path> json, Optional<Path> markdown) {
                      also those of Kubernetes' own server, on our store and on etcd
         growth       time and memory with more and more keys, watchers and objects
         profile      where settled members spend their processor time under one load: put-1000, another one of --only,
-                     or creates, of the Kubernetes API
+                     creates, of the Kubernetes API, or upstream, the store under a real kube-apiserver
         fleet        deployments roll out on hollow nodes
         proxy        services change on one node, beside whole rewrites as kube-proxy makes them
 

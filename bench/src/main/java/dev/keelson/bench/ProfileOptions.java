@@ -11,12 +11,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The command line of {@code ./dev bench profile}, understood once. */
-record ProfileOptions(Path program, Path under, String workload, Duration measured) {
-  /** The one workload that is not the store's. */
+record ProfileOptions(Path program, Path under, String workload, Optional<Path> apiserver, Duration measured) {
+  // The workloads that go through an API server: ours, and Kubernetes' own.
   private static final String CREATES = "creates";
+  private static final String UPSTREAM = "upstream";
 
   static ProfileOptions parse(List<String> words) {
     var arguments = new Arguments(words, "profile");
@@ -24,8 +26,12 @@ record ProfileOptions(Path program, Path under, String workload, Duration measur
     var program = workload.equals(CREATES)
         ? arguments.keelson()
         : Path.of(arguments.value("--keelson").orElse("dist/target/keelson/bin/etcd"));
-    var options =
-        new ProfileOptions(program, arguments.data(), workload, Duration.ofSeconds(arguments.number("--seconds", 15)));
+    var apiserver = arguments.value("--kube-apiserver").map(Path::of);
+    if (apiserver.isPresent() != workload.equals(UPSTREAM)) {
+      throw new IllegalArgumentException("--only=upstream and --kube-apiserver=PROGRAM need each other");
+    }
+    var options = new ProfileOptions(
+        program, arguments.data(), workload, apiserver, Duration.ofSeconds(arguments.number("--seconds", 15)));
     arguments.refuseOthers();
     return options;
   }
@@ -36,9 +42,12 @@ record ProfileOptions(Path program, Path under, String workload, Duration measur
     if (workload.equals(CREATES)) {
       return bench.ofCreates();
     }
+    if (apiserver.isPresent()) {
+      return bench.ofUpstream(new Peer("kube-apiserver", apiserver.get()));
+    }
     var all = Workloads.all();
     return bench.of(all.stream().filter(each -> each.name().equals(workload)).findFirst()
         .orElseThrow(() -> new IllegalArgumentException("--only: there is no " + workload + ", only "
-            + all.stream().map(Workload::name).collect(Collectors.joining(", ")) + ", " + CREATES)));
+            + all.stream().map(Workload::name).collect(Collectors.joining(", ")) + ", " + CREATES + ", " + UPSTREAM)));
   }
 }

@@ -80,7 +80,7 @@ public final class FleetBench {
       rollOut(client, census);
       idle("idle with these pods", cluster, fleet);
       add(Line.ofMegabytes("memory of the server", cluster.target().usage().get().rssBytesMax(), "-"));
-      rollOutAgain(client, census);
+      rollOutAgain(cluster, fleet, client, census);
     }
   }
 
@@ -96,12 +96,21 @@ public final class FleetBench {
   }
 
   /** The first time, the server's code was new to Java's compilers. */
-  private void rollOutAgain(ApiClient client, PodCensus census) throws IOException, InterruptedException {
+  private void rollOutAgain(KubeCluster cluster, HollowNodes fleet, ApiClient client, PodCensus census)
+      throws IOException, InterruptedException {
     scaleAll(client, census, 0);
+    long server = cluster.target().usage().get().cpuNanos();
+    long agent = fleet.usage().cpuNanos();
     var began = time.nanos();
     int all = scaleAll(client, census, pods / DEPLOYMENTS);
     add(Line.of("the same pods once more, until Running", "%,.0f/s".formatted(all / time.secondsSince(began)),
         "520/s"));
+    add(perPod("server", cluster.target().usage().get().cpuNanos() - server, all));
+    add(perPod("nodes", fleet.usage().cpuNanos() - agent, all));
+  }
+
+  private static Line perPod(String who, long cpuNanos, int pods) {
+    return Line.of("processor time for one of them: " + who, "%.2f ms".formatted(cpuNanos / 1e6 / pods), "-");
   }
 
   /** Returns how many pods run then. */

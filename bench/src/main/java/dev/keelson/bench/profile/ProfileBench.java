@@ -8,6 +8,7 @@ import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.peer.Cluster;
+import dev.keelson.bench.peer.KubeApiserver;
 import dev.keelson.bench.peer.KubeCluster;
 import dev.keelson.bench.peer.Peer;
 import dev.keelson.bench.report.Table;
@@ -51,6 +52,16 @@ public final class ProfileBench {
       var loads = ApiLoads.prepare(cluster);
       new Settling(List.of(loads.createsAndDeletes()), time, progress).run(peer.name(), cluster.target());
       return profile(cluster.members(), cluster.target(), loads.creates());
+    }
+  }
+
+  /** Of the store, while Kubernetes' own API server creates ConfigMaps in it. */
+  public List<Table> ofUpstream(Peer apiserver) throws IOException, InterruptedException {
+    try (var store = Cluster.start(peer, MEMBERS, under, time);
+        var server = KubeApiserver.start(apiserver, store, under, time)) {
+      var loads = ApiLoads.prepare(server);
+      new Settling(List.of(loads.createsAndDeletes()), time, progress).run(peer.name(), server.target());
+      return profile(store, server.target(), loads.creates());
     }
   }
 
