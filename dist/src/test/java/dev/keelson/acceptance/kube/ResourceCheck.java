@@ -15,6 +15,8 @@ import java.util.List;
 record ResourceCheck(RequestLoad asker, String collection, ObjectNode sample, JsonNode verbs) {
   private static final String JSON = "application/json";
   private static final String MERGE = "application/merge-patch+json";
+  private static final int CONFLICT = 409;
+  private static final int TRIES_MAX = 10;
 
   /** Streams and what needs a node: shown elsewhere. */
   private static final List<String> ELSEWHERE = List.of("attach", "exec", "log", "portforward", "proxy");
@@ -60,7 +62,7 @@ record ResourceCheck(RequestLoad asker, String collection, ObjectNode sample, Js
       case "create" -> create();
       case "list" -> ask("GET", collection);
       case "watch" -> asker.statusOfStream(collection + "?watch=true&resourceVersion=0");
-      case "update" -> asker.ask("PUT", one(), JSON, asker.ask("GET", one(), "", "").body()).statusCode();
+      case "update" -> putBack(one(), one());
       case "patch" -> asker.ask("PATCH", one(), MERGE, "{\"metadata\":{\"labels\":{\"x\":\"y\"}}}").statusCode();
       case "delete" -> ask("DELETE", one());
       case "deletecollection" -> ask("DELETE", collection + "?fieldSelector=metadata.name=" + name());
@@ -70,6 +72,15 @@ record ResourceCheck(RequestLoad asker, String collection, ObjectNode sample, Js
 
   private int ask(String method, String path) throws IOException, InterruptedException {
     return asker.ask(method, path, "", "").statusCode();
+  }
+
+  /** The server writes the status of some kinds itself, so this reads again after a conflict, as clients do. */
+  private int putBack(String from, String to) throws IOException, InterruptedException {
+    int status = CONFLICT;
+    for (int tried = 0; tried < TRIES_MAX && status == CONFLICT; tried++) {
+      status = asker.ask("PUT", to, JSON, asker.ask("GET", from, "", "").body()).statusCode();
+    }
+    return status;
   }
 
   private String subresources(List<String> names) throws IOException, InterruptedException {
@@ -89,13 +100,9 @@ record ResourceCheck(RequestLoad asker, String collection, ObjectNode sample, Js
       case "eviction" -> post(path + "?dryRun=All", "{\"apiVersion\":\"policy/v1\",\"kind\":\"Eviction\","
           + "\"metadata\":{\"name\":\"sample\"}}");
       case "token" -> post(path, "{\"apiVersion\":\"authentication.k8s.io/v1\",\"kind\":\"TokenRequest\",\"spec\":{}}");
-      case "finalize" -> String.valueOf(
-          asker.ask("PUT", path, JSON, asker.ask("GET", one(), "", "").body()).statusCode());
-      default -> {
-        var got = asker.ask("GET", path, "", "");
-        yield got.statusCode() + "/" + asker.ask("PUT", path, JSON, got.body()).statusCode() + "/"
-            + asker.ask("PATCH", path, MERGE, "{\"metadata\":{\"labels\":{\"x\":\"z\"}}}").statusCode();
-      }
+      case "finalize" -> String.valueOf(putBack(one(), path));
+      default -> ask("GET", path) + "/" + putBack(path, path) + "/"
+          + asker.ask("PATCH", path, MERGE, "{\"metadata\":{\"labels\":{\"x\":\"z\"}}}").statusCode();
     };
   }
 
