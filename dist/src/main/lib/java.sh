@@ -5,7 +5,7 @@
 # (docs/decisions/0006-launcher.md).
 # shellcheck disable=SC2034 # for the programs that read this
 quick_to_settle='-XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800 -XX:LoopOptsCount=5
-  -XX:-PartialPeelLoop -XX:LoopUnrollLimit=0 -XX:-UseLoopPredicate'
+  -XX:-PartialPeelLoop -XX:LoopUnrollLimit=0 -XX:-UseLoopPredicate -XX:-UseProfiledLoopPredicate'
 
 # The release file tells a JDK's version without starting it (starting costs 40 ms).
 is_java_25() {
