@@ -80,7 +80,7 @@ public final class Link {
       if (state.get() == State.UP && up != null) {
         traffic.sent(hello.to(), message.size());
         ChannelFuture _ =
-          up.writeAndFlush(Frame.request(up.alloc(), Frame.ONE_WAY, method, message), up.voidPromise());
+            up.writeAndFlush(Frame.request(up.alloc(), Frame.ONE_WAY, method, message), up.voidPromise());
       }
     });
   }

@@ -99,9 +99,10 @@ public final class MessageWriter {
       frame.writeByte(0).writeInt(size);
       message.writeTo(frame);
       checkSize(size, frame.readableBytes() - GrpcLimits.PREFIX_BYTES);
-      return frame.retain();
-    } finally {
+      return frame;
+    } catch (RuntimeException | OutOfMemoryError broken) {
       frame.release();
+      throw broken;
     }
   }
 
