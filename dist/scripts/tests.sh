@@ -61,9 +61,14 @@ try_again() {
   return $status
 }
 
+# search_reports STARTED ARGUMENT...: grep, in every report since then.
+search_reports() {
+  find . -path '*/target/*-reports/TEST-*.xml' -newer "$1" -exec grep -h "${@:2}" {} +
+}
+
 # The first tag of every report since STARTED, which has its class and its counts.
 reports() {
-  find . -path '*/target/*-reports/TEST-*.xml' -newer "$1" -exec grep -hm 1 '<testsuite ' {} +
+  search_reports "$1" -m 1 '<testsuite '
 }
 
 failed_classes() {
@@ -78,7 +83,7 @@ slowest() {
 
 # What tests could not try on this machine, such as power cuts without root. They pass all the same.
 left_out() {
-  find . -path '*/target/*-reports/TEST-*.xml' -newer "$1" -exec grep -hoE 'not run here: [^]]*' {} + | sort -u || true
+  search_reports "$1" -oE 'not run here: [^]]*' | sort -u || true
 }
 
 # Prints the counts; fails when any test did, or none ran.

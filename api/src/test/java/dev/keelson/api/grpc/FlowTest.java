@@ -11,6 +11,7 @@ import dev.keelson.api.grpc.message.WireMessage;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
@@ -130,13 +131,7 @@ class FlowTest {
       to.onCompleted();
     });
     try (var house = new GrpcTestServer(service)) {
-      var client = new SlowClient();
-      var call = house.channel().newCall(Echo.UNARY, CallOptions.DEFAULT);
-      call.start(client, new Metadata());
-      call.request(2);
-      call.sendMessage(bytes(0));
-      call.halfClose();
-      assertFalse(client.closed.get().isOk());
+      assertFalse(endOf(house, Echo.UNARY).isOk());
       message.closed.await();
       assertEquals(1, message.closes.get());
     }
@@ -164,14 +159,18 @@ class FlowTest {
           });
         })).build();
     try (var house = new GrpcTestServer(service)) {
-      var client = new SlowClient();
-      var call = house.channel().newCall(Echo.LIST, CallOptions.DEFAULT);
-      call.start(client, new Metadata());
-      call.request(2);
-      call.sendMessage(bytes(0));
-      call.halfClose();
-      assertEquals(Status.Code.INTERNAL, client.closed.get().getCode());
+      assertEquals(Status.Code.INTERNAL, endOf(house, Echo.LIST).getCode());
     }
+  }
+
+  private static Status endOf(GrpcTestServer house, MethodDescriptor<BytesValue, BytesValue> method) throws Exception {
+    var client = new SlowClient();
+    var call = house.channel().newCall(method, CallOptions.DEFAULT);
+    call.start(client, new Metadata());
+    call.request(2);
+    call.sendMessage(bytes(0));
+    call.halfClose();
+    return client.closed.get();
   }
 
   private static void sendWhileReady(ServerCallStreamObserver<BytesValue> to, AtomicInteger sent, Semaphore full) {

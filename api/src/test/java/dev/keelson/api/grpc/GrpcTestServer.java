@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -37,6 +38,14 @@ public final class GrpcTestServer implements AutoCloseable {
         .usePlaintext()
         .maxInboundMessageSize(Integer.MAX_VALUE)
         .build();
+  }
+
+  /** The usual limits but for these, on one loop. */
+  public static HttpServerLimits limits(Duration requestArrivalMax, HttpServerLimits.Totals totals) {
+    var usual = HttpServerLimits.DEFAULT;
+    return new HttpServerLimits(1, usual.messageBytesMax(), usual.bodyBytesMax(), usual.concurrentStreamsMax(),
+        usual.streamOutboxBytesMax(), usual.pingIntervalMin(), usual.keepAliveInterval(), usual.keepAliveTimeout(),
+        requestArrivalMax, totals);
   }
 
   public InetSocketAddress address() {

@@ -58,10 +58,8 @@ class BudgetTest {
   void streams_of_many_connections_are_made_to_wait_before_they_would_be_hung_up_on() throws Exception {
     int connections = 20;
     long unreadBytesMax = 8 << 20;
-    var usual = HttpServerLimits.DEFAULT;
-    var limits = new HttpServerLimits(1, usual.messageBytesMax(), usual.bodyBytesMax(), usual.concurrentStreamsMax(),
-        usual.streamOutboxBytesMax(), usual.pingIntervalMin(), usual.keepAliveInterval(), usual.keepAliveTimeout(),
-        usual.requestArrivalMax(), new Totals(1_000, 1_000, 8 << 20, unreadBytesMax));
+    var limits = GrpcTestServer.limits(HttpServerLimits.DEFAULT.requestArrivalMax(),
+        new Totals(1_000, 1_000, 8 << 20, unreadBytesMax));
     var sent = new AtomicInteger();
     var wires = new ArrayList<Wire>();
     try (var house = new GrpcTestServer(limits, CallMetrics.NONE, _ -> { }, flood(sent))) {

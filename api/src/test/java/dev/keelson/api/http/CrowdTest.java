@@ -31,11 +31,7 @@ class CrowdTest {
   private static final Totals USUAL = HttpServerLimits.DEFAULT.totals();
 
   private static GrpcTestServer house(Totals crowd, Duration arrivalMax, HttpHandler handler) throws IOException {
-    var usual = HttpServerLimits.DEFAULT;
-    return new GrpcTestServer(new HttpServerLimits(1, usual.messageBytesMax(), usual.bodyBytesMax(),
-        usual.concurrentStreamsMax(),
-        usual.streamOutboxBytesMax(), usual.pingIntervalMin(), usual.keepAliveInterval(), usual.keepAliveTimeout(),
-        arrivalMax, crowd), CallMetrics.NONE, handler, Echo.unary());
+    return new GrpcTestServer(GrpcTestServer.limits(arrivalMax, crowd), CallMetrics.NONE, handler, Echo.unary());
   }
 
   private static String post(int stream, String type) {

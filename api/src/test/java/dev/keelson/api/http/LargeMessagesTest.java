@@ -9,7 +9,6 @@ import com.google.protobuf.BytesValue;
 import dev.keelson.api.grpc.CallMetrics;
 import dev.keelson.api.grpc.Echo;
 import dev.keelson.api.grpc.GrpcTestServer;
-import dev.keelson.api.http.server.HttpServerLimits;
 import dev.keelson.api.http.server.HttpServerLimits.Totals;
 import io.grpc.CallOptions;
 import io.grpc.ServerServiceDefinition;
@@ -36,10 +35,7 @@ class LargeMessagesTest {
   private static final String BEGINNING = "\0" + Wire.number((2 << 20) - 1) + "x".repeat(10_000);
 
   private static GrpcTestServer house(ServerServiceDefinition service) throws IOException {
-    var usual = HttpServerLimits.DEFAULT;
-    return new GrpcTestServer(new HttpServerLimits(1, usual.messageBytesMax(), usual.bodyBytesMax(),
-        usual.concurrentStreamsMax(), usual.streamOutboxBytesMax(), usual.pingIntervalMin(),
-        usual.keepAliveInterval(), usual.keepAliveTimeout(), Duration.ofSeconds(50),
+    return new GrpcTestServer(GrpcTestServer.limits(Duration.ofSeconds(50),
         new Totals(100, 100, BUDGET_BYTES, 64 << 20)), CallMetrics.NONE, GrpcTestServer.HELLO, service);
   }
 

@@ -29,7 +29,7 @@ final class AbuseIT {
   /** The heap's limit that {@link ApiProcess} sets, direct memory, code and stacks. */
   private static final long RESIDENT_KIB_MAX = 900 << 10;
 
-  private final ApiProcess server = ApiProcess.start().asInstalled();
+  private final ApiProcess server = ApiProcess.startAsInstalled();
   private final Curl curl = new Curl(server);
 
   @AfterAll

@@ -36,7 +36,8 @@ final class ApiProcess implements AutoCloseable {
   private ServerProcess process;
 
   /** @param keys where they are; servers of one cluster share them */
-  private ApiProcess(Path home, Path keys, List<String> store) throws IOException {
+  private ApiProcess(Path home, Path keys, List<String> store, Map<String, String> variables) throws IOException {
+    environment.putAll(variables);
     this.home = home;
     this.keys = keys;
     Files.writeString(home.resolve("tokens.csv"), TOKENS);
@@ -51,7 +52,12 @@ final class ApiProcess implements AutoCloseable {
 
   /** With a store of its own in the same process, and nobody who changes objects by himself. */
   static ApiProcess start(String... flags) {
-    return open("-*", false, flags);
+    return open(alone("-*", false, flags), Map.of());
+  }
+
+  /** As {@link #start}, with both of Java's compilers. */
+  static ApiProcess startAsInstalled() {
+    return open(alone("-*", false), Program.AS_INSTALLED);
   }
 
   /** As {@link #start}, for nodes whose agents are on this machine and are asked through the proxy. */
@@ -61,27 +67,25 @@ final class ApiProcess implements AutoCloseable {
 
   /** As {@link #start}, with all controllers and the scheduler. */
   static ApiProcess startWhole() {
-    return open("*", true);
+    return open(alone("*", true), Map.of());
   }
 
   /** As {@link #startWhole}, but every file is one that the server has written. */
   static ApiProcess startFromNothing() {
     var home = home();
-    int peer = Ports.free();
-    return open(home, home.resolve("pki"),
-        _ -> member(home, "m1", Ports.free(), peer, "m1=http://127.0.0.1:" + peer).toList());
+    return open(home, home.resolve("pki"), alone("*", true), Map.of());
   }
 
-  private static ApiProcess open(String controllers, boolean scheduler, String... more) {
+  private static Function<Path, List<String>> alone(String controllers, boolean scheduler, String... more) {
     int peer = Ports.free();
     var usual = Stream.of("--controllers=" + controllers, "--scheduler=" + scheduler);
-    return open(home -> Stream.of(member(home, "m1", Ports.free(), peer, "m1=http://127.0.0.1:" + peer), usual,
-        Stream.of(more)).flatMap(words -> words).toList());
+    return home -> Stream.of(member(home, "m1", Ports.free(), peer, "m1=http://127.0.0.1:" + peer), usual,
+        Stream.of(more)).flatMap(words -> words).toList();
   }
 
   /** One of several that run everything; it is ready when most of them are there. */
   static ApiProcess start(String name, int client, int peer, String cluster, Path keys) {
-    return open(home(), keys, home -> member(home, name, client, peer, cluster).toList());
+    return open(home(), keys, home -> member(home, name, client, peer, cluster).toList(), Map.of());
   }
 
   private static Stream<String> member(Path home, String name, int client, int peer, String cluster) {
@@ -93,17 +97,18 @@ final class ApiProcess implements AutoCloseable {
 
   /** On a store that runs elsewhere. */
   static ApiProcess on(String storeUrl) {
-    return open(_ -> List.of("apiserver", "--etcd-servers=" + storeUrl));
+    return open(_ -> List.of("apiserver", "--etcd-servers=" + storeUrl), Map.of());
   }
 
-  private static ApiProcess open(Function<Path, List<String>> store) {
+  private static ApiProcess open(Function<Path, List<String>> store, Map<String, String> variables) {
     var home = home();
-    return open(home, TokenKeyFiles.in(home.resolve("pki")), store);
+    return open(home, TokenKeyFiles.in(home.resolve("pki")), store, variables);
   }
 
-  private static ApiProcess open(Path home, Path keys, Function<Path, List<String>> store) {
+  private static ApiProcess open(
+      Path home, Path keys, Function<Path, List<String>> store, Map<String, String> variables) {
     try {
-      return new ApiProcess(home, keys, store.apply(home));
+      return new ApiProcess(home, keys, store.apply(home), variables);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
@@ -140,13 +145,6 @@ final class ApiProcess implements AutoCloseable {
   void killAndRestart() {
     kill();
     restart();
-  }
-
-  /** From now on it has both of Java's compilers. */
-  ApiProcess asInstalled() {
-    environment.putAll(Program.AS_INSTALLED);
-    killAndRestart();
-    return this;
   }
 
   long pid() {

@@ -36,10 +36,6 @@ final class RecordingApplier implements Applier {
     }
   }
 
-  RecordingApplier(Path directory) throws IOException {
-    this(directory, () -> { });
-  }
-
   /** @param beforeInstall may hold a checkpoint up, as a slow network does */
   RecordingApplier(Path directory, Runnable beforeInstall) throws IOException {
     this.beforeInstall = beforeInstall;

@@ -31,7 +31,6 @@ class SlowReadersTest {
   private final AtomicInteger asked = new AtomicInteger();
 
   private GrpcTestServer house() throws IOException {
-    var usual = HttpServerLimits.DEFAULT;
     HttpHandler large = call -> {
       asked.incrementAndGet();
       call.respond(200, "text/plain", new byte[switch (call.path()) {
@@ -40,10 +39,8 @@ class SlowReadersTest {
         default -> 5;
       }]);
     };
-    return new GrpcTestServer(new HttpServerLimits(1, usual.messageBytesMax(), usual.bodyBytesMax(),
-        usual.concurrentStreamsMax(),
-        usual.streamOutboxBytesMax(), usual.pingIntervalMin(), usual.keepAliveInterval(), usual.keepAliveTimeout(),
-        usual.requestArrivalMax(), new Totals(1_000, 1_000, 8 << 20, UNREAD_BYTES_MAX)), CallMetrics.NONE, large);
+    return new GrpcTestServer(GrpcTestServer.limits(HttpServerLimits.DEFAULT.requestArrivalMax(),
+        new Totals(1_000, 1_000, 8 << 20, UNREAD_BYTES_MAX)), CallMetrics.NONE, large);
   }
 
   private static void expectServed(GrpcTestServer house) throws IOException {
