@@ -7,6 +7,7 @@ import dev.keelson.bench.measure.Target;
 import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.measure.Workload;
+import dev.keelson.bench.peer.ApiServers;
 import dev.keelson.bench.peer.Cluster;
 import dev.keelson.bench.peer.KubeApiserver;
 import dev.keelson.bench.peer.KubeCluster;
@@ -49,9 +50,7 @@ public final class ProfileBench {
   /** Of ConfigMaps that are created through the Kubernetes API. */
   public List<Table> ofCreates() throws IOException, InterruptedException {
     try (var cluster = KubeCluster.start(peer.program(), MEMBERS, under, time)) {
-      var loads = ApiLoads.prepare(cluster);
-      new Settling(List.of(loads.createsAndDeletes()), time, progress).run(peer.name(), cluster.target());
-      return profile(cluster.members(), cluster.target(), loads.creates());
+      return profileCreates(cluster.members(), cluster);
     }
   }
 
@@ -59,10 +58,14 @@ public final class ProfileBench {
   public List<Table> ofUpstream(Peer apiserver) throws IOException, InterruptedException {
     try (var store = Cluster.start(peer, MEMBERS, under, time);
         var server = KubeApiserver.start(apiserver, store, under, time)) {
-      var loads = ApiLoads.prepare(server);
-      new Settling(List.of(loads.createsAndDeletes()), time, progress).run(peer.name(), server.target());
-      return profile(store, server.target(), loads.creates());
+      return profileCreates(store, server);
     }
+  }
+
+  private List<Table> profileCreates(Cluster members, ApiServers servers) throws IOException, InterruptedException {
+    var loads = ApiLoads.prepare(servers);
+    new Settling(List.of(loads.createsAndDeletes()), time, progress).run(peer.name(), servers.target());
+    return profile(members, servers.target(), loads.creates());
   }
 
   private List<Table> profile(Cluster members, Target target, Workload workload)
