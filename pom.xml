@@ -16,8 +16,10 @@
 
   <modules>
     <module>gotext</module>
+    <module>store/meter</module>
     <module>store</module>
     <module>raft</module>
+    <module>api/http</module>
     <module>api/proto</module>
     <module>api/discovery</module>
     <module>etcdctl-compat/picocli</module>
@@ -129,6 +131,11 @@
       </dependency>
       <dependency>
         <groupId>dev.keelson</groupId>
+        <artifactId>keelson-meter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
         <artifactId>keelson-store</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -141,6 +148,17 @@
         <groupId>dev.keelson</groupId>
         <artifactId>keelson-proto</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
+        <artifactId>keelson-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
+        <artifactId>keelson-http</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>dev.keelson</groupId>

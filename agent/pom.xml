@@ -24,6 +24,14 @@
     </dependency>
     <dependency>
       <groupId>dev.keelson</groupId>
+      <artifactId>keelson-proto</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.keelson</groupId>
+      <artifactId>keelson-picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.keelson</groupId>
       <artifactId>keelson-fixtures</artifactId>
       <scope>test</scope>
     </dependency>

@@ -10,6 +10,10 @@
   <name>Keelson store</name>
   <dependencies>
     <dependency>
+      <groupId>dev.keelson</groupId>
+      <artifactId>keelson-meter</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
     </dependency>

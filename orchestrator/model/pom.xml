@@ -17,11 +17,15 @@
     </dependency>
     <dependency>
       <groupId>dev.keelson</groupId>
-      <artifactId>keelson-api</artifactId>
+      <artifactId>keelson-http</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>

@@ -1,6 +1,6 @@
 package dev.keelson.raft;
 
-import dev.keelson.store.meter.Histogram;
+import dev.keelson.meter.Histogram;
 import java.util.List;
 
 /**

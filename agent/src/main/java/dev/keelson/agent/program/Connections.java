@@ -14,7 +14,7 @@ import dev.keelson.agent.proxy.ProxySettings;
 import dev.keelson.agent.proxy.ServiceProxy;
 import dev.keelson.agent.service.ServiceBook;
 import dev.keelson.agent.tool.Tools;
-import dev.keelson.api.etcd.Closer;
+import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Informer;

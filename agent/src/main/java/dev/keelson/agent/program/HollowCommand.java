@@ -4,7 +4,7 @@ import dev.keelson.agent.hollow.HollowCluster;
 import dev.keelson.agent.hollow.HollowSettings;
 import dev.keelson.agent.hollow.HollowVolumes;
 import dev.keelson.agent.hollow.Latency;
-import dev.keelson.api.etcd.Closer;
+import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.client.ClientProgram;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.ServerRing;

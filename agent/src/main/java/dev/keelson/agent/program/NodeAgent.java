@@ -41,7 +41,7 @@ import dev.keelson.agent.server.NodeServerSettings;
 import dev.keelson.agent.tool.Tools;
 import dev.keelson.agent.volume.Volumes;
 import dev.keelson.agent.volume.local.LocalVolumes;
-import dev.keelson.api.etcd.Closer;
+import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;

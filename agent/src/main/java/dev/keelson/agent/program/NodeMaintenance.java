@@ -17,7 +17,7 @@ import dev.keelson.agent.runtime.PodNode;
 import dev.keelson.agent.runtime.RuntimePods;
 import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.server.Figures;
-import dev.keelson.api.etcd.Closer;
+import dev.keelson.api.lifecycle.Closer;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Set;

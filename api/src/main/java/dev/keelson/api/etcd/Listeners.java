@@ -11,6 +11,7 @@ import dev.keelson.api.http.HttpHandler;
 import dev.keelson.api.http.server.HttpServer;
 import dev.keelson.api.http.server.HttpServerLimits;
 import dev.keelson.api.http.server.ListenAddress;
+import dev.keelson.api.lifecycle.Closer;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.net.SocketAddress;

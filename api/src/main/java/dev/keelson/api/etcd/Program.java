@@ -3,6 +3,7 @@ package dev.keelson.api.etcd;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.http.server.ListenAddress;
+import dev.keelson.api.lifecycle.Closer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

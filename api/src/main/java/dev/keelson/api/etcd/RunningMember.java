@@ -7,6 +7,7 @@ import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.etcd.member.Identity;
 import dev.keelson.api.http.server.ListenAddress;
+import dev.keelson.api.lifecycle.Closer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.gateway.EquivalentGrpcCall;
 import dev.keelson.api.http.Keys;
+import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.api.proto.health.HealthCheckRequest;
 import dev.keelson.api.proto.health.HealthCheckResponse;
 import dev.keelson.api.proto.health.HealthGrpc;

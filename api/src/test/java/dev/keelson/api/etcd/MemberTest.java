@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import dev.keelson.api.etcd.answer.EtcdError;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.DataDirectory;
+import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.api.proto.etcd.AlarmRequest;
 import dev.keelson.api.proto.etcd.ClusterGrpc;
 import dev.keelson.api.proto.etcd.CompactionRequest;

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.program;
 
-import dev.keelson.api.etcd.Closer;
 import dev.keelson.api.etcd.Supervisor;
-import dev.keelson.api.etcd.log.Logs;
+import dev.keelson.api.lifecycle.Closer;
+import dev.keelson.api.log.Logs;
 import dev.keelson.orchestrator.client.HeapGrowth;
 import dev.keelson.orchestrator.pki.CertificateForm;
 import dev.keelson.orchestrator.pki.ClusterKeys;

@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.program;
 
-import dev.keelson.api.etcd.Closer;
 import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.TcpAddress;
+import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.program.controllers.ControllerFlags;

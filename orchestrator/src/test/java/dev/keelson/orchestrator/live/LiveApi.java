@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.live;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.api.etcd.Closer;
+import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.admission.plugin.Choice;
 import dev.keelson.orchestrator.authn.ProxyHeaders;
 import dev.keelson.orchestrator.client.ApiClient;

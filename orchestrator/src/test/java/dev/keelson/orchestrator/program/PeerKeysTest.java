@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.api.etcd.Closer;
 import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.api.etcd.config.Settings;
+import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.storage.ReservedPort;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.scheduler;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.api.etcd.Closer;
+import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.api.metrics.Registry;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;

@@ -1,7 +1,7 @@
 package dev.keelson.raft.proposal;
 
+import dev.keelson.meter.Timings;
 import dev.keelson.raft.WriteFigures;
-import dev.keelson.store.meter.Timings;
 
 /** Measures how long writes take from one stage to the next. Any thread. */
 final class Stages {

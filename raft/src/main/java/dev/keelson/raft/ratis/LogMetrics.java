@@ -1,9 +1,9 @@
 package dev.keelson.raft.ratis;
 
+import dev.keelson.meter.Histogram;
+import dev.keelson.meter.Timings;
 import dev.keelson.store.loop.SystemTime;
 import dev.keelson.store.loop.Time;
-import dev.keelson.store.meter.Histogram;
-import dev.keelson.store.meter.Timings;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.keelson.raft.ratis;
 
+import dev.keelson.meter.Histogram;
 import dev.keelson.raft.RaftStatus;
 import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.ReplicaSettings.Start;
@@ -10,7 +11,6 @@ import dev.keelson.raft.proposal.LeaderLog;
 import dev.keelson.raft.ratis.rpc.MemberIds;
 import dev.keelson.raft.ratis.rpc.PeerRpc;
 import dev.keelson.store.command.LogPosition;
-import dev.keelson.store.meter.Histogram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.keelson.raft.traffic;
 
+import dev.keelson.meter.Timings;
 import dev.keelson.raft.PeerFigures;
-import dev.keelson.store.meter.Timings;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;

@@ -6,11 +6,11 @@ import static dev.keelson.raft.ratis.TestCluster.putCommand;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.meter.Histogram;
 import dev.keelson.raft.AppendFigures;
 import dev.keelson.raft.PeerFigures;
 import dev.keelson.raft.WriteFigures;
 import dev.keelson.store.command.Reply;
-import dev.keelson.store.meter.Histogram;
 import dev.keelson.store.model.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

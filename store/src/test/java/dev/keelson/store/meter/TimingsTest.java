@@ -1,4 +1,4 @@
-package dev.keelson.store.meter;
+package dev.keelson.meter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

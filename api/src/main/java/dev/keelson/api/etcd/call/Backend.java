@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.call;
 
 import dev.keelson.api.etcd.answer.Headers;
-import dev.keelson.api.metrics.WorkMetrics;
+import dev.keelson.api.etcd.metrics.WorkMetrics;
 import dev.keelson.raft.Replica;
 import dev.keelson.store.Store;
 

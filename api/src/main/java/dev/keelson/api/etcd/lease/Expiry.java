@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.lease;
 
-import dev.keelson.api.metrics.WorkMetrics;
+import dev.keelson.api.etcd.metrics.WorkMetrics;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.lease.Lessor;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.lease;
 
-import dev.keelson.api.metrics.WorkMetrics;
+import dev.keelson.api.etcd.metrics.WorkMetrics;
 import dev.keelson.raft.LeaderQueries;
 import dev.keelson.raft.LeadershipListener;
 import dev.keelson.raft.Replica;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.lease;
 
-import dev.keelson.api.metrics.WorkMetrics;
+import dev.keelson.api.etcd.metrics.WorkMetrics;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.store.lease.Lessor;
 import dev.keelson.store.loop.Loop;

@@ -2,6 +2,7 @@ package dev.keelson.api.etcd.ops;
 
 import dev.keelson.api.etcd.answer.ServerVersion;
 import dev.keelson.api.etcd.config.ClientSettings;
+import dev.keelson.api.etcd.metrics.HealthMetrics;
 import dev.keelson.api.etcd.page.Cors;
 import dev.keelson.api.etcd.page.KnownHosts;
 import dev.keelson.api.etcd.page.Page;
@@ -9,7 +10,6 @@ import dev.keelson.api.etcd.page.Texts;
 import dev.keelson.api.etcd.page.TidyPaths;
 import dev.keelson.api.http.HttpCall;
 import dev.keelson.api.http.HttpHandler;
-import dev.keelson.api.metrics.HealthMetrics;
 import dev.keelson.api.metrics.Registry;
 import dev.keelson.raft.Replica;
 import dev.keelson.store.model.Alarm;

@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd.call;
 
+import dev.keelson.meter.Histogram;
 import dev.keelson.raft.LeaderQueries;
 import dev.keelson.raft.RaftStatus;
 import dev.keelson.raft.ReplicaFigures;
@@ -10,7 +11,6 @@ import dev.keelson.store.command.Command;
 import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.command.Submission;
-import dev.keelson.store.meter.Histogram;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

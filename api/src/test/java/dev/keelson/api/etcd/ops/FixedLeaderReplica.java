@@ -1,13 +1,13 @@
 package dev.keelson.api.etcd.ops;
 
 import dev.keelson.api.etcd.call.ReplicaWithoutPeers;
+import dev.keelson.meter.Histogram;
 import dev.keelson.raft.RaftStatus;
 import dev.keelson.raft.ReplicaFigures;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.raft.WriteFigures;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Reply;
-import dev.keelson.store.meter.Histogram;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

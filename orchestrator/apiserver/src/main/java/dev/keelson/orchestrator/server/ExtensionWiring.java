@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.server;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.api.etcd.Closer;
+import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.plugin.Extensions;
 import dev.keelson.orchestrator.admission.policy.Policies;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.server;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.api.etcd.Closer;
+import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.api.metrics.Family;
 import dev.keelson.api.metrics.Family.Kind;
 import dev.keelson.api.metrics.ProcessMetrics;

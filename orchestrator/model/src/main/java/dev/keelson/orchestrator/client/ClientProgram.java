@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.client;
 
-import dev.keelson.api.etcd.Closer;
-import dev.keelson.api.etcd.log.Logs;
+import dev.keelson.api.lifecycle.Closer;
+import dev.keelson.api.log.Logs;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

@@ -1,12 +1,12 @@
 package dev.keelson.orchestrator.program.monitor;
 
-import dev.keelson.api.etcd.Closer;
 import dev.keelson.api.grpc.CallMetrics;
 import dev.keelson.api.http.HttpHandler;
 import dev.keelson.api.http.server.HttpServer;
 import dev.keelson.api.http.server.HttpServerLimits;
 import dev.keelson.api.http.server.ListenAddress;
 import dev.keelson.api.http.tls.Tls;
+import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.ServerRing;

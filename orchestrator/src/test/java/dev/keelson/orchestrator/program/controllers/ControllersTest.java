@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.controllers;
 
-import dev.keelson.api.etcd.Closer;
+import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;

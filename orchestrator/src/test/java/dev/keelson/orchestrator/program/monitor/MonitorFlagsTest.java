@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.keelson.api.etcd.Closer;
+import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.live.Callers;
 import dev.keelson.orchestrator.live.LiveApi;

@@ -1,0 +1,15 @@
+package dev.keelson.api.etcd.metrics;
+
+import dev.keelson.meter.Timings;
+import java.util.function.LongSupplier;
+
+/**
+ * Counters of a member for applying and reading.
+ *
+ * @param commits how long applying a log entry took, with its write to the backend
+ * @param slowApplies entries that took longer than expected
+ * @param failedReadIndexes linearizable reads whose confirmation did not come
+ * @param lateReadIndexes those of them whose confirmation did not come in time
+ */
+public record WorkCounters(
+    Timings commits, LongSupplier slowApplies, LongSupplier failedReadIndexes, LongSupplier lateReadIndexes) {}

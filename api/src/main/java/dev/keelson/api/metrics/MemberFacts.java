@@ -1,4 +1,0 @@
-package dev.keelson.api.metrics;
-
-/** Facts that do not change while a member runs. */
-public record MemberFacts(long memberId, String serverVersion, String clusterVersion, long quotaBytes) {}

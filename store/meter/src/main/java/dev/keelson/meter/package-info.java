@@ -1,0 +1,11 @@
+/**
+ * Histograms of durations, for metrics.
+ *
+ * <p>Enter at {@link dev.keelson.meter.Timings}. Any thread may count and read.
+ *
+ * <p>Must not know: what is measured.
+ */
+@NullMarked
+package dev.keelson.meter;
+
+import org.jspecify.annotations.NullMarked;
