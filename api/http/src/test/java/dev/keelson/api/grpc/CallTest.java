@@ -33,15 +33,15 @@ class CallTest {
 
   @Test
   void a_unary_call_is_answered() throws Exception {
-    try (var house = new GrpcTestServer(Echo.unary())) {
-      assertEquals(bytes(10), call(house, bytes(10)));
+    try (var server = new GrpcTestServer(Echo.unary())) {
+      assertEquals(bytes(10), call(server, bytes(10)));
     }
   }
 
   @Test
   void big_messages_travel_both_ways() throws Exception {
-    try (var house = new GrpcTestServer(Echo.unary())) {
-      assertEquals(bytes(BIG), call(house, bytes(BIG)));
+    try (var server = new GrpcTestServer(Echo.unary())) {
+      assertEquals(bytes(BIG), call(server, bytes(BIG)));
     }
   }
 
@@ -51,8 +51,8 @@ class CallTest {
       to.onNext(request);
       to.onCompleted();
     }));
-    try (var house = new GrpcTestServer(service)) {
-      assertEquals(bytes(100), call(house, bytes(100)));
+    try (var server = new GrpcTestServer(service)) {
+      assertEquals(bytes(100), call(server, bytes(100)));
     }
   }
 
@@ -64,9 +64,9 @@ class CallTest {
       }
       to.onCompleted();
     });
-    try (var house = new GrpcTestServer(service)) {
+    try (var server = new GrpcTestServer(service)) {
       var sizes = new ArrayList<Integer>();
-      ClientCalls.blockingServerStreamingCall(house.channel(), Echo.LIST, CallOptions.DEFAULT, bytes(0))
+      ClientCalls.blockingServerStreamingCall(server.channel(), Echo.LIST, CallOptions.DEFAULT, bytes(0))
           .forEachRemaining(answer -> sizes.add(answer.getValue().size()));
       assertEquals(1_000, sizes.size());
       for (int i = 0; i < 1_000; i++) {
@@ -78,11 +78,11 @@ class CallTest {
   @Test
   void both_sides_talk_at_the_same_time() throws Exception {
     var service = Echo.talk(to -> new Forward(to));
-    try (var house = new GrpcTestServer(service)) {
+    try (var server = new GrpcTestServer(service)) {
       var heard = new LinkedBlockingQueue<BytesValue>();
       var done = new CompletableFuture<Void>();
       var out = ClientCalls.asyncBidiStreamingCall(
-          house.channel().newCall(Echo.TALK, CallOptions.DEFAULT), new Collect(heard, done));
+          server.channel().newCall(Echo.TALK, CallOptions.DEFAULT), new Collect(heard, done));
       for (int i = 0; i < 200; i++) {
         out.onNext(bytes(i * 100));
         assertEquals(bytes(i * 100), heard.take());
@@ -94,40 +94,40 @@ class CallTest {
 
   @Test
   void unknown_methods_and_services_are_named() throws Exception {
-    try (var house = new GrpcTestServer(Echo.unary())) {
+    try (var server = new GrpcTestServer(Echo.unary())) {
       assertStatus(Status.UNIMPLEMENTED, "unknown method List for service test.Echo", () -> ClientCalls
-          .blockingServerStreamingCall(house.channel(), Echo.LIST, CallOptions.DEFAULT, bytes(0)).hasNext());
+          .blockingServerStreamingCall(server.channel(), Echo.LIST, CallOptions.DEFAULT, bytes(0)).hasNext());
       var stranger = Echo.UNARY.toBuilder().setFullMethodName("a.Stranger/Unary").build();
       assertStatus(Status.UNIMPLEMENTED, "unknown service a.Stranger", () -> ClientCalls.blockingUnaryCall(
-          house.channel(), stranger, CallOptions.DEFAULT, bytes(0)));
+          server.channel(), stranger, CallOptions.DEFAULT, bytes(0)));
     }
   }
 
   @Test
   void a_message_over_the_limit_is_refused_in_etcds_words() throws Exception {
-    try (var house = new GrpcTestServer(Echo.unary())) {
+    try (var server = new GrpcTestServer(Echo.unary())) {
       var tooBig = bytes(3 << 20);
       var text = "grpc: received message larger than max (" + tooBig.getSerializedSize() + " vs. 2097152)";
-      assertStatus(Status.RESOURCE_EXHAUSTED, text, () -> call(house, tooBig));
-      assertEquals(bytes(1), call(house, bytes(1)));
+      assertStatus(Status.RESOURCE_EXHAUSTED, text, () -> call(server, tooBig));
+      assertEquals(bytes(1), call(server, bytes(1)));
     }
   }
 
   @Test
   void compressed_requests_are_understood() throws Exception {
-    try (var house = new GrpcTestServer(Echo.unary())) {
+    try (var server = new GrpcTestServer(Echo.unary())) {
       var answer = ClientCalls.blockingUnaryCall(
-          house.channel(), Echo.UNARY, CallOptions.DEFAULT.withCompression("gzip"), bytes(50_000));
+          server.channel(), Echo.UNARY, CallOptions.DEFAULT.withCompression("gzip"), bytes(50_000));
       assertEquals(bytes(50_000), answer);
     }
   }
 
   @Test
   void a_compressed_message_that_grows_over_the_limit_is_refused() throws Exception {
-    try (var house = new GrpcTestServer(Echo.unary())) {
+    try (var server = new GrpcTestServer(Echo.unary())) {
       var text = "grpc: received message after decompression larger than max 2097152";
       assertStatus(Status.RESOURCE_EXHAUSTED, text, () -> ClientCalls.blockingUnaryCall(
-          house.channel(), Echo.UNARY, CallOptions.DEFAULT.withCompression("gzip"), bytes(3 << 20)));
+          server.channel(), Echo.UNARY, CallOptions.DEFAULT.withCompression("gzip"), bytes(3 << 20)));
     }
   }
 
@@ -140,9 +140,9 @@ class CallTest {
       to.onNext(request);
       to.onCompleted();
     });
-    try (var house = new GrpcTestServer(service)) {
-      assertStatus(Status.UNKNOWN, "the server failed to handle the call", () -> call(house, bytes(0)));
-      assertEquals(bytes(1), call(house, bytes(1)));
+    try (var server = new GrpcTestServer(service)) {
+      assertStatus(Status.UNKNOWN, "the server failed to handle the call", () -> call(server, bytes(0)));
+      assertEquals(bytes(1), call(server, bytes(1)));
     }
   }
 
@@ -150,8 +150,8 @@ class CallTest {
   void a_status_with_strange_characters_survives() throws Exception {
     var text = "100 % sure: größer\nthan \"max\"";
     var service = Echo.unary((_, to) -> to.onError(Status.OUT_OF_RANGE.withDescription(text).asException()));
-    try (var house = new GrpcTestServer(service)) {
-      assertStatus(Status.OUT_OF_RANGE, text, () -> call(house, bytes(0)));
+    try (var server = new GrpcTestServer(service)) {
+      assertStatus(Status.OUT_OF_RANGE, text, () -> call(server, bytes(0)));
     }
   }
 
@@ -167,8 +167,8 @@ class CallTest {
     // Only as a header: by a deadline of its own the client might give up before it is connected.
     var header = new Metadata();
     header.put(Metadata.Key.of("grpc-timeout", Metadata.ASCII_STRING_MARSHALLER), "100m");
-    try (var house = new GrpcTestServer(service)) {
-      var channel = ClientInterceptors.intercept(house.channel(), MetadataUtils.newAttachHeadersInterceptor(header));
+    try (var server = new GrpcTestServer(service)) {
+      var channel = ClientInterceptors.intercept(server.channel(), MetadataUtils.newAttachHeadersInterceptor(header));
       var done = new CompletableFuture<Void>();
       var _ = ClientCalls.asyncBidiStreamingCall(
           channel.newCall(Echo.TALK, CallOptions.DEFAULT), new Collect(new LinkedBlockingQueue<>(), done));
@@ -188,8 +188,8 @@ class CallTest {
       started.countDown();
       return new Forward(to);
     });
-    try (var house = new GrpcTestServer(service)) {
-      var call = house.channel().newCall(Echo.TALK, CallOptions.DEFAULT);
+    try (var server = new GrpcTestServer(service)) {
+      var call = server.channel().newCall(Echo.TALK, CallOptions.DEFAULT);
       var _ = ClientCalls.asyncBidiStreamingCall(
         call, new Collect(new LinkedBlockingQueue<>(), new CompletableFuture<>()));
       started.await();
@@ -201,10 +201,10 @@ class CallTest {
   @Test
   void streams_end_and_unary_calls_finish_when_the_server_closes() throws Exception {
     var asked = new CompletableFuture<StreamObserver<BytesValue>>();
-    try (var house = new GrpcTestServer(Echo.unary((_, to) -> asked.complete(to)))) {
-      var answer = ClientCalls.futureUnaryCall(house.channel().newCall(Echo.UNARY, CallOptions.DEFAULT), bytes(3));
+    try (var server = new GrpcTestServer(Echo.unary((_, to) -> asked.complete(to)))) {
+      var answer = ClientCalls.futureUnaryCall(server.channel().newCall(Echo.UNARY, CallOptions.DEFAULT), bytes(3));
       var to = asked.get();
-      var closing = CompletableFuture.runAsync(() -> house.server().close(Duration.ofSeconds(10)));
+      var closing = CompletableFuture.runAsync(() -> server.http().close(Duration.ofSeconds(10)));
       to.onNext(bytes(4));
       to.onCompleted();
       assertEquals(bytes(4), answer.get());
@@ -218,8 +218,8 @@ class CallTest {
     return BytesValue.of(ByteString.copyFrom(content));
   }
 
-  private static BytesValue call(GrpcTestServer house, BytesValue request) {
-    return ClientCalls.blockingUnaryCall(house.channel(), Echo.UNARY, CallOptions.DEFAULT, request);
+  private static BytesValue call(GrpcTestServer server, BytesValue request) {
+    return ClientCalls.blockingUnaryCall(server.channel(), Echo.UNARY, CallOptions.DEFAULT, request);
   }
 
   private static void assertStatus(Status status, String text, Executable call) {

@@ -39,9 +39,9 @@ class FlowTest {
     var full = new Semaphore(0);
     var sent = new AtomicInteger();
     var service = Echo.list((_, to) -> sendWhileReady((ServerCallStreamObserver<BytesValue>) to, sent, full));
-    try (var house = new GrpcTestServer(service)) {
+    try (var server = new GrpcTestServer(service)) {
       var client = new SlowClient();
-      var call = house.channel().newCall(Echo.LIST, CallOptions.DEFAULT);
+      var call = server.channel().newCall(Echo.LIST, CallOptions.DEFAULT);
       call.start(client, new Metadata());
       call.sendMessage(bytes(0));
       call.halfClose();
@@ -67,8 +67,8 @@ class FlowTest {
       tap.complete(server);
       return new Count(heard, server);
     });
-    try (var house = new GrpcTestServer(service)) {
-      var call = house.channel().newCall(Echo.TALK, CallOptions.DEFAULT);
+    try (var server = new GrpcTestServer(service)) {
+      var call = server.channel().newCall(Echo.TALK, CallOptions.DEFAULT);
       var client = new SlowClient();
       call.start(client, new Metadata());
       int sent = 0;
@@ -95,8 +95,8 @@ class FlowTest {
       to.onNext(message);
       to.onCompleted();
     });
-    try (var house = new GrpcTestServer(service)) {
-      var answer = ClientCalls.blockingUnaryCall(house.channel(), Echo.UNARY, CallOptions.DEFAULT, bytes(0));
+    try (var server = new GrpcTestServer(service)) {
+      var answer = ClientCalls.blockingUnaryCall(server.channel(), Echo.UNARY, CallOptions.DEFAULT, bytes(0));
       assertEquals(message.content(), answer.getValue());
       message.closed.await();
       assertEquals(1, message.closes.get());
@@ -110,8 +110,8 @@ class FlowTest {
       to.onNext(message);
       to.onCompleted();
     });
-    try (var house = new GrpcTestServer(service)) {
-      var call = house.channel().newCall(Echo.UNARY, CallOptions.DEFAULT);
+    try (var server = new GrpcTestServer(service)) {
+      var call = server.channel().newCall(Echo.UNARY, CallOptions.DEFAULT);
       call.start(new SlowClient(), new Metadata());
       call.sendMessage(bytes(0));
       call.halfClose();
@@ -130,8 +130,8 @@ class FlowTest {
       to.onNext(message);
       to.onCompleted();
     });
-    try (var house = new GrpcTestServer(service)) {
-      assertFalse(endOf(house, Echo.UNARY).isOk());
+    try (var server = new GrpcTestServer(service)) {
+      assertFalse(endOf(server, Echo.UNARY).isOk());
       message.closed.await();
       assertEquals(1, message.closes.get());
     }
@@ -158,14 +158,14 @@ class FlowTest {
             to.onCompleted();
           });
         })).build();
-    try (var house = new GrpcTestServer(service)) {
-      assertEquals(Status.Code.INTERNAL, endOf(house, Echo.LIST).getCode());
+    try (var server = new GrpcTestServer(service)) {
+      assertEquals(Status.Code.INTERNAL, endOf(server, Echo.LIST).getCode());
     }
   }
 
-  private static Status endOf(GrpcTestServer house, MethodDescriptor<BytesValue, BytesValue> method) throws Exception {
+  private static Status endOf(GrpcTestServer server, MethodDescriptor<BytesValue, BytesValue> method) throws Exception {
     var client = new SlowClient();
-    var call = house.channel().newCall(method, CallOptions.DEFAULT);
+    var call = server.channel().newCall(method, CallOptions.DEFAULT);
     call.start(client, new Metadata());
     call.request(2);
     call.sendMessage(bytes(0));

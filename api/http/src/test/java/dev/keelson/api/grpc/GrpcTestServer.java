@@ -56,7 +56,7 @@ public final class GrpcTestServer implements AutoCloseable {
     return channel;
   }
 
-  public HttpServer server() {
+  public HttpServer http() {
     return server;
   }
 

@@ -29,7 +29,7 @@ class BodyLimitTest {
 
   @Test
   void the_handler_says_so_before_a_body_that_announces_itself() throws Exception {
-    try (var house = house(); var wire = new Wire(house.address())) {
+    try (var server = start(); var wire = new Wire(server.address())) {
       var answer = wire.send("POST /a HTTP/1.1\r\nHost: h\r\nContent-Length: 1001\r\n\r\n").readAll();
       assertTrue(answer.startsWith("HTTP/1.1 413 "), answer);
       assertTrue(answer.endsWith("/a is too long, of which 0"), answer);
@@ -39,7 +39,7 @@ class BodyLimitTest {
   @Test
   void who_sends_on_all_the_same_reads_the_answer() throws Exception {
     int length = 8 << 20;
-    try (var house = house(); var wire = new Wire(house.address())) {
+    try (var server = start(); var wire = new Wire(server.address())) {
       wire.send("POST /a HTTP/1.1\r\nHost: h\r\nContent-Length: " + length + "\r\n\r\n").send("x".repeat(length));
       var answer = wire.readAll();
       assertTrue(answer.startsWith("HTTP/1.1 413 "), answer);
@@ -48,7 +48,7 @@ class BodyLimitTest {
 
   @Test
   void and_within_one_that_does_not() throws Exception {
-    try (var house = house(); var wire = new Wire(house.address())) {
+    try (var server = start(); var wire = new Wire(server.address())) {
       wire.send("POST /a HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n\r\n" + CHUNK.repeat(3));
       wire.readUntil("/a is too long, of which 0");
     }
@@ -56,7 +56,7 @@ class BodyLimitTest {
 
   @Test
   void and_on_a_stream_of_http_2_whose_neighbours_go_on() throws Exception {
-    try (var house = house(); var wire = new Wire(house.address())) {
+    try (var server = start(); var wire = new Wire(server.address())) {
       wire.send(Wire.PREFACE + Wire.frame(Wire.SETTINGS, 0, 0, "")
           + Wire.frame(1, 4, 1, post()) + Wire.frame(0, 0, 1, "x".repeat(600)) + Wire.frame(0, 0, 1, "x".repeat(600)));
       assertEquals("/a is too long, of which 0", wire.readFrame(0).payload());
@@ -69,7 +69,7 @@ class BodyLimitTest {
     return Wire.headers(":method", "POST", ":path", "/a", ":scheme", "http", ":authority", "h");
   }
 
-  private GrpcTestServer house() throws IOException {
+  private GrpcTestServer start() throws IOException {
     return new GrpcTestServer(Http1Test.SMALL, CallMetrics.NONE, handler);
   }
 

@@ -40,7 +40,7 @@ class BudgetTest {
   void streams_that_nobody_reads_hold_no_more_together_than_the_budget_and_a_small_share_each() throws Exception {
     int streams = 100;
     var sent = new AtomicInteger();
-    try (var house = new GrpcTestServer(flood(sent)); var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(flood(sent)); var wire = new Wire(server.address())) {
       greet(wire);
       for (int i = 0; i < streams; i++) {
         wire.send(call(1 + 2 * i, "List") + Wire.frame(DATA, END_STREAM, 1 + 2 * i, message(0)));
@@ -62,9 +62,9 @@ class BudgetTest {
         new Totals(1_000, 1_000, 8 << 20, unreadBytesMax));
     var sent = new AtomicInteger();
     var wires = new ArrayList<Wire>();
-    try (var house = new GrpcTestServer(limits, CallMetrics.NONE, _ -> { }, flood(sent))) {
+    try (var server = new GrpcTestServer(limits, CallMetrics.NONE, _ -> { }, flood(sent))) {
       for (int i = 0; i < connections; i++) {
-        wires.add(new Wire(house.address()));
+        wires.add(new Wire(server.address()));
         greet(wires.getLast());
         wires.getLast().send(call(1, "List") + Wire.frame(DATA, END_STREAM, 1, message(0)));
         awaitAllTaken(wires.getLast());
@@ -98,7 +98,7 @@ class BudgetTest {
       to.onNext(request);
       to.onCompleted();
     });
-    try (var house = new GrpcTestServer(service); var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(service); var wire = new Wire(server.address())) {
       greet(wire);
       wire.send(Wire.frame(Wire.SETTINGS, 0, 0, "\0\4" + Wire.number(0))); // no window for any answer
       for (int i = 0; i < calls; i++) {
@@ -121,7 +121,7 @@ class BudgetTest {
   @Test
   void a_client_that_begins_messages_and_does_not_end_them_is_refused_at_the_budget_and_served_otherwise()
       throws Exception {
-    try (var house = new GrpcTestServer(Echo.unary()); var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(Echo.unary()); var wire = new Wire(server.address())) {
       greet(wire);
       var sender = new Sender(wire);
       int held = FRAME_BYTES_MAX + HEAD_BYTES;

@@ -30,7 +30,7 @@ class CrowdTest {
   private static final String HELLO = Wire.PREFACE + Wire.frame(Wire.SETTINGS, 0, 0, "");
   private static final Totals USUAL = HttpServerLimits.DEFAULT.totals();
 
-  private static GrpcTestServer house(Totals crowd, Duration arrivalMax, HttpHandler handler) throws IOException {
+  private static GrpcTestServer start(Totals crowd, Duration arrivalMax, HttpHandler handler) throws IOException {
     return new GrpcTestServer(GrpcTestServer.limits(arrivalMax, crowd), CallMetrics.NONE, handler, Echo.unary());
   }
 
@@ -43,19 +43,19 @@ class CrowdTest {
   void unfinished_bodies_fill_one_budget_and_small_requests_are_served_meanwhile() throws Exception {
     var crowd = new Totals(100, 100, 2 << 20, 1 << 20);
     var wires = new ArrayList<Wire>();
-    try (var house = house(crowd, Duration.ofSeconds(50), GrpcTestServer.HELLO)) {
+    try (var server = start(crowd, Duration.ofSeconds(50), GrpcTestServer.HELLO)) {
       for (int i = 0; i < 20; i++) {
-        wires.add(new Wire(house.address()));
+        wires.add(new Wire(server.address()));
         begin(wires.getLast());
       }
       assertTrue(isRefused(wires.getLast()));
-      try (var other = new Wire(house.address())) {
+      try (var other = new Wire(server.address())) {
         assertTrue(other.send(WHOLE).readUntil("POST /small").startsWith("HTTP/1.1 200 "));
       }
       for (var wire : wires) {
         wire.close();
       }
-      while (!isServed(house)) {
+      while (!isServed(server)) {
         // until the server has noticed that they are gone
       }
     }
@@ -80,8 +80,8 @@ class CrowdTest {
     }
   }
 
-  private static boolean isServed(GrpcTestServer house) throws IOException {
-    try (var wire = new Wire(house.address())) {
+  private static boolean isServed(GrpcTestServer server) throws IOException {
+    try (var wire = new Wire(server.address())) {
       begin(wire);
       wire.send("x".repeat(BODY_BYTES - SENT_BYTES));
       return wire.readUntil("\r\n").startsWith("HTTP/1.1 200 ");
@@ -107,14 +107,14 @@ class CrowdTest {
         }
       }
     };
-    try (var house = house(USUAL, Duration.ofSeconds(50), strict)) {
+    try (var server = start(USUAL, Duration.ofSeconds(50), strict)) {
       var head = "POST / HTTP/1.1\r\nHost: h\r\nExpect: 100-continue\r\nContent-Length: " + BODY_BYTES + "\r\n";
-      try (var stranger = new Wire(house.address()); var friend = new Wire(house.address())) {
+      try (var stranger = new Wire(server.address()); var friend = new Wire(server.address())) {
         assertTrue(stranger.send(head + "\r\n").readAll().startsWith("HTTP/1.1 401 "));
         friend.send(head + "x: y\r\n\r\n").readUntil("HTTP/1.1 100 Continue\r\n\r\n");
         friend.send("x".repeat(BODY_BYTES)).readUntil("\r\n\r\n" + BODY_BYTES);
       }
-      try (var stranger = new Wire(house.address())) {
+      try (var stranger = new Wire(server.address())) {
         stranger.send(HELLO + post(1, "text/plain"));
         for (int i = 0; i < 5; i++) {
           stranger.send(Wire.frame(0, 0, 1, "x".repeat(16_000)));
@@ -126,7 +126,8 @@ class CrowdTest {
 
   @Test
   void who_waits_for_a_word_before_a_long_body_in_chunks_hears_it_once() throws Exception {
-    try (var house = house(USUAL, Duration.ofSeconds(50), GrpcTestServer.HELLO); var wire = new Wire(house.address())) {
+    try (var server = start(USUAL, Duration.ofSeconds(50), GrpcTestServer.HELLO);
+        var wire = new Wire(server.address())) {
       wire.send("POST /chunks HTTP/1.1\r\nHost: h\r\nExpect: 100-continue\r\nTransfer-Encoding: chunked\r\n\r\n")
           .readUntil("HTTP/1.1 100 Continue\r\n\r\n");
       wire.send(("4e20\r\n" + "x".repeat(20_000) + "\r\n").repeat(5) + "0\r\n\r\n");
@@ -136,7 +137,8 @@ class CrowdTest {
 
   @Test
   void a_body_or_a_message_that_does_not_come_ends_its_stream() throws Exception {
-    try (var house = house(USUAL, Duration.ofMillis(300), GrpcTestServer.HELLO); var wire = new Wire(house.address())) {
+    try (var server = start(USUAL, Duration.ofMillis(300), GrpcTestServer.HELLO);
+        var wire = new Wire(server.address())) {
       wire.send(HELLO + post(1, "text/plain") + post(3, "application/grpc"));
       var ends = List.of(wire.readFrame(1), wire.readFrame(1));
       assertTrue(ends.getFirst().payload().contains("408"), ends.toString());
@@ -146,8 +148,8 @@ class CrowdTest {
 
   @Test
   void calls_without_a_request_are_counted_and_others_are_served_meanwhile() throws Exception {
-    try (var house = house(new Totals(100, 100, 1 << 20, 1 << 20), Duration.ofSeconds(50), GrpcTestServer.HELLO);
-        var wire = new Wire(house.address()); var other = new Wire(house.address())) {
+    try (var server = start(new Totals(100, 100, 1 << 20, 1 << 20), Duration.ofSeconds(50), GrpcTestServer.HELLO);
+        var wire = new Wire(server.address()); var other = new Wire(server.address())) {
       var calls = new StringBuilder(HELLO);
       for (int stream = 1; stream < 2_000; stream += 2) {
         calls.append(post(stream, "application/grpc"));
@@ -168,8 +170,8 @@ class CrowdTest {
       }
     };
     for (var type : List.of("text/plain", "application/grpc")) {
-      try (var house = house(crowd, Duration.ofSeconds(50), silent); var wire = new Wire(house.address());
-          var other = new Wire(house.address())) {
+      try (var server = start(crowd, Duration.ofSeconds(50), silent); var wire = new Wire(server.address());
+          var other = new Wire(server.address())) {
         wire.send(HELLO);
         for (int i = 0; i < heads; i++) {
           wire.send(Wire.frame(1, type.equals("text/plain") ? 5 : 4, 1 + 2 * i, Wire.headers(
@@ -186,16 +188,16 @@ class CrowdTest {
   @Test
   void silent_connections_make_room_for_those_who_ask() throws Exception {
     var silent = new ArrayList<Wire>();
-    try (var house = house(new Totals(3, 100, 1 << 20, 1 << 20), Duration.ofSeconds(50), GrpcTestServer.HELLO);
-        var busy = new Wire(house.address())) {
+    try (var server = start(new Totals(3, 100, 1 << 20, 1 << 20), Duration.ofSeconds(50), GrpcTestServer.HELLO);
+        var busy = new Wire(server.address())) {
       busy.send(WHOLE).readUntil("POST /small");
       for (int i = 0; i < 5; i++) {
-        silent.add(new Wire(house.address()));
+        silent.add(new Wire(server.address()));
       }
       var end = assertThrows(IOException.class, () -> silent.getFirst().readUntil("x"));
       assertFalse(end instanceof SocketTimeoutException, "the first of them is hung up on");
       busy.send(WHOLE).readUntil("POST /small");
-      try (var newcomer = new Wire(house.address())) {
+      try (var newcomer = new Wire(server.address())) {
         newcomer.send(WHOLE).readUntil("POST /small");
       }
       for (var wire : silent) {

@@ -28,7 +28,7 @@ class Http1Test {
 
   @Test
   void requests_on_one_connection_are_answered_one_after_the_other() throws Exception {
-    try (var house = new GrpcTestServer(); var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(); var wire = new Wire(server.address())) {
       assertTrue(wire.send(get("/a")).readUntil("GET /a").startsWith("HTTP/1.1 200 OK\r\n"));
       assertTrue(wire.send(get("/b")).readUntil("GET /b").contains("Content-Length: 6\r\n"));
     }
@@ -37,8 +37,8 @@ class Http1Test {
   @Test
   void pipelined_requests_are_answered_in_order_also_when_answers_come_late() throws Exception {
     var calls = new LinkedBlockingQueue<HttpCall>();
-    try (var house = new GrpcTestServer(HttpServerLimits.DEFAULT, CallMetrics.NONE, calls::add);
-        var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(HttpServerLimits.DEFAULT, CallMetrics.NONE, calls::add);
+        var wire = new Wire(server.address())) {
       wire.send(get("/1") + get("/2") + get("/3"));
       for (int i = 1; i <= 3; i++) {
         var call = calls.take();
@@ -52,14 +52,14 @@ class Http1Test {
 
   @Test
   void a_request_may_arrive_byte_by_byte() throws Exception {
-    try (var house = new GrpcTestServer(); var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(); var wire = new Wire(server.address())) {
       wire.sendSlowly("PUT /x?y=1 HTTP/1.1\r\nHost: h\r\nContent-Length: 3\r\n\r\nabc").readUntil("PUT /x");
     }
   }
 
   @Test
   void head_has_the_length_but_not_the_body() throws Exception {
-    try (var house = new GrpcTestServer(); var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(); var wire = new Wire(server.address())) {
       var answer = wire.send("HEAD /a HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n").readAll();
       assertTrue(answer.contains("Content-Length: 7\r\n"), answer);
       assertTrue(answer.endsWith("\r\n\r\n"), answer);
@@ -68,7 +68,7 @@ class Http1Test {
 
   @Test
   void a_client_that_asks_first_is_told_to_go_on() throws Exception {
-    try (var house = new GrpcTestServer(); var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(); var wire = new Wire(server.address())) {
       wire.send("POST /a HTTP/1.1\r\nHost: h\r\nExpect: 100-continue\r\nContent-Length: 2\r\n\r\n");
       assertEquals("HTTP/1.1 100 Continue\r\n\r\n", wire.readUntil("\r\n\r\n"));
       wire.send("hi").readUntil("POST /a");
@@ -108,16 +108,16 @@ class Http1Test {
     HttpHandler broken = _ -> {
       throw new IllegalStateException("a handler broke, as this test wants");
     };
-    try (var house = new GrpcTestServer(SMALL, CallMetrics.NONE, broken); var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(SMALL, CallMetrics.NONE, broken); var wire = new Wire(server.address())) {
       assertTrue(wire.send(get("/")).readUntil("Internal Server Error").startsWith("HTTP/1.1 500 "));
     }
   }
 
   @Test
   void an_idle_connection_hears_when_the_server_closes() throws Exception {
-    try (var house = new GrpcTestServer(); var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(); var wire = new Wire(server.address())) {
       wire.send(get("/a")).readUntil("GET /a");
-      house.server().close();
+      server.http().close();
       assertEquals("", wire.readAll());
     }
   }
@@ -127,8 +127,8 @@ class Http1Test {
   }
 
   private static void assertRefused(String status, String request) throws Exception {
-    try (var house = new GrpcTestServer(SMALL, CallMetrics.NONE, GrpcTestServer.HELLO);
-        var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(SMALL, CallMetrics.NONE, GrpcTestServer.HELLO);
+        var wire = new Wire(server.address())) {
       var answer = wire.send(request).readAll();
       assertTrue(answer.startsWith("HTTP/1.1 " + status + " "), answer);
       assertTrue(answer.contains("Connection: close\r\n"), answer);
@@ -136,8 +136,8 @@ class Http1Test {
   }
 
   private static void assertCutOff(String request) throws Exception {
-    try (var house = new GrpcTestServer(SMALL, CallMetrics.NONE, GrpcTestServer.HELLO);
-        var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(SMALL, CallMetrics.NONE, GrpcTestServer.HELLO);
+        var wire = new Wire(server.address())) {
       assertEquals("", wire.send(request).readAll());
     }
   }

@@ -31,7 +31,7 @@ class Http2Test {
 
   @Test
   void a_plain_request_over_http2_reaches_the_http_handler() throws Exception {
-    try (var house = new GrpcTestServer(); var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(); var wire = new Wire(server.address())) {
       wire.send(HELLO + get(1, "/a"));
       assertEquals("GET /a", wire.readFrame(DATA).payload());
     }
@@ -39,7 +39,7 @@ class Http2Test {
 
   @Test
   void a_call_may_arrive_byte_by_byte() throws Exception {
-    try (var house = new GrpcTestServer(Echo.unary()); var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(Echo.unary()); var wire = new Wire(server.address())) {
       var message = "\0\0\0\0\4\n\2hi";
       var half = message.length() / 2;
       wire.sendSlowly(HELLO
@@ -53,7 +53,7 @@ class Http2Test {
 
   @Test
   void a_client_that_pings_too_often_is_asked_to_leave() throws Exception {
-    try (var house = new GrpcTestServer(); var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(); var wire = new Wire(server.address())) {
       wire.send(HELLO + Wire.frame(Wire.PING, 0, 0, "12345678").repeat(6));
       var goAway = wire.readFrame(Wire.GOAWAY);
       assertEquals(Wire.number(11) + "too_many_pings", goAway.payload().substring(4));
@@ -64,8 +64,8 @@ class Http2Test {
   @Test
   void pings_at_the_permitted_pace_are_answered() throws Exception {
     var patient = withPings(Duration.ZERO, Duration.ofHours(2));
-    try (var house = new GrpcTestServer(patient, CallMetrics.NONE, GrpcTestServer.HELLO);
-        var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(patient, CallMetrics.NONE, GrpcTestServer.HELLO);
+        var wire = new Wire(server.address())) {
       wire.send(HELLO);
       for (int i = 0; i < 20; i++) {
         wire.send(Wire.frame(Wire.PING, 0, 0, "abcdefgh"));
@@ -77,8 +77,8 @@ class Http2Test {
   @Test
   void a_client_that_does_not_answer_pings_is_hung_up_on() throws Exception {
     var nervous = withPings(Duration.ofSeconds(5), Duration.ofMillis(50));
-    try (var house = new GrpcTestServer(nervous, CallMetrics.NONE, GrpcTestServer.HELLO);
-        var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(nervous, CallMetrics.NONE, GrpcTestServer.HELLO);
+        var wire = new Wire(server.address())) {
       wire.send(HELLO).readFrame(Wire.PING);
       wire.readAll();
     }
@@ -86,7 +86,7 @@ class Http2Test {
 
   @Test
   void a_flood_of_resets_is_cut_off() throws Exception {
-    try (var house = new GrpcTestServer(Echo.talk(to -> to)); var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(Echo.talk(to -> to)); var wire = new Wire(server.address())) {
       wire.send(HELLO);
       var sender = Thread.startVirtualThread(() -> flood(wire));
       var frame = wire.readFrame(Wire.GOAWAY);
@@ -98,7 +98,7 @@ class Http2Test {
 
   @Test
   void a_frame_that_is_too_large_ends_the_connection() throws Exception {
-    try (var house = new GrpcTestServer(); var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(); var wire = new Wire(server.address())) {
       wire.send(HELLO + Wire.frame(HEADERS, END_HEADERS, 1, "x".repeat(20_000)));
       wire.readFrame(Wire.GOAWAY);
       wire.readAll();
@@ -107,7 +107,7 @@ class Http2Test {
 
   @Test
   void an_unknown_encoding_is_refused_and_the_known_one_named() throws Exception {
-    try (var house = new GrpcTestServer(Echo.unary()); var wire = new Wire(house.address())) {
+    try (var server = new GrpcTestServer(Echo.unary()); var wire = new Wire(server.address())) {
       wire.send(HELLO + call(1, "grpc-encoding", "snappy"));
       var answer = wire.readFrame(HEADERS).payload();
       assertTrue(answer.contains("grpc-accept-encoding"), answer);
@@ -118,11 +118,11 @@ class Http2Test {
   @Test
   void idle_connections_are_cheap_and_do_not_stop_others() throws Exception {
     int count = Math.min(10_000, connectionsMax());
-    try (var house = new GrpcTestServer()) {
+    try (var server = new GrpcTestServer()) {
       var idle = new ArrayList<Wire>();
       try {
         for (int i = 0; i < count; i++) {
-          idle.add(new Wire(house.address()));
+          idle.add(new Wire(server.address()));
         }
         for (var one : List.of(idle.getFirst(), idle.getLast())) {
           one.send("GET /a HTTP/1.1\r\nHost: h\r\n\r\n").readUntil("GET /a");
@@ -144,8 +144,8 @@ class Http2Test {
 
   @Test
   void an_address_in_use_is_named() throws Exception {
-    try (var house = new GrpcTestServer()) {
-      var taken = house.address();
+    try (var server = new GrpcTestServer()) {
+      var taken = server.address();
       var refused = assertThrows(IOException.class, () -> open(taken));
       assertEquals(
           "listen tcp 127.0.0.1:" + taken.getPort() + ": bind: address already in use", refused.getMessage());

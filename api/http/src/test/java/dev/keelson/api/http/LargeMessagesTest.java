@@ -34,7 +34,7 @@ class LargeMessagesTest {
   private static final int ADMITTED_MAX = 2;
   private static final String BEGINNING = "\0" + Wire.number((2 << 20) - 1) + "x".repeat(10_000);
 
-  private static GrpcTestServer house(ServerServiceDefinition service) throws IOException {
+  private static GrpcTestServer start(ServerServiceDefinition service) throws IOException {
     return new GrpcTestServer(GrpcTestServer.limits(Duration.ofSeconds(50),
         new Totals(100, 100, BUDGET_BYTES, 64 << 20)), CallMetrics.NONE, GrpcTestServer.HELLO, service);
   }
@@ -55,11 +55,11 @@ class LargeMessagesTest {
         to.onCompleted();
       });
     });
-    try (var house = house(service)) {
+    try (var server = start(service)) {
       var answers = new ArrayList<Future<BytesValue>>();
       for (int i = 0; i < 60; i++) {
         answers.add(ClientCalls.futureUnaryCall(
-            house.channel().newCall(Echo.UNARY, CallOptions.DEFAULT), bytes(MEGABYTE + i)));
+            server.channel().newCall(Echo.UNARY, CallOptions.DEFAULT), bytes(MEGABYTE + i)));
       }
       for (int i = 0; i < answers.size(); i++) {
         assertEquals(bytes((MEGABYTE + i) % 7), answers.get(i).get());
@@ -70,7 +70,7 @@ class LargeMessagesTest {
 
   @Test
   void one_that_is_begun_and_not_ended_leaves_room_for_others_and_its_own_when_it_is_given_up() throws Exception {
-    try (var house = house(Echo.unary()); var wire = new Wire(house.address())) {
+    try (var server = start(Echo.unary()); var wire = new Wire(server.address())) {
       wire.send(Wire.PREFACE + Wire.frame(Wire.SETTINGS, 0, 0, ""));
       wire.send(call(1) + Wire.frame(DATA, 0, 1, BEGINNING) + call(3) + Wire.frame(DATA, 0, 3, BEGINNING));
       assertEquals(1, streamThatMayGoOn(wire));
@@ -79,7 +79,7 @@ class LargeMessagesTest {
         assertNotEquals(WINDOW_UPDATE, frame.type(), "only one fits");
       }
       assertEquals(bytes(MEGABYTE), ClientCalls.blockingUnaryCall(
-          house.channel(), Echo.UNARY, CallOptions.DEFAULT, bytes(MEGABYTE)));
+          server.channel(), Echo.UNARY, CallOptions.DEFAULT, bytes(MEGABYTE)));
       wire.send(Wire.frame(Wire.RST_STREAM, 0, 1, Wire.number(CANCEL)));
       assertEquals(3, streamThatMayGoOn(wire));
     }

@@ -30,7 +30,7 @@ class StreamTest {
 
   @Test
   void the_head_leaves_before_the_first_piece_and_each_piece_is_a_chunk() throws Exception {
-    try (var house = house(); var wire = new Wire(house.address())) {
+    try (var server = start(); var wire = new Wire(server.address())) {
       var head = wire.send(request("GET", "1.1")).readUntil("\r\n\r\n");
       assertTrue(head.startsWith("HTTP/1.1 200 OK\r\n"), head);
       assertTrue(head.contains("Transfer-Encoding: chunked\r\n"), head);
@@ -49,7 +49,7 @@ class StreamTest {
 
   @Test
   void after_the_end_the_connection_serves_the_next_request_also_one_sent_ahead() throws Exception {
-    try (var house = house(); var wire = new Wire(house.address())) {
+    try (var server = start(); var wire = new Wire(server.address())) {
       wire.send(request("GET", "1.1") + "GET /whole HTTP/1.1\r\nHost: h\r\n\r\n").readUntil("\r\n\r\n");
       streams.take().end();
       wire.readUntil("0\r\n\r\n");
@@ -61,7 +61,7 @@ class StreamTest {
 
   @Test
   void to_a_client_of_http_1_0_pieces_go_bare_until_the_connection_ends() throws Exception {
-    try (var house = house(); var wire = new Wire(house.address())) {
+    try (var server = start(); var wire = new Wire(server.address())) {
       assertFalse(wire.send(request("GET", "1.0")).readUntil("\r\n\r\n").contains("chunked"));
       var stream = streams.take();
       stream.write(bytes("one"), () -> {});
@@ -72,9 +72,9 @@ class StreamTest {
 
   @Test
   void a_client_that_leaves_is_noticed() throws Exception {
-    try (var house = house()) {
+    try (var server = start()) {
       var gone = new CountDownLatch(1);
-      try (var wire = new Wire(house.address())) {
+      try (var wire = new Wire(server.address())) {
         wire.send(request("GET", "1.1")).readUntil("\r\n\r\n");
         streams.take().onDisconnect(gone::countDown);
       }
@@ -84,11 +84,11 @@ class StreamTest {
 
   @Test
   void a_server_that_closes_cuts_the_answer_off() throws Exception {
-    try (var house = house(); var wire = new Wire(house.address())) {
+    try (var server = start(); var wire = new Wire(server.address())) {
       wire.send(request("GET", "1.1")).readUntil("\r\n\r\n");
       var gone = new CountDownLatch(1);
       streams.take().onDisconnect(gone::countDown);
-      house.server().close();
+      server.http().close();
       assertEquals("", wire.readAll());
       gone.await();
     }
@@ -96,7 +96,7 @@ class StreamTest {
 
   @Test
   void http_2_has_it_as_frames() throws Exception {
-    try (var house = house(); var wire = new Wire(house.address())) {
+    try (var server = start(); var wire = new Wire(server.address())) {
       wire.send(Wire.PREFACE + Wire.frame(Wire.SETTINGS, 0, 0, "") + Wire.frame(1, 5, 1, Wire.headers(
           ":method", "GET", ":path", "/", ":scheme", "http", ":authority", "h")));
       assertEquals(4, wire.readFrame(1).flags(), "headers end, the stream does not");
@@ -108,7 +108,7 @@ class StreamTest {
     }
   }
 
-  private GrpcTestServer house() throws IOException {
+  private GrpcTestServer start() throws IOException {
     return new GrpcTestServer(HttpServerLimits.DEFAULT, CallMetrics.NONE, handler);
   }
 

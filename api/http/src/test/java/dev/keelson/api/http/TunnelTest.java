@@ -20,8 +20,8 @@ class TunnelTest {
   @Test
   void who_left_before_the_answer_has_nothing_more_to_say() throws Exception {
     HttpHandler slow = call -> call.onDisconnect(() -> tunnels.add(call.upgrade(List.of())));
-    try (var house = house(slow)) {
-      try (var wire = new Wire(house.address())) {
+    try (var server = start(slow)) {
+      try (var wire = new Wire(server.address())) {
         wire.send("GET / HTTP/1.1\r\nHost: h\r\n\r\n");
       }
       try (var tunnel = tunnels.take()) {
@@ -30,7 +30,7 @@ class TunnelTest {
     }
   }
 
-  private static GrpcTestServer house(HttpHandler handler) throws IOException {
+  private static GrpcTestServer start(HttpHandler handler) throws IOException {
     return new GrpcTestServer(HttpServerLimits.DEFAULT, CallMetrics.NONE, handler);
   }
 }

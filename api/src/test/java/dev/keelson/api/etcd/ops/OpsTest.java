@@ -70,24 +70,24 @@ class OpsTest {
 
   @Test
   void a_healthy_member_says_so_on_every_page() throws Exception {
-    var house = member(new FixedLeaderReplica(MEMBER));
-    assertPage(200, "{\"health\":\"true\",\"reason\":\"\"}", get(house, "/health"));
-    assertPage(200, "ok\n", get(house, "/livez"));
-    assertPage(200, "ok\n", get(house, "/readyz"));
-    assertPage(200, "ok\n", get(house, "/readyz/linearizable_read"));
-    assertPage(200, "[+]serializable_read ok\nok\n", get(house, "/livez?verbose"));
+    var server = member(new FixedLeaderReplica(MEMBER));
+    assertPage(200, "{\"health\":\"true\",\"reason\":\"\"}", get(server, "/health"));
+    assertPage(200, "ok\n", get(server, "/livez"));
+    assertPage(200, "ok\n", get(server, "/readyz"));
+    assertPage(200, "ok\n", get(server, "/readyz/linearizable_read"));
+    assertPage(200, "[+]serializable_read ok\nok\n", get(server, "/livez?verbose"));
     assertPage(
         200,
         "[+]data_corruption ok\n[+]serializable_read ok\n[+]non_learner ok\nok\n",
-        get(house, "/readyz?verbose&exclude=linearizable_read&exclude=unheard_of"));
+        get(server, "/readyz?verbose&exclude=linearizable_read&exclude=unheard_of"));
   }
 
   @Test
   void a_member_without_a_leader_lives_but_is_not_ready() throws Exception {
-    var house = member(new FixedLeaderReplica(0));
-    assertPage(503, "{\"health\":\"false\",\"reason\":\"RAFT NO LEADER\"}\n", get(house, "/health"));
-    assertPage(200, "{\"health\":\"true\",\"reason\":\"\"}", get(house, "/health?serializable=true"));
-    assertPage(200, "ok\n", get(house, "/livez"));
+    var server = member(new FixedLeaderReplica(0));
+    assertPage(503, "{\"health\":\"false\",\"reason\":\"RAFT NO LEADER\"}\n", get(server, "/health"));
+    assertPage(200, "{\"health\":\"true\",\"reason\":\"\"}", get(server, "/health?serializable=true"));
+    assertPage(200, "ok\n", get(server, "/livez"));
     assertPage(
         503,
         """
@@ -97,22 +97,22 @@ class OpsTest {
         [+]non_learner ok
 
         """,
-        get(house, "/readyz"));
+        get(server, "/readyz"));
   }
 
   @Test
   void alarms_are_reasons_unless_they_are_excluded() throws Exception {
-    var house = member(
+    var server = member(
         new FixedLeaderReplica(MEMBER), new Alarm(MEMBER, Alarm.Kind.NOSPACE), new Alarm(MEMBER, Alarm.Kind.CORRUPT));
-    assertPage(503, "{\"health\":\"false\",\"reason\":\"ALARM NOSPACE\"}\n", get(house, "/health"));
+    assertPage(503, "{\"health\":\"false\",\"reason\":\"ALARM NOSPACE\"}\n", get(server, "/health"));
     assertPage(
-        503, "{\"health\":\"false\",\"reason\":\"ALARM CORRUPT\"}\n", get(house, "/health?exclude=NOSPACE"));
+        503, "{\"health\":\"false\",\"reason\":\"ALARM CORRUPT\"}\n", get(server, "/health?exclude=NOSPACE"));
     assertPage(
-        200, "{\"health\":\"true\",\"reason\":\"\"}", get(house, "/health?exclude=NOSPACE&exclude=CORRUPT"));
+        200, "{\"health\":\"true\",\"reason\":\"\"}", get(server, "/health?exclude=NOSPACE&exclude=CORRUPT"));
     assertPage(
         503,
         "[-]data_corruption failed: alarm activated: CORRUPT\n\n",
-        get(house, "/readyz/data_corruption"));
+        get(server, "/readyz/data_corruption"));
   }
 
   @Test
@@ -124,13 +124,13 @@ class OpsTest {
 
   @Test
   void wrong_paths_and_methods_are_answered_as_go_does() throws Exception {
-    var house = member(new FixedLeaderReplica(MEMBER));
-    var notFound = get(house, "/nope");
+    var server = member(new FixedLeaderReplica(MEMBER));
+    var notFound = get(server, "/nope");
     assertPage(404, "404 page not found\n", notFound);
     assertEquals("nosniff", header(notFound, "x-content-type-options"));
     assertEquals("*", header(notFound, "access-control-allow-origin"));
     for (var path : List.of("/health", "/livez", "/readyz/non_learner", "/version")) {
-      var notAllowed = send(house, path, "POST");
+      var notAllowed = send(server, path, "POST");
       assertPage(405, "Method Not Allowed\n", notAllowed);
       assertEquals("GET", header(notAllowed, "allow"));
     }
@@ -147,11 +147,11 @@ class OpsTest {
 
   @Test
   void metrics_have_etcds_names_and_whole_numbers() throws Exception {
-    var house = member(new FixedLeaderReplica(MEMBER), new Alarm(MEMBER, Alarm.Kind.NOSPACE));
+    var server = member(new FixedLeaderReplica(MEMBER), new Alarm(MEMBER, Alarm.Kind.NOSPACE));
     var _ = ClientCalls.blockingUnaryCall(
-        house.channel(), Echo.UNARY, CallOptions.DEFAULT, BytesValue.getDefaultInstance());
-    get(house, "/health");
-    var page = get(house, "/metrics");
+        server.channel(), Echo.UNARY, CallOptions.DEFAULT, BytesValue.getDefaultInstance());
+    get(server, "/health");
+    var page = get(server, "/metrics");
     assertEquals("text/plain; version=0.0.4; charset=utf-8", header(page, "content-type"));
     for (var line : List.of(
         "# TYPE etcd_server_proposals_committed_total gauge",
@@ -212,12 +212,12 @@ class OpsTest {
     return one;
   }
 
-  private HttpResponse<String> get(GrpcTestServer house, String path) throws Exception {
-    return send(house, path, "GET");
+  private HttpResponse<String> get(GrpcTestServer server, String path) throws Exception {
+    return send(server, path, "GET");
   }
 
-  private HttpResponse<String> send(GrpcTestServer house, String path, String method) throws Exception {
-    var uri = URI.create("http://127.0.0.1:" + house.address().getPort() + path);
+  private HttpResponse<String> send(GrpcTestServer server, String path, String method) throws Exception {
+    var uri = URI.create("http://127.0.0.1:" + server.address().getPort() + path);
     var request = HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.noBody()).build();
     return client.send(request, BodyHandlers.ofString());
   }

@@ -30,7 +30,7 @@ class SlowReadersTest {
 
   private final AtomicInteger asked = new AtomicInteger();
 
-  private GrpcTestServer house() throws IOException {
+  private GrpcTestServer start() throws IOException {
     HttpHandler large = call -> {
       asked.incrementAndGet();
       call.respond(200, "text/plain", new byte[switch (call.path()) {
@@ -43,8 +43,8 @@ class SlowReadersTest {
         new Totals(1_000, 1_000, 8 << 20, UNREAD_BYTES_MAX)), CallMetrics.NONE, large);
   }
 
-  private static void expectServed(GrpcTestServer house) throws IOException {
-    try (var other = new Wire(house.address())) {
+  private static void expectServed(GrpcTestServer server) throws IOException {
+    try (var other = new Wire(server.address())) {
       other.send("GET /small HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n");
       assertTrue(other.readAll().startsWith("HTTP/1.1 200 "));
     }
@@ -53,9 +53,9 @@ class SlowReadersTest {
   @Test
   void requests_that_were_sent_ahead_wait_until_answers_are_read() throws Exception {
     int count = 8;
-    try (var house = house(); var wire = new Wire(house.address())) {
+    try (var server = start(); var wire = new Wire(server.address())) {
       wire.send(ASK.repeat(count)).readUntil("\r\n\r\n");
-      expectServed(house);
+      expectServed(server);
       assertTrue(asked.get() <= 2 + KERNEL_BYTES_MAX / ANSWER_BYTES, "answered without being read: " + asked.get());
       wire.skip(ANSWER_BYTES);
       for (int i = 1; i < count; i++) {
@@ -70,14 +70,14 @@ class SlowReadersTest {
   void who_has_read_nothing_for_longest_makes_room_and_who_reads_gets_all() throws Exception {
     int count = 8;
     var greedy = new ArrayList<Wire>();
-    try (var house = house(); var honest = new Wire(house.address())) {
+    try (var server = start(); var honest = new Wire(server.address())) {
       honest.send(ASK.replace("large", "modest").repeat(count));
       for (int i = 0; i < count; i++) {
-        greedy.add(new Wire(house.address()));
+        greedy.add(new Wire(server.address()));
         greedy.getLast().send(ASK).readUntil("\r\n\r\n");
         honest.readUntil("\r\n\r\n");
         honest.skip(MODEST_BYTES);
-        expectServed(house);
+        expectServed(server);
       }
       expectHungUp(greedy);
     }
@@ -86,12 +86,12 @@ class SlowReadersTest {
   @Test
   void streams_of_http2_that_nobody_reads_make_room_too() throws Exception {
     var greedy = new ArrayList<Wire>();
-    try (var house = house()) {
+    try (var server = start()) {
       for (int i = 0; i < 10; i++) {
-        greedy.add(new Wire(house.address()));
+        greedy.add(new Wire(server.address()));
         greedy.getLast().send(Wire.PREFACE + Wire.frame(Wire.SETTINGS, 0, 0, "") + Wire.frame(1, 5, 1, Wire.headers(
             ":method", "GET", ":path", "/large", ":scheme", "http", ":authority", "h"))).readFrame(1);
-        expectServed(house);
+        expectServed(server);
       }
       expectHungUp(greedy);
     }
