@@ -39,6 +39,7 @@ public interface ApiClient {
   /** As {@link #update}, of the status alone. */
   ObjectNode updateStatus(ResourceType type, ObjectNode object);
 
+  /** The result need not have its managedFields. */
   ObjectNode patch(ResourceType type, ObjectKey key, Patch patch);
 
   void delete(ResourceType type, ObjectKey key, Deletion deletion);
@@ -52,6 +53,6 @@ public interface ApiClient {
   /** Reads any path, such as those of discovery. */
   ObjectNode read(String path);
 
-  /** All changes after {@code resourceVersion}. */
+  /** All changes after {@code resourceVersion}. The objects need not have their managedFields. */
   ChangeStream watch(ResourceType type, Selection selection, String resourceVersion);
 }

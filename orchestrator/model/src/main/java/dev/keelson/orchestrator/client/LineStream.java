@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.codec.ManagedFieldsCut;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -24,9 +25,11 @@ final class LineStream implements ChangeStream {
   @Override
   public Optional<ChangeEvent> next() {
     try {
-      return lines.next() && !closed
-          ? Optional.of(event(reader.readTree(lines.buffer(), lines.start(), lines.length())))
-          : Optional.empty();
+      if (!lines.next() || closed) {
+        return Optional.empty();
+      }
+      var line = ManagedFieldsCut.ofEvent(lines.buffer(), lines.start(), lines.length());
+      return Optional.of(event(reader.readTree(line)));
     } catch (IOException broken) {
       if (closed) {
         return Optional.empty();

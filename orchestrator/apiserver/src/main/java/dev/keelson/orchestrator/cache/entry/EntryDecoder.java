@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.cache.entry;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.codec.ManagedFieldsCut;
 import dev.keelson.orchestrator.storage.Stored;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,6 +45,6 @@ public final class EntryDecoder {
   }
 
   private Map<String, String> fieldsOf(byte[] json) throws IOException {
-    return fields.equals(FieldReader.NONE) ? Map.of() : fields.fields(TREES.readValue(json));
+    return fields.equals(FieldReader.NONE) ? Map.of() : fields.fields(TREES.readValue(ManagedFieldsCut.ofObject(json)));
   }
 }
