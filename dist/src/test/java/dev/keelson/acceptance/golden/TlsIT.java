@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class TlsIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
-  private static final int QUICK_TRIES = 10;
+  private static final int TRIES = 10;
+  private static final String LATE = "deadline exceeded";
 
   private static final Path CERTIFICATES = Path.of("src", "test", "resources", "certificates.sh");
 
@@ -88,6 +89,10 @@ final class TlsIT {
         var onOurs = executor.submit(() -> run(line, ourAddress, Program.etcdctl()));
         var ourEtcdctl = run(line, theirAddress, Program.ours().executable());
         var expected = running.get();
+        // On a busy machine, Java's first handshake can take all the time that a command has.
+        for (int again = 0; again < TRIES && !expected.equals(ourEtcdctl) && ourEtcdctl.contains(LATE); again++) {
+          ourEtcdctl = run(line, theirAddress, Program.ours().executable());
+        }
         if (!expected.equals(ourEtcdctl)) {
           differences.add("$ " + line + "\n" + expected + "our etcdctl:\n" + ourEtcdctl);
         }
@@ -112,7 +117,7 @@ final class TlsIT {
   private void assertQuick(String line, String address, Path quick) throws IOException, InterruptedException {
     var expected = run(line, address, Program.etcdctl());
     var answer = run(line, address, quick);
-    for (int again = 0; again < QUICK_TRIES && !answer.equals(expected); again++) {
+    for (int again = 0; again < TRIES && !answer.equals(expected); again++) {
       answer = run(line, address, quick);
     }
     assertEquals(expected, answer, line);
