@@ -524,6 +524,22 @@
   </build>
 
   <profiles>
+    <!-- Names the jars of the compiler's checkers, for dist/scripts/maven.sh. -->
+    <profile>
+      <id>checkers</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_core</artifactId>
+          <version>${errorprone.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.uber.nullaway</groupId>
+          <artifactId>nullaway</artifactId>
+          <version>${nullaway.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- ./dev fmt. Not part of the build: these tools run inside Maven's own JVM, which may not know Java 25. -->
     <profile>
       <id>fmt</id>

@@ -23,7 +23,7 @@ run_tests() {
   [[ -z $soak ]] || need_packages /usr/lib/postgresql:postgresql patroni:patroni
   need_maven
   started=$(mktemp)
-  maven_tests -T2 "${options[@]}" "${names[@]}" || status=$?
+  maven_tests -T2 --builder smart "${options[@]}" "${names[@]}" || status=$?
   ((status != 0)) || try_again "$started" "${options[@]}" || status=$?
   slowest "$started"
   left_out "$started"
@@ -35,7 +35,7 @@ run_tests() {
 # A failed test does not end the run, so that the modules that stand on the failed one are tested too. What cannot be
 # compiled does, and so does a test's JVM that crashes.
 maven_tests() {
-  maven verify -fae -Dmaven.test.failure.ignore=true -DfailIfNoTests=false \
+  compiling_maven verify -fae -Dmaven.test.failure.ignore=true -DfailIfNoTests=false \
     -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false "$@"
 }
 
