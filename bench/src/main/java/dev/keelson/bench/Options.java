@@ -39,7 +39,8 @@ record Options(Plan plan, Optional<Path> json, Optional<Path> markdown) {
                      also those of Kubernetes' own server, on our store and on etcd
         growth       time and memory with more and more keys, watchers and objects
         profile      where settled members spend their processor time under one load: put-1000, another one of --only,
-                     creates, of the Kubernetes API, or upstream, the store under a real kube-apiserver
+                     creates, of the Kubernetes API; pods, the roll-out of fleet; or upstream, the store under a real
+                     kube-apiserver
         fleet        deployments roll out on hollow nodes
         proxy        services change on one node, beside whole rewrites as kube-proxy makes them
 

@@ -18,12 +18,13 @@ import java.util.stream.Collectors;
 record ProfileOptions(Path program, Path under, String workload, Optional<Path> apiserver, Duration measured) {
   // The workloads that go through an API server: ours, and Kubernetes' own.
   private static final String CREATES = "creates";
+  private static final String PODS = "pods";
   private static final String UPSTREAM = "upstream";
 
   static ProfileOptions parse(List<String> words) {
     var arguments = new Arguments(words, "profile");
     var workload = arguments.value("--only").orElse("put-1000");
-    var program = workload.equals(CREATES)
+    var program = List.of(CREATES, PODS).contains(workload)
         ? arguments.keelson()
         : Path.of(arguments.value("--keelson").orElse("dist/target/keelson/bin/etcd"));
     var apiserver = arguments.value("--kube-apiserver").map(Path::of);
@@ -42,12 +43,16 @@ record ProfileOptions(Path program, Path under, String workload, Optional<Path> 
     if (workload.equals(CREATES)) {
       return bench.ofCreates();
     }
+    if (workload.equals(PODS)) {
+      return bench.ofPods(FleetOptions.NODES, FleetOptions.PODS);
+    }
     if (apiserver.isPresent()) {
       return bench.ofUpstream(new Peer("kube-apiserver", apiserver.get()));
     }
     var all = Workloads.all();
     return bench.of(all.stream().filter(each -> each.name().equals(workload)).findFirst()
         .orElseThrow(() -> new IllegalArgumentException("--only: there is no " + workload + ", only "
-            + all.stream().map(Workload::name).collect(Collectors.joining(", ")) + ", " + CREATES + ", " + UPSTREAM)));
+            + all.stream().map(Workload::name).collect(Collectors.joining(", ")) + ", "
+            + String.join(", ", CREATES, PODS, UPSTREAM))));
   }
 }

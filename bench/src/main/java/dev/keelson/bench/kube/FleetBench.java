@@ -3,6 +3,8 @@ package dev.keelson.bench.kube;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.bench.measure.Time;
+import dev.keelson.bench.measure.Work;
+import dev.keelson.bench.peer.Cluster;
 import dev.keelson.bench.peer.HollowNodes;
 import dev.keelson.bench.peer.KubeCluster;
 import dev.keelson.bench.report.Table;
@@ -39,6 +41,11 @@ public final class FleetBench {
   private final Consumer<String> progress;
   private final List<Line> lines = new ArrayList<>();
 
+  /** Runs the work, and looks at the members meanwhile. */
+  public interface Observer {
+    void observe(Cluster members, Work work) throws IOException, InterruptedException;
+  }
+
   public FleetBench(Path program, Path under, int nodes, int pods, Time time, Consumer<String> progress) {
     this.program = program;
     this.under = under;
@@ -50,19 +57,24 @@ public final class FleetBench {
 
   /** Runs everything, and gives the report. */
   public Table run() throws IOException, InterruptedException {
+    return run((_, rollOut) -> rollOut.run());
+  }
+
+  /** The same, with the last roll-out in the hands of the observer. */
+  public Table run(Observer observer) throws IOException, InterruptedException {
     try (var cluster = KubeCluster.start(program, 1, under, time)) {
       new Readiness(cluster.target().endpoints(), time).await();
       var began = time.nanos();
       try (var fleet = HollowNodes.start(program, nodes, cluster.kubeconfig(), under, time);
           var transport = new HttpsTransport(Kubeconfig.read(cluster.kubeconfig()), "keelson")) {
         add(Line.ofSeconds("%,d nodes registered".formatted(nodes), time.secondsSince(began), "-"));
-        measure(cluster, fleet, new RestClient(transport));
+        measure(cluster, fleet, new RestClient(transport), observer);
       }
     }
     return new Table(Line.HEAD, lines.stream().map(Line::cells).toList());
   }
 
-  private void measure(KubeCluster cluster, HollowNodes fleet, ApiClient client)
+  private void measure(KubeCluster cluster, HollowNodes fleet, ApiClient client, Observer observer)
       throws IOException, InterruptedException {
     idle("idle at first", cluster, fleet);
     var census = new PodCensus(time, progress);
@@ -80,7 +92,8 @@ public final class FleetBench {
       rollOut(client, census);
       idle("idle with these pods", cluster, fleet);
       add(Line.ofMegabytes("memory of the server", cluster.target().usage().get().rssBytesMax(), "-"));
-      rollOutAgain(cluster, fleet, client, census);
+      scaleAll(client, census, 0);
+      observer.observe(cluster.members(), () -> rollOutAgain(cluster, fleet, client, census));
     }
   }
 
@@ -96,9 +109,8 @@ public final class FleetBench {
   }
 
   /** The first time, the server's code was new to Java's compilers. */
-  private void rollOutAgain(KubeCluster cluster, HollowNodes fleet, ApiClient client, PodCensus census)
+  private int rollOutAgain(KubeCluster cluster, HollowNodes fleet, ApiClient client, PodCensus census)
       throws IOException, InterruptedException {
-    scaleAll(client, census, 0);
     long server = cluster.target().usage().get().cpuNanos();
     long agent = fleet.usage().cpuNanos();
     var began = time.nanos();
@@ -107,6 +119,7 @@ public final class FleetBench {
         "520/s"));
     add(perPod("server", cluster.target().usage().get().cpuNanos() - server, all));
     add(perPod("nodes", fleet.usage().cpuNanos() - agent, all));
+    return all;
   }
 
   private static Line perPod(String who, long cpuNanos, int pods) {

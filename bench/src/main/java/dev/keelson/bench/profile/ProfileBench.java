@@ -2,10 +2,12 @@ package dev.keelson.bench.profile;
 
 import dev.keelson.bench.contest.Settling;
 import dev.keelson.bench.kube.ApiLoads;
+import dev.keelson.bench.kube.FleetBench;
 import dev.keelson.bench.load.Workloads;
 import dev.keelson.bench.measure.Target;
 import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.measure.Window;
+import dev.keelson.bench.measure.Work;
 import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.peer.ApiServers;
 import dev.keelson.bench.peer.Cluster;
@@ -62,6 +64,15 @@ public final class ProfileBench {
     }
   }
 
+  /** Of one member that brings pods to hollow nodes, for the second time. */
+  public List<Table> ofPods(int nodes, int pods) throws IOException, InterruptedException {
+    var tables = new ArrayList<Table>();
+    var figures = new FleetBench(peer.program(), under, nodes, pods, time, progress)
+        .run((members, rollOut) -> tables.addAll(profile(members, rollOut)));
+    tables.addFirst(figures);
+    return tables;
+  }
+
   private List<Table> profileCreates(Cluster members, ApiServers servers) throws IOException, InterruptedException {
     var loads = ApiLoads.prepare(servers);
     new Settling(List.of(loads.createsAndDeletes()), time, progress).run(peer.name(), servers.target());
@@ -70,18 +81,22 @@ public final class ProfileBench {
 
   private List<Table> profile(Cluster members, Target target, Workload workload)
       throws IOException, InterruptedException {
+    return profile(members, () -> workload.run(target, window).orFail(workload.title()).operations());
+  }
+
+  private static List<Table> profile(Cluster members, Work work) throws IOException, InterruptedException {
     var recordings = new ArrayList<FlightRecording>();
     for (var pid : members.pids()) {
       recordings.add(FlightRecording.start(pid));
     }
     var before = members.threads();
-    var outcome = workload.run(target, window);
+    long operations = work.run();
     var after = members.threads();
     var samples = new ArrayList<FlightRecording.Sample>();
     for (var recording : recordings) {
       samples.addAll(recording.stop());
     }
     var spent = Spent.between(before, after, samples);
-    return List.of(spent.threads(outcome.orFail(workload.title()).operations()), spent.stages());
+    return List.of(spent.threads(operations), spent.stages());
   }
 }

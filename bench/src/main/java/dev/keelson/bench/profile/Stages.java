@@ -3,6 +3,7 @@ package dev.keelson.bench.profile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Names what a thread was doing, by the innermost call on its stack that belongs to one of these. */
 final class Stages {
@@ -11,13 +12,19 @@ final class Stages {
   /** The first that matches decides. */
   private static final Map<String, String> BY_PREFIX = new LinkedHashMap<>();
 
+  /** What many stages use counts for its caller. */
+  private static final Pattern SHARED =
+      Pattern.compile("dev\\.keelson\\.orchestrator\\.(object|pod|schema|selector|value)\\.");
+
   static {
     BY_PREFIX.put("org.rocksdb.", "RocksDB, as far as callers wait for it");
     BY_PREFIX.put("dev.keelson.store.", "store: applying commands, reading");
     BY_PREFIX.put("dev.keelson.orchestrator.cache.", "Kubernetes API: watch cache");
     BY_PREFIX.put("dev.keelson.orchestrator.codec.", "Kubernetes API: decoding, encoding");
     BY_PREFIX.put("dev.keelson.orchestrator.apply.", "Kubernetes API: managed fields");
-    BY_PREFIX.put("dev.keelson.orchestrator.client.", "clients: controllers, scheduler");
+    BY_PREFIX.put("dev.keelson.orchestrator.client.", "clients of the API: informers, requests");
+    BY_PREFIX.put("dev.keelson.orchestrator.controller.", "controllers");
+    BY_PREFIX.put("dev.keelson.orchestrator.scheduler.", "scheduler");
     BY_PREFIX.put("dev.keelson.orchestrator.", "Kubernetes API: the rest");
     BY_PREFIX.put("io.netty.handler.ssl.", "TLS");
     BY_PREFIX.put("dev.keelson.api.grpc.", "gRPC");
@@ -35,6 +42,9 @@ final class Stages {
   /** @param classes of the calls on a stack, innermost first */
   static String of(List<String> classes) {
     for (var name : classes) {
+      if (SHARED.matcher(name).lookingAt()) {
+        continue;
+      }
       for (var stage : BY_PREFIX.entrySet()) {
         if (name.startsWith(stage.getKey())) {
           return stage.getValue();
