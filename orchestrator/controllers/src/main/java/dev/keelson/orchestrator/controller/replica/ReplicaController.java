@@ -23,8 +23,11 @@ import java.util.stream.Stream;
 
 /** The controller of ReplicaSets, or of ReplicationControllers. */
 public final class ReplicaController implements Controller {
-  /** Two hundred times what it costs to look at one. */
+  /** A hundred times what it costs to look at one. */
   private static final Duration REST_PER_POD = Duration.ofMillis(1);
+
+  /** After a pod has only changed, which mostly concerns the status. */
+  private static final int RESTS_AFTER_UPDATE = 3;
 
   private static final int RESTING_PODS_MAX = 1_000;
 
@@ -56,8 +59,11 @@ public final class ReplicaController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.onEach(kind.type());
-    sources.on(ResourceTypes.PODS, (before, after) -> Stream.of(before, after).flatMap(Optional::stream)
-        .flatMap(this::ownersOf).distinct().forEach(key -> sources.wakeAfter(key, rest(key))));
+    sources.on(ResourceTypes.PODS, (before, after) -> {
+      int rests = before.isPresent() && after.filter(Pods::isActive).isPresent() ? RESTS_AFTER_UPDATE : 1;
+      Stream.of(before, after).flatMap(Optional::stream).flatMap(this::ownersOf).distinct()
+          .forEach(key -> sources.wakeAfter(key, rest(key).multipliedBy(rests)));
+    });
   }
 
   /** The status of a large set is not updated for each pod that becomes ready, but for several at once. */
