@@ -39,7 +39,7 @@ public final class MemoryStore implements ObjectStore {
 
   /** Deletes what is there now, if anything is. */
   public void delete(String key) {
-    guarded(() -> current(revision).containsKey(key) ? step(key, Optional.empty()) : 0);
+    guarded(() -> newest(key).isPresent() ? step(key, Optional.empty()) : 0);
   }
 
   /** Deletes several objects at one revision, as when the lease ends that they share. */
@@ -83,12 +83,12 @@ public final class MemoryStore implements ObjectStore {
 
   @Override
   public Found get(String key) {
-    return guarded(() -> new Found(Optional.ofNullable(current(revision).get(key)), revision));
+    return guarded(() -> new Found(newest(key), revision));
   }
 
   @Override
   public OptionalLong create(String key, byte[] value, long ttlSeconds) {
-    return guarded(() -> current(revision).containsKey(key)
+    return guarded(() -> newest(key).isPresent()
         ? OptionalLong.empty()
         : OptionalLong.of(step(key, Optional.of(new Stored(key, value, revision + 1)))));
   }
@@ -157,7 +157,7 @@ public final class MemoryStore implements ObjectStore {
 
   private Swap swap(String key, long expectedRevision, Optional<byte[]> value) {
     return guarded(() -> {
-      Optional<Stored> now = Optional.ofNullable(current(revision).get(key));
+      Optional<Stored> now = newest(key);
       if (now.map(Stored::revision).orElse(0L) != expectedRevision) {
         return new Swap.Lost(now);
       }
@@ -170,6 +170,10 @@ public final class MemoryStore implements ObjectStore {
     history.add(new Step(revision, key, object));
     moved.signalAll();
     return revision;
+  }
+
+  private Optional<Stored> newest(String key) {
+    return history.reversed().stream().filter(step -> step.key().equals(key)).findFirst().flatMap(Step::object);
   }
 
   private NavigableMap<String, Stored> current(long at) {
