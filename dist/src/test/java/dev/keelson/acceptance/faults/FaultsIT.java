@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.acceptance.cluster.Program;
 import dev.keelson.acceptance.history.Load;
+import dev.keelson.acceptance.history.Pace;
 import dev.keelson.acceptance.history.Violation;
 import dev.keelson.acceptance.history.Violation.Promise;
 import dev.keelson.acceptance.machine.Machines;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 final class FaultsIT {
   @Test
   void every_fault_once_breaks_no_promise() {
-    torment(Program.underTest(), Long.getLong("seed", 1));
+    torment(Program.underTest(), Long.getLong("seed", 1), Pace.IN_STEP);
   }
 
   /**
@@ -31,26 +32,26 @@ final class FaultsIT {
   @Tag("soak")
   @Test
   void the_real_etcd_keeps_the_same_promises_but_one() {
-    assertEquals(List.of(), run(Program.reference(), Long.getLong("seed", 2)).stream()
+    assertEquals(List.of(), run(Program.reference(), Long.getLong("seed", 2), Pace.UNLIMITED).stream()
         .filter(violation -> violation.promise() != Promise.LEASES_HOLD).toList());
   }
 
+  /** As installed: only Java's thorough compiler changes the order in which threads see what others have written. */
   @Tag("soak")
   @Test
   void an_hour_of_faults_breaks_no_promise() {
     long seed = Long.getLong("seed", RandomGenerator.getDefault().nextLong());
     long end = System.nanoTime() + Duration.ofMinutes(Integer.getInteger("keelson.nemesis.minutes", 60)).toNanos();
     while (System.nanoTime() < end) {
-      torment(Program.underTest(), seed++);
+      torment(Program.underTest().asInstalled(), seed++, Pace.UNLIMITED);
     }
   }
 
-  /** As installed: only Java's thorough compiler changes the order in which threads see what others have written. */
-  private static void torment(Program program, long seed) {
-    assertEquals(List.of(), run(program.asInstalled(), seed), () -> "with -Dseed=" + seed);
+  private static void torment(Program program, long seed, Pace pace) {
+    assertEquals(List.of(), run(program, seed, pace), () -> "with -Dseed=" + seed);
   }
 
-  private static List<Violation> run(Program program, long seed) {
-    return Nemesis.run(program, seed, Plan.draw(seed, Machines.arePossible()), Load.HONEST);
+  private static List<Violation> run(Program program, long seed, Pace pace) {
+    return Nemesis.run(program, seed, Plan.draw(seed, Machines.arePossible()), Load.HONEST, pace);
   }
 }

@@ -6,6 +6,7 @@ import dev.keelson.acceptance.cluster.Member;
 import dev.keelson.acceptance.cluster.Program;
 import dev.keelson.acceptance.history.Guarantees;
 import dev.keelson.acceptance.history.Load;
+import dev.keelson.acceptance.history.Pace;
 import dev.keelson.acceptance.history.Violation;
 import dev.keelson.acceptance.machine.Clock;
 import dev.keelson.acceptance.machine.Disk;
@@ -47,13 +48,13 @@ final class Nemesis {
   }
 
   /** @param between sees what goes between clients and members, and may change it */
-  static List<Violation> run(Program program, long seed, Plan plan, ClientInterceptor between) {
+  static List<Violation> run(Program program, long seed, Plan plan, ClientInterceptor between, Pace pace) {
     var random = RandomGeneratorFactory.<RandomGenerator.SplittableGenerator>of("L64X128MixRandom").create(seed);
     var machines = plan.onMachines() ? Optional.of(Machines.start(3)) : Optional.<Machines>empty();
     try (var cluster = prepare(program, machines)) {
       cluster.members().forEach(Member::start);
       cluster.members().forEach(Member::awaitReady);
-      try (var load = new Load(cluster, random, between)) {
+      try (var load = new Load(cluster, random, between, pace)) {
         var nemesis = new Nemesis(cluster, machines, load);
         nemesis.recover("before the first fault");
         plan.steps().forEach(nemesis::play);

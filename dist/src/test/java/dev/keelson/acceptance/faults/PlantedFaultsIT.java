@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
 import dev.keelson.acceptance.cluster.Program;
+import dev.keelson.acceptance.history.Pace;
 import dev.keelson.acceptance.history.Violation;
 import dev.keelson.acceptance.history.Violation.Promise;
 import dev.keelson.api.proto.etcd.LeaseKeepAliveRequest;
@@ -80,7 +81,7 @@ final class PlantedFaultsIT {
   }
 
   private static Set<Promise> broken(FaultyProxy proxy) {
-    return Nemesis.run(Program.underTest(), SEED, Plan.quiet(TIME), proxy).stream()
+    return Nemesis.run(Program.underTest(), SEED, Plan.quiet(TIME), proxy, Pace.UNLIMITED).stream()
         .map(Violation::promise).collect(Collectors.toCollection(TreeSet::new));
   }
 

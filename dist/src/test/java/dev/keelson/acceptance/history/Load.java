@@ -54,7 +54,7 @@ public final class Load implements AutoCloseable {
   private final List<Worker> observing = new ArrayList<>();
 
   /** @param between sees what goes to and fro, and may change it */
-  public Load(Cluster cluster, RandomGenerator.SplittableGenerator random, ClientInterceptor between) {
+  public Load(Cluster cluster, RandomGenerator.SplittableGenerator random, ClientInterceptor between, Pace pace) {
     this.cluster = cluster;
     long start = revision();
     var registers = new Registers();
@@ -65,11 +65,15 @@ public final class Load implements AutoCloseable {
         new LeaseClient(new FailoverClient(cluster, i, between), i, findings, random.split()));
     treeClients = each(OF_EACH_KIND, i -> new TreeClient(cluster, i, random.split()));
     observers = cluster.members().stream().map(member -> new Observer(member, start, findings, between)).toList();
-    writers.forEach(client -> using.add(new Worker("writer", client::writeOne).start()));
-    registerClients.forEach(client -> using.add(new Worker("register", client::callOne).start()));
-    leaseClients.forEach(client -> using.add(new Worker("lease", client::callOne).start()));
-    treeClients.forEach(client -> using.add(new Worker("tree", client::callOne).start()));
+    writers.forEach(client -> use("writer", client::writeOne, pace));
+    registerClients.forEach(client -> use("register", client::callOne, pace));
+    leaseClients.forEach(client -> use("lease", client::callOne, pace));
+    treeClients.forEach(client -> use("tree", client::callOne, pace));
     observers.forEach(observer -> observing.add(new Worker("observer", observer::look).start()));
+  }
+
+  private void use(String name, Runnable call, Pace pace) {
+    using.add(new Worker(name, () -> pace.call(call)).start());
   }
 
   private static <T> List<T> each(int count, IntFunction<T> make) {

@@ -1,0 +1,24 @@
+package dev.keelson.acceptance.history;
+
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+
+/** How often a client calls. */
+public enum Pace {
+  /** As soon as the last call has ended. */
+  UNLIMITED,
+
+  /** Twenty times a second at most, which leaves time to other tests. All begin together, so their calls overlap. */
+  IN_STEP;
+
+  private static final long STEP_NANOS = Duration.ofMillis(50).toNanos();
+
+  /** A call that has lasted into the next step is followed by another at once. */
+  void call(Runnable call) {
+    long began = System.nanoTime();
+    call.run();
+    if (this == IN_STEP) {
+      LockSupport.parkNanos(began - Math.floorMod(began, STEP_NANOS) + STEP_NANOS - System.nanoTime());
+    }
+  }
+}
