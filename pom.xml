@@ -80,9 +80,9 @@
 
     <!-- The JUnit tag that a plain run leaves out; ./dev test with the flag soak includes it. -->
     <tests.excluded>soak</tests.excluded>
-    <!-- Test classes wait as much as they compute, so three run at once on two cores, each in a process. Those
-         that drive the product wait even more: for elections, leases and the time limits of real clients. -->
-    <tests.processes>3</tests.processes>
+    <!-- Test classes wait as much as they compute, so four run at once on two cores, each in a process: two in each of
+         two modules. Modules whose tests wait more, or run alone, have more. -->
+    <tests.processes>2</tests.processes>
     <tests.processes.integration>4</tests.processes.integration>
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
     <!-- Tests are over before Java's thorough compiler pays: without it those of a module take a quarter less. -->

@@ -8,6 +8,10 @@
   </parent>
   <artifactId>keelson-api</artifactId>
   <name>Keelson api</name>
+  <properties>
+    <!-- Its tests wait for elections. -->
+    <tests.processes>3</tests.processes>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>dev.keelson</groupId>

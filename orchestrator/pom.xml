@@ -9,6 +9,10 @@
   <artifactId>keelson-orchestrator</artifactId>
   <name>Keelson orchestrator</name>
   <description>The programs: API server, controllers and scheduler, alone or together.</description>
+  <properties>
+    <!-- No other module is built at the same time. -->
+    <tests.processes>3</tests.processes>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>dev.keelson</groupId>

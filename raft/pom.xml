@@ -8,6 +8,10 @@
   </parent>
   <artifactId>keelson-raft</artifactId>
   <name>Keelson raft</name>
+  <properties>
+    <!-- Its tests wait for elections. -->
+    <tests.processes>3</tests.processes>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>dev.keelson</groupId>

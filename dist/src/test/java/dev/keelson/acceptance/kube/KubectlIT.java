@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Command lines, and what each kubectl that is there prints for them. A file of lines is played by the oldest and the
- * newest at once, each in a namespace of its own; with {@code --soak} by the rest as well. With
- * {@code -Drewrite=true} the files are recorded anew.
+ * Command lines, and what each kubectl that is there prints for them. A file of lines is played by the newest; with
+ * {@code --soak} by the rest as well, each in a namespace of its own. With {@code -Drewrite=true} the files are
+ * recorded anew.
  */
 final class KubectlIT {
   private static final Path FILES = Path.of("src", "test", "resources", "kubectl").toAbsolutePath();
@@ -50,16 +50,16 @@ final class KubectlIT {
     var tools = Tool.installed();
     System.out.println("kubectl: " + tools.stream().map(Tool::label).toList());
     Tool.missing(tools).forEach(version -> System.out.println("not run here: kubectl " + version));
-    return Stream.concat(plays(REWRITE ? tools : Tool.ends(tools)),
+    return Stream.concat(plays(REWRITE ? tools : Tool.newest(tools)),
         Stream.of(DynamicTest.dynamicTest("there are enough lines", KubectlIT::checkLength)));
   }
 
   @Tag("soak")
   @TestFactory
-  Stream<DynamicTest> so_do_the_versions_in_between() throws IOException {
+  Stream<DynamicTest> so_do_the_older_versions() throws IOException {
     var tools = Tool.installed();
     var others = new ArrayList<>(tools);
-    others.removeAll(Tool.ends(tools));
+    others.removeAll(Tool.newest(tools));
     return REWRITE ? Stream.empty() : plays(others);
   }
 

@@ -43,10 +43,9 @@ record Tool(String label, Path path) {
     }
   }
 
-  /** The oldest and the newest. */
-  static List<Tool> ends(List<Tool> installed) {
+  static List<Tool> newest(List<Tool> installed) {
     var versions = installed.stream().filter(tool -> !tool.label().equals(PLAIN)).toList();
-    return versions.size() < 2 ? installed : List.of(versions.getFirst(), versions.getLast());
+    return versions.isEmpty() ? installed : List.of(versions.getLast());
   }
 
   static List<String> missing(List<Tool> installed) {
