@@ -39,7 +39,6 @@ public interface ApiClient {
   /** As {@link #update}, of the status alone. */
   ObjectNode updateStatus(ResourceType type, ObjectNode object);
 
-  /** The result need not have its managedFields. */
   ObjectNode patch(ResourceType type, ObjectKey key, Patch patch);
 
   void delete(ResourceType type, ObjectKey key, Deletion deletion);
@@ -53,6 +52,9 @@ public interface ApiClient {
   /** Reads any path, such as those of discovery. */
   ObjectNode read(String path);
 
-  /** All changes after {@code resourceVersion}. The objects need not have their managedFields. */
+  /**
+   * All changes after {@code resourceVersion}. The objects' managedFields may be an empty list, which an update would
+   * take for a reset: informers remove it.
+   */
   ChangeStream watch(ResourceType type, Selection selection, String resourceVersion);
 }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.Transport.Answer;
 import dev.keelson.orchestrator.client.Transport.Request;
-import dev.keelson.orchestrator.codec.ManagedFieldsCut;
 import dev.keelson.orchestrator.object.Metadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -102,8 +101,7 @@ public final class RestClient implements ApiClient {
   public ObjectNode patch(ResourceType type, ObjectKey key, Patch patch) {
     var target = type.path(key) + (patch.subresource().isEmpty() ? "" : "/" + patch.subresource())
         + (patch.query().isEmpty() ? "" : "?" + patch.query());
-    var answer = transport.send(new Request("PATCH", target, patch.contentType(), bytes(patch.body())));
-    return object(new Answer(answer.status(), ManagedFieldsCut.ofObject(answer.body())));
+    return send(new Request("PATCH", target, patch.contentType(), bytes(patch.body())));
   }
 
   @Override
