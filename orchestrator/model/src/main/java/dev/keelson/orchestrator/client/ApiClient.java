@@ -52,9 +52,6 @@ public interface ApiClient {
   /** Reads any path, such as those of discovery. */
   ObjectNode read(String path);
 
-  /**
-   * All changes after {@code resourceVersion}. The objects' managedFields may be an empty list, which an update would
-   * take for a reset: informers remove it.
-   */
+  /** All changes after {@code resourceVersion}. The objects may lack their managedFields. */
   ChangeStream watch(ResourceType type, Selection selection, String resourceVersion);
 }

@@ -4,9 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Empties {@code metadata.managedFields} in JSON before it is parsed, for readers that do not need them. They are half
- * of a pod, and the more expensive half: their names have escapes, and each new one makes the parser copy its table of
- * names.
+ * Removes {@code metadata.managedFields} from JSON before it is parsed, for readers that do not need them. They are
+ * half of a pod, and the more expensive half: their names have escapes, and each new one makes the parser copy its
+ * table of names. No empty list is left, because an update with one resets the object's field managers.
  *
  * <p>JSON that is not compact, or has none, is returned as it is. So is a text that ends too early: the parser says
  * what is wrong with it.
@@ -27,6 +27,7 @@ public final class ManagedFieldsCut {
     this.end = end;
   }
 
+  /** Returns {@code json} itself if there is nothing to remove. */
   public static byte[] ofObject(byte[] json) {
     return new ManagedFieldsCut(json, 0, json.length).cut(0);
   }
@@ -38,14 +39,21 @@ public final class ManagedFieldsCut {
   }
 
   private byte[] cut(int object) {
-    int open = value(value(object, METADATA), MANAGED_FIELDS);
-    int close = is(open, '[') ? endOfValue(open) - 1 : NOWHERE;
-    if (!is(close, ']')) {
-      return Arrays.copyOfRange(json, start, end);
+    int list = value(value(object, METADATA), MANAGED_FIELDS);
+    int after = is(list, '[') ? endOfValue(list) : NOWHERE;
+    if (!is(after - 1, ']')) {
+      return start == 0 && end == json.length ? json : Arrays.copyOfRange(json, start, end);
     }
-    int head = open + 1 - start;
-    var rest = Arrays.copyOfRange(json, start, start + head + end - close);
-    System.arraycopy(json, close, rest, head, end - close);
+    int member = list - MANAGED_FIELDS.length;
+    if (is(member - 1, ',')) {
+      return without(member - 1, after);
+    }
+    return without(member, is(after, ',') ? after + 1 : after);
+  }
+
+  private byte[] without(int from, int to) {
+    var rest = Arrays.copyOfRange(json, start, end - (to - from));
+    System.arraycopy(json, to, rest, from - start, end - to);
     return rest;
   }
 

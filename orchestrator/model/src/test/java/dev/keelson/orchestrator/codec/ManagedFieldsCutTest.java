@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.codec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +12,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ManagedFieldsCutTest {
@@ -21,10 +23,10 @@ class ManagedFieldsCutTest {
   }
 
   @Property(tries = 300)
-  void only_the_managed_fields_of_the_object_itself_are_emptied(@ForAll("texts") String text) {
+  void only_the_managed_fields_of_the_object_itself_are_removed(@ForAll("texts") String text) {
     var object = object(text);
     var expected = object.deepCopy();
-    expected.withObject("/metadata").putArray("managedFields");
+    expected.withObject("/metadata").remove("managedFields");
 
     assertEquals(expected.toString(), new String(ManagedFieldsCut.ofObject(object.toString().getBytes(UTF_8)), UTF_8));
 
@@ -34,11 +36,25 @@ class ManagedFieldsCutTest {
   }
 
   @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      {"managedFields":[1]}             | {}
+      {"managedFields":[],"a":1}        | {"a":1}
+      {"a":1,"managedFields":[1]}       | {"a":1}
+      {"a":1,"managedFields":[1],"b":2} | {"a":1,"b":2}
+      """)
+  void one_comma_goes_with_them(String metadata, String rest) {
+    var json = ("{\"metadata\":" + metadata + "}").getBytes(UTF_8);
+    assertEquals("{\"metadata\":" + rest + "}", new String(ManagedFieldsCut.ofObject(json), UTF_8));
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"", "{", "{}", "[]", "{\"metadata\":", "{\"metadata\":{\"name\":\"a\"}}", "{\"a\":\"\\",
       "{\"metadata\":{\"managedFields\":null}}", "{\"metadata\":{\"managedFields\":[{\"a\":1}",
       "{\"metadata\": {\"managedFields\": [1]}}", "{\"metadata\":{},\"managedFields\":[1]}"})
   void other_texts_stay_as_they_are(String text) {
-    assertEquals(text, new String(ManagedFieldsCut.ofObject(text.getBytes(UTF_8)), UTF_8));
+    var json = text.getBytes(UTF_8);
+    assertSame(json, ManagedFieldsCut.ofObject(json));
+    assertEquals(text, new String(json, UTF_8));
   }
 
   private static ObjectNode object(String text) {
