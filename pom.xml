@@ -31,6 +31,7 @@
     <module>orchestrator/controllers</module>
     <module>orchestrator/scheduler</module>
     <module>orchestrator</module>
+    <module>orchestrator/integration</module>
     <module>agent/proto</module>
     <module>agent</module>
     <module>bench</module>

@@ -9,10 +9,6 @@
   <artifactId>keelson-orchestrator</artifactId>
   <name>Keelson orchestrator</name>
   <description>The programs: API server, controllers and scheduler, alone or together.</description>
-  <properties>
-    <!-- No other module is built at the same time. -->
-    <tests.processes>3</tests.processes>
-  </properties>
   <dependencies>
     <dependency>
       <groupId>dev.keelson</groupId>
@@ -45,11 +41,6 @@
     <dependency>
       <groupId>dev.keelson</groupId>
       <artifactId>keelson-fixtures</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
