@@ -164,8 +164,8 @@ final class ArchitectureTest {
    */
   @ArchTest
   static final ArchRule only_the_http_layer_and_connections_between_processes_use_netty =
-      onlyIn("io.netty..", "dev.keelson.api.http..", "dev.keelson.api.http1..", "dev.keelson.api.http2..",
-          "dev.keelson.api.grpc..", "dev.keelson.api.etcd..", "dev.keelson.raft.wire..", "dev.keelson.agent.cri..");
+      onlyIn("io.netty..", "dev.keelson.api.http..", "dev.keelson.api.grpc..", "dev.keelson.api.etcd..",
+          "dev.keelson.raft.wire..", "dev.keelson.agent.cri..");
 
   @ArchTest
   static final ArchRule only_the_package_dns_uses_dnsjava = onlyIn("org.xbill.DNS..", "dev.keelson.agent.dns..");

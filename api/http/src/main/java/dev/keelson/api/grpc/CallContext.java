@@ -1,6 +1,6 @@
 package dev.keelson.api.grpc;
 
-import dev.keelson.api.http2.Stream;
+import dev.keelson.api.http.h2.Stream;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Grpc;

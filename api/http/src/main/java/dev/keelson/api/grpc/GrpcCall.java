@@ -2,8 +2,8 @@ package dev.keelson.api.grpc;
 
 import dev.keelson.api.grpc.message.MessageWriter;
 import dev.keelson.api.grpc.message.WireMessage;
-import dev.keelson.api.http2.Stream;
-import dev.keelson.api.http2.StreamReader;
+import dev.keelson.api.http.h2.Stream;
+import dev.keelson.api.http.h2.StreamReader;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Metadata;

@@ -1,8 +1,8 @@
 package dev.keelson.api.grpc;
 
-import dev.keelson.api.http2.Stream;
-import dev.keelson.api.http2.StreamReader;
-import dev.keelson.api.http2.StreamRouter;
+import dev.keelson.api.http.h2.Stream;
+import dev.keelson.api.http.h2.StreamReader;
+import dev.keelson.api.http.h2.StreamRouter;
 import io.grpc.Metadata;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;

@@ -1,6 +1,6 @@
 package dev.keelson.api.grpc;
 
-import dev.keelson.api.http2.ConnectionBudget;
+import dev.keelson.api.http.h2.ConnectionBudget;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts the bytes of a call that wait to be sent. Any thread may add and query, the event loop subtracts. */

@@ -3,7 +3,7 @@ package dev.keelson.api.grpc;
 import dev.keelson.api.grpc.message.MessageReader;
 import dev.keelson.api.grpc.message.MessageReservation;
 import dev.keelson.api.grpc.message.RequestParser;
-import dev.keelson.api.http2.Stream;
+import dev.keelson.api.http.h2.Stream;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;

@@ -4,7 +4,7 @@ import dev.keelson.api.grpc.message.EncodedMessage;
 import dev.keelson.api.grpc.message.GrpcLimits;
 import dev.keelson.api.grpc.message.MessageWriter;
 import dev.keelson.api.grpc.message.WireMessage;
-import dev.keelson.api.http2.Stream;
+import dev.keelson.api.http.h2.Stream;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;

@@ -1,6 +1,6 @@
 package dev.keelson.api.http;
 
-import dev.keelson.api.http1.AnswerHead;
+import dev.keelson.api.http.h1.syntax.AnswerHead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.keelson.api.grpc.message;
 
-import dev.keelson.api.http2.Stream;
+import dev.keelson.api.http.h2.Stream;
 
 /** Limits of calls that are not configurable. */
 public final class GrpcLimits {

@@ -1,8 +1,8 @@
 package dev.keelson.api.grpc.message;
 
-import dev.keelson.api.http2.HeadSize;
-import dev.keelson.api.http2.Pace;
-import dev.keelson.api.http2.Stream;
+import dev.keelson.api.http.h2.HeadSize;
+import dev.keelson.api.http.h2.Pace;
+import dev.keelson.api.http.h2.Stream;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Headers;

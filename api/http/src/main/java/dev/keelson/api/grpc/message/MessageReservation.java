@@ -1,7 +1,7 @@
 package dev.keelson.api.grpc.message;
 
-import dev.keelson.api.http2.ReservationQueue.Reservation;
-import dev.keelson.api.http2.Stream;
+import dev.keelson.api.http.h2.ReservationQueue.Reservation;
+import dev.keelson.api.http.h2.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package dev.keelson.api.grpc.message;
 
-import dev.keelson.api.http2.Stream;
+import dev.keelson.api.http.h2.Stream;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.Queue;

@@ -1,7 +1,7 @@
 package dev.keelson.api.http.connection;
 
-import dev.keelson.api.http2.Pace;
-import dev.keelson.api.http2.RequestBudget;
+import dev.keelson.api.http.h2.Pace;
+import dev.keelson.api.http.h2.RequestBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -1,7 +1,7 @@
 package dev.keelson.api.http.h1;
 
 import dev.keelson.api.http.RequestHeaders;
-import dev.keelson.api.http1.Fields;
+import dev.keelson.api.http.h1.syntax.Fields;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

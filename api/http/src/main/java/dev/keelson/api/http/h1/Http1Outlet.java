@@ -1,7 +1,7 @@
 package dev.keelson.api.http.h1;
 
 import dev.keelson.api.http.LoopStream;
-import dev.keelson.api.http1.RequestHead;
+import dev.keelson.api.http.h1.syntax.RequestHead;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;

@@ -6,7 +6,7 @@ import dev.keelson.api.http.LoopStream;
 import dev.keelson.api.http.Replier;
 import dev.keelson.api.http.Tunnel;
 import dev.keelson.api.http.WebSocket;
-import dev.keelson.api.http1.RequestHead;
+import dev.keelson.api.http.h1.syntax.RequestHead;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.concurrent.RejectedExecutionException;
 

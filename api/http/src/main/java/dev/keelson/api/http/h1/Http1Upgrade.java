@@ -2,7 +2,7 @@ package dev.keelson.api.http.h1;
 
 import dev.keelson.api.http.Answer;
 import dev.keelson.api.http.connection.ArrivalTimer;
-import dev.keelson.api.http1.Inbox;
+import dev.keelson.api.http.h1.syntax.Inbox;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 

@@ -2,8 +2,8 @@ package dev.keelson.api.http.h1;
 
 import dev.keelson.api.http.Answer;
 import dev.keelson.api.http.HttpLimits;
-import dev.keelson.api.http1.AnswerHead;
-import dev.keelson.api.http1.RequestHead;
+import dev.keelson.api.http.h1.syntax.AnswerHead;
+import dev.keelson.api.http.h1.syntax.RequestHead;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;

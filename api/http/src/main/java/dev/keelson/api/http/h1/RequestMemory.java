@@ -1,8 +1,8 @@
 package dev.keelson.api.http.h1;
 
-import dev.keelson.api.http1.RequestHead;
-import dev.keelson.api.http2.HeadSize;
-import dev.keelson.api.http2.RequestBudget;
+import dev.keelson.api.http.h1.syntax.RequestHead;
+import dev.keelson.api.http.h2.HeadSize;
+import dev.keelson.api.http.h2.RequestBudget;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.api.http.connection.ArrivalTimer;
 import dev.keelson.api.http.connection.ConnectionTracker;
 import dev.keelson.api.http.connection.TrackedConnection;
-import dev.keelson.api.http2.RequestBudget;
+import dev.keelson.api.http.h2.RequestBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
