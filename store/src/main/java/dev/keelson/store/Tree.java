@@ -35,11 +35,6 @@ public final class Tree implements TreeHistory {
     return published.peek().tree().index();
   }
 
-  /** Of the oldest change that the history still has; 0 when there was none. */
-  public long oldestIndex() {
-    return published.peek().tree().oldestIndex();
-  }
-
   /**
    * A node, for a directory with its children, or with everything below it; hidden ones are left out. Children are in
    * the order of their bytes, asked for or not. Counts as one get.

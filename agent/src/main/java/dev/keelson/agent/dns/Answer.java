@@ -2,7 +2,6 @@ package dev.keelson.agent.dns;
 
 import java.util.List;
 import org.xbill.DNS.Name;
-import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 
 /** The result of looking up a name of the cluster. */
@@ -26,8 +25,4 @@ sealed interface Answer {
 
   /** Not a name of the cluster. */
   record Foreign() implements Answer {}
-
-  static int code(Answer answer) {
-    return answer instanceof Missing ? Rcode.NXDOMAIN : Rcode.NOERROR;
-  }
 }

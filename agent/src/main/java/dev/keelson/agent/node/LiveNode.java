@@ -12,9 +12,6 @@ import java.util.Map;
  */
 public record LiveNode(
     NodeInfo info, Map<String, String> allocatable, MachineIds ids, int port, NodeHealth vitals, EventRecorder events) {
-  /** Kubelet's. */
-  public static final int PORT_USUAL = 10250;
-
   /**
    * There is no server for logs and commands. Without a port, API servers would use kubelet's default at an address
    * that may belong to another machine.

@@ -32,11 +32,6 @@ public final class PodMachine {
     return settle(mutableRun);
   }
 
-  /** The only step of a pod that the node does not take: it has failed, and nothing is to be done for it. */
-  public static Step refuse(PodSpec spec, String reason, String message, Instant now) {
-    return on(PodRun.fresh(spec, now), new Signal.PodRejected(reason, message), now);
-  }
-
   /** The first step of a pod that was looked after before. */
   public static Step resume(PodRun run, Instant now) {
     var step = on(run, new Signal.SpecChanged(run.spec()), now);

@@ -8,10 +8,8 @@ import dev.keelson.api.http.tls.Tls;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.review.AccessReviews;
 import dev.keelson.orchestrator.client.review.ClientAuthentication;
-import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.user.ClientCertificates;
 import java.io.IOException;
-import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -23,14 +21,10 @@ public final class NodeServer implements AutoCloseable {
   private static final int BODY_BYTES_MAX = 4 << 10;
 
   private final HttpServer front;
-  private final Tls tls;
-  private final List<X509Certificate> authorities;
   private final ExecutorService threads;
 
-  private NodeServer(HttpServer front, Tls tls, List<X509Certificate> authorities, ExecutorService threads) {
+  private NodeServer(HttpServer front, ExecutorService threads) {
     this.front = front;
-    this.tls = tls;
-    this.authorities = authorities;
     this.threads = threads;
   }
 
@@ -55,16 +49,11 @@ public final class NodeServer implements AutoCloseable {
       var front = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(),
           new RequestDispatcher(visitors, rights, pages, threads), HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX),
           CallMetrics.NONE, threads);
-      return new NodeServer(front, tls, settings.clientAuthorities(), threads);
+      return new NodeServer(front, threads);
     } catch (IOException refused) {
       threads.shutdownNow();
       throw refused;
     }
-  }
-
-  /** Clients that connect from now on see this. */
-  public void show(Identity identity) throws IOException {
-    tls.replace(identity.key(), identity.chain(), authorities);
   }
 
   /** Where it listens. */

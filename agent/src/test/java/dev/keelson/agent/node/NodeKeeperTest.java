@@ -49,7 +49,7 @@ final class NodeKeeperTest {
         new Machine("amd64", "6.1", "Debian", "containerd://1.6.20", "v1.32.0"));
     EventRecorder recorder = (_, _, reason, _) -> events.add(reason);
     return new NodeKeeper(api, new LiveNode(info, Map.of("cpu", "1"), new MachineIds("m", "s", boot),
-        LiveNode.PORT_USUAL, nodeHealth, recorder), () -> now);
+        10250, nodeHealth, recorder), () -> now);
   }
 
   private void beatAfter(NodeKeeper keeper, Duration time) {

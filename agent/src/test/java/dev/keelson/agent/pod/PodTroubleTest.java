@@ -212,7 +212,8 @@ final class PodTroubleTest {
         + "\"startTime\":\"2026-11-21T22:00:00Z\"}",
         story.status().toString());
     assertEquals(List.of("! OutOfcpu: too much"), story.events);
-    var step = PodMachine.refuse(PodSpec.of(story.pod), "OutOfcpu", "too much", story.now);
+    var step = PodMachine.on(
+        PodRun.fresh(PodSpec.of(story.pod), story.now), new Signal.PodRejected("OutOfcpu", "too much"), story.now);
     assertEquals(story.run(), step.run());
     assertEquals(2, step.actions().size());
   }

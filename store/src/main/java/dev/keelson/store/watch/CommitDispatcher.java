@@ -15,17 +15,15 @@ final class CommitDispatcher {
   private final CommitRing ring;
   private final WatcherRegistry watcherRegistry;
   private final CatchUp catchUp;
-  private final WatchCounters counters;
   private final Set<WatcherGroup> touched = new LinkedHashSet<>();
 
-  CommitDispatcher(ChangeQueue queue, HubPosition position, CommitRing ring, WatcherRegistry watcherRegistry,
-      CatchUp catchUp, WatchCounters counters) {
+  CommitDispatcher(
+      ChangeQueue queue, HubPosition position, CommitRing ring, WatcherRegistry watcherRegistry, CatchUp catchUp) {
     this.queue = queue;
     this.position = position;
     this.ring = ring;
     this.watcherRegistry = watcherRegistry;
     this.catchUp = catchUp;
-    this.counters = counters;
   }
 
   void start(long revision, long compactedTo) {
@@ -53,7 +51,6 @@ final class CommitDispatcher {
     Commit commit = committed.commit();
     keep(committed);
     position.revision = commit.revision();
-    counters.events(commit.events().size());
     for (Event event : commit.events()) {
       watcherRegistry.index.concerned(event.kv().key(), group -> collect(group, event));
     }

@@ -8,7 +8,6 @@ public final class WatchCounters {
   private final AtomicLong watchers = new AtomicLong();
   private final AtomicLong streams = new AtomicLong();
   private final AtomicLong slowWatchers = new AtomicLong();
-  private final LongAdder events = new LongAdder();
   private final LongAdder historyReads = new LongAdder();
   private final ChangeQueue queue;
 
@@ -34,11 +33,6 @@ public final class WatchCounters {
     return queue.waitingEvents();
   }
 
-  /** All events that the hub has received since its start. */
-  public long events() {
-    return events.sum();
-  }
-
   /** How often a watcher was so late that history had to be read. */
   public long historyReads() {
     return historyReads.sum();
@@ -54,10 +48,6 @@ public final class WatchCounters {
 
   public void slow(int more) {
     slowWatchers.addAndGet(more);
-  }
-
-  void events(int more) {
-    events.add(more);
   }
 
   void historyRead() {

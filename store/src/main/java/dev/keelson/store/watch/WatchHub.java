@@ -37,7 +37,7 @@ public final class WatchHub implements CommitListener, AutoCloseable {
     this.watcherRegistry = new WatcherRegistry(new RangeIndex(random), new WatcherPlacement(counters), counters);
     this.history = new HistoryReads(loop, this::afterTurn, historyReaders, counters);
     this.catchUp = new CatchUp(position, ring, watcherRegistry, history);
-    this.commitDispatcher = new CommitDispatcher(queue, position, ring, watcherRegistry, catchUp, counters);
+    this.commitDispatcher = new CommitDispatcher(queue, position, ring, watcherRegistry, catchUp);
     this.progress = new ProgressNotifier(loop, settings.progressInterval(), random, position);
   }
 

@@ -17,10 +17,6 @@ final class CallTasks {
     this.loop = loop;
   }
 
-  boolean onLoop() {
-    return loop.inEventLoop();
-  }
-
   /** As a task of the loop, in no order with what {@link #run} is given. Any thread. */
   void runApart(Runnable step) {
     try {

@@ -30,15 +30,8 @@ public abstract sealed class ClientException extends Exception {
   public static final class Refused extends ClientException {
     @Serial private static final long serialVersionUID = 1;
 
-    private final String code;
-
     Refused(String code, String message, String cause, String index) {
       super(code + ": " + message + " (" + cause + ") [" + index + "]");
-      this.code = code;
-    }
-
-    public String code() {
-      return code;
     }
   }
 

@@ -44,8 +44,6 @@ import dev.keelson.api.proto.etcd.DefragmentRequest;
 import dev.keelson.api.proto.etcd.DefragmentResponse;
 import dev.keelson.api.proto.etcd.DeleteRangeRequest;
 import dev.keelson.api.proto.etcd.DeleteRangeResponse;
-import dev.keelson.api.proto.etcd.DowngradeRequest;
-import dev.keelson.api.proto.etcd.DowngradeResponse;
 import dev.keelson.api.proto.etcd.HashKVRequest;
 import dev.keelson.api.proto.etcd.HashKVResponse;
 import dev.keelson.api.proto.etcd.LeaseGrantRequest;
@@ -174,10 +172,6 @@ public final class Rpcs {
 
   public static Rpc<MoveLeaderRequest, MoveLeaderResponse> moveLeader() {
     return rpc("Maintenance/MoveLeader", MoveLeaderResponse.parser());
-  }
-
-  public static Rpc<DowngradeRequest, DowngradeResponse> downgrade() {
-    return rpc("Maintenance/Downgrade", DowngradeResponse.parser());
   }
 
   public static Rpc<AuthEnableRequest, AuthEnableResponse> authEnable() {

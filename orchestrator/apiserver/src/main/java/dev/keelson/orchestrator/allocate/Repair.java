@@ -34,7 +34,7 @@ public final class Repair {
   }
 
   /**
-   * One round; at least {@link ServiceAllocator#ROUND_MIN} after the one before.
+   * One round; it has to come later after the one before than any request may take.
    *
    * @param services reads all Services, not older than the call
    */

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,9 +22,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ServiceAllocator {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceAllocator.class);
-
-  /** Between two rounds of repair: longer than any request may take (kube-apiserver: 60 s). */
-  public static final Duration ROUND_MIN = Duration.ofSeconds(90);
 
   private static final int DNS_ADDRESS = 10;
 

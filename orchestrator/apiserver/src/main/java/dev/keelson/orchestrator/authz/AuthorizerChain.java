@@ -4,7 +4,7 @@ import dev.keelson.orchestrator.user.User;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Several authorizers in order ({@code --authorization-mode}): the first one with an opinion decides. */
+/** Several authorizers in order ({@code --authorization-mode}): the first one that allows decides. */
 public final class AuthorizerChain implements Authorizer {
   private final List<Authorizer> authorizers;
 
@@ -17,7 +17,7 @@ public final class AuthorizerChain implements Authorizer {
     var reasons = new ArrayList<String>(0);
     for (var authorizer : authorizers) {
       var decision = authorizer.decide(attributes);
-      if (decision.verdict() != Decision.Verdict.NO_OPINION) {
+      if (decision.isAllowed()) {
         return decision;
       }
       if (!decision.reason().isEmpty()) {

@@ -1,27 +1,16 @@
 package dev.keelson.orchestrator.authz;
 
 /**
- * The decision of an authorizer.
+ * The decision of an authorizer. None of them denies: where one does not allow, the next is asked, and a request that
+ * none allows is refused.
  *
  * @param reason for audits and reviews; may be empty
  */
-public record Decision(Verdict verdict, String reason) {
-  /** The three answers there are. */
-  public enum Verdict {
-    ALLOW,
-    DENY,
-    /** The next authorizer decides. If none decides, the request is denied. */
-    NO_OPINION
-  }
-
-  private static final Decision SILENT = new Decision(Verdict.NO_OPINION, "");
+public record Decision(boolean isAllowed, String reason) {
+  private static final Decision SILENT = new Decision(false, "");
 
   public static Decision allow(String reason) {
-    return new Decision(Verdict.ALLOW, reason);
-  }
-
-  public static Decision deny(String reason) {
-    return new Decision(Verdict.DENY, reason);
+    return new Decision(true, reason);
   }
 
   public static Decision noOpinion() {
@@ -29,10 +18,6 @@ public record Decision(Verdict verdict, String reason) {
   }
 
   public static Decision noOpinion(String reason) {
-    return new Decision(Verdict.NO_OPINION, reason);
-  }
-
-  public boolean isAllowed() {
-    return verdict == Verdict.ALLOW;
+    return new Decision(false, reason);
   }
 }

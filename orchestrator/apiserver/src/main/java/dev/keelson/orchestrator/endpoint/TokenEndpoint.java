@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.endpoint;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
+import dev.keelson.orchestrator.authn.Limits;
 import dev.keelson.orchestrator.authn.TokenIssuer;
 import dev.keelson.orchestrator.authn.TokenIssuer.Bound;
 import dev.keelson.orchestrator.authn.TokenIssuer.Order;
@@ -25,7 +26,6 @@ import java.util.Map;
 final class TokenEndpoint implements Endpoint {
   private static final String GROUP = "authentication.k8s.io";
   private static final long LIFETIME_SECONDS = 3_600;
-  private static final long LIFETIME_SECONDS_MIN = 600;
   private static final long LIFETIME_SECONDS_MAX = 1L << 32;
 
   /** What a token can be bound to: its plural. */
@@ -74,7 +74,7 @@ final class TokenEndpoint implements Endpoint {
 
   private static void check(long seconds, ObjectNode account) {
     var errors = new ArrayList<FieldError>();
-    if (seconds < LIFETIME_SECONDS_MIN) {
+    if (seconds < Limits.TOKEN_LIFETIME_MIN.toSeconds()) {
       errors.add(FieldError.invalid("spec.expirationSeconds", account.numberNode(seconds),
           "may not specify a duration less than 10 minutes"));
     }

@@ -29,8 +29,4 @@ record Operation(
   boolean isPatch() {
     return method.equals("patch");
   }
-
-  boolean isList() {
-    return action.equals("list");
-  }
 }

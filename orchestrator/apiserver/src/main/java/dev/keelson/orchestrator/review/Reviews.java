@@ -5,7 +5,6 @@ import dev.keelson.orchestrator.authn.TokenAuthenticator;
 import dev.keelson.orchestrator.authn.TokenAuthenticator.TokenUser;
 import dev.keelson.orchestrator.authz.Attributes;
 import dev.keelson.orchestrator.authz.Authorizer;
-import dev.keelson.orchestrator.authz.Decision.Verdict;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.User;
@@ -51,9 +50,6 @@ public final class Reviews {
     Attributes attributes = Question.attributes(review, user);
     var decision = authorizer.decide(attributes);
     var status = review.putObject("status").put("allowed", decision.isAllowed());
-    if (decision.verdict() == Verdict.DENY) {
-      status.put("denied", true);
-    }
     if (!decision.reason().isEmpty()) {
       status.put("reason", decision.reason());
     }

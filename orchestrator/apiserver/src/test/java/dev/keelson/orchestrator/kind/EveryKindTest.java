@@ -64,7 +64,6 @@ final class EveryKindTest {
       assertEquals(true, selector.matches(pods, pod), right);
     }
     assertEquals(false, FieldSelector.parse("metadata.name=q").matches(pods, pod));
-    assertEquals(Optional.of("p"), FieldSelector.parse("a!=b,metadata.name=p").required("metadata.name"));
   }
 
   @Test

@@ -4,7 +4,6 @@ import java.util.Base64;
 
 /** Decodes base64 with padding, as Go's standard encoding does: line breaks are ignored. */
 final class Base64Text {
-  private static final byte[] NO_BYTES = new byte[0];
 
   private Base64Text() {}
 
@@ -38,10 +37,5 @@ final class Base64Text {
 
   static String encode(byte[] bytes) {
     return Base64.getEncoder().encodeToString(bytes);
-  }
-
-  /** Of a text of which nothing is {@link #firstWrong}. */
-  static byte[] decode(String text) {
-    return text.isEmpty() ? NO_BYTES : Base64.getDecoder().decode(text);
   }
 }

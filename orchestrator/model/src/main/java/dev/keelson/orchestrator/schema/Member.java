@@ -1,7 +1,5 @@
 package dev.keelson.orchestrator.schema;
 
-import java.util.Optional;
-
 /** The position of a field in the protobuf message of its struct. */
 public sealed interface Member {
   /** The field number. */
@@ -18,9 +16,4 @@ public sealed interface Member {
 
   /** An embedded struct: a message of its own here, whose fields stand among the outer ones in JSON. */
   record Embedded(int number, StructShape shape) implements Member {}
-
-  /** The field that this is; empty for embedded structs. */
-  default Optional<Field> plain() {
-    return this instanceof Plain plain ? Optional.of(plain.field()) : Optional.empty();
-  }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.status.Refusals;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -99,11 +98,6 @@ public record FieldSelector(List<Term> terms) {
       }
     }
     return true;
-  }
-
-  /** The value that the field must have, if the selector pins it down: {@code metadata.name=x} is a get. */
-  public Optional<String> required(String field) {
-    return terms.stream().filter(term -> term.equal && term.field.equals(field)).map(Term::value).findFirst();
   }
 
   /** Where {@link SelectableFields#value} knows how to find the fields. */

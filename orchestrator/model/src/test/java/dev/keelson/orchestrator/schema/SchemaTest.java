@@ -86,7 +86,7 @@ final class SchemaTest {
     assertTrue(volume.field("hostPath").isPresent());
     var source = assertInstanceOf(Member.Embedded.class, volume.member(2).orElseThrow());
     assertEquals("VolumeSource", source.shape().type());
-    assertTrue(source.shape().member(1).orElseThrow().plain().isPresent());
+    assertInstanceOf(Member.Plain.class, source.shape().member(1).orElseThrow());
     var named = struct("admissionregistration/v1", "NamedRuleWithOperations");
     assertTrue(named.field("apiGroups").isPresent(), "embedded twice over");
   }

@@ -54,7 +54,7 @@ public final class ResourceQuotas implements Checker {
     return switch (review.operation()) {
       case CREATE -> true;
       case UPDATE -> meter.growsWithUpdates() || review.subject().subresource().equals("resize");
-      default -> false;
+      case DELETE, CONNECT -> false;
     };
   }
 

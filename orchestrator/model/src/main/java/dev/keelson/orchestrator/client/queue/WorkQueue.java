@@ -90,16 +90,6 @@ public final class WorkQueue<K> implements AutoCloseable {
     }
   }
 
-  /** How often in a row the work on this key has failed. */
-  public int failures(K key) {
-    lock.lock();
-    try {
-      return failures.getOrDefault(key, 0);
-    } finally {
-      lock.unlock();
-    }
-  }
-
   /** Waits for a key, which is the caller's until {@link #done}; empty when the queue was closed. */
   public Optional<K> take() throws InterruptedException {
     lock.lock();

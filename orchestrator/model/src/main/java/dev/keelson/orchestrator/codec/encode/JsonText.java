@@ -29,11 +29,6 @@ public final class JsonText {
     return indented(compact(value));
   }
 
-  /** As {@link #pretty(JsonNode)}, in the order of {@link #compact(JsonNode, Shape)}. */
-  public static byte[] pretty(JsonNode value, Shape shape) {
-    return indented(compact(value, shape));
-  }
-
   /** Compact JSON with white space. */
   public static byte[] indented(byte[] compact) {
     return new Indenter(compact).indented();

@@ -2,10 +2,6 @@ package dev.keelson.orchestrator.codec.error;
 
 /** The name of a Go type in an error message, at a given depth of nested lists and maps. */
 public record GoType(String printed, int levels) {
-  GoType element() {
-    return new GoType(printed, levels + 1);
-  }
-
   /** {@code []v1.Container} and one level: {@code v1.Container}. */
   public String text() {
     var type = printed;
