@@ -133,7 +133,7 @@ public record TlsFiles(String trusted, String certificate, String key, boolean u
   }
 
   private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
-    var store = KeyStore.getInstance("PKCS12");
+    var store = KeyStore.getInstance("JKS"); // never written; PKCS12 would hash its password 10,000 times
     store.load(null, NO_PASSWORD);
     return store;
   }

@@ -41,7 +41,7 @@ final class Sockets {
   }
 
   private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
-    var store = KeyStore.getInstance("PKCS12");
+    var store = KeyStore.getInstance("JKS"); // never written; PKCS12 would hash its password 10,000 times
     store.load(null, null);
     return store;
   }

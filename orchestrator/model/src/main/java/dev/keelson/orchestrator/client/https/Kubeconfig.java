@@ -128,7 +128,7 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
   }
 
   private static KeyStore empty() throws GeneralSecurityException, IOException {
-    var store = KeyStore.getInstance("PKCS12");
+    var store = KeyStore.getInstance("JKS"); // never written; PKCS12 would hash its password 10,000 times
     store.load(null, NO_PASSWORD);
     return store;
   }
