@@ -81,9 +81,9 @@
 
     <!-- The JUnit tag that a plain run leaves out; ./dev test with the flag soak includes it. -->
     <tests.excluded>soak</tests.excluded>
-    <!-- Test classes wait as much as they compute, so four run at once on two cores, each in a process: two in each of
-         two modules. Modules whose tests wait more, or run alone, have more. -->
-    <tests.processes>2</tests.processes>
+    <!-- Three modules are built at a time. Each further process loads and compiles a module's classes again, so only
+         modules whose tests wait much have more than one. -->
+    <tests.processes>1</tests.processes>
     <tests.processes.integration>4</tests.processes.integration>
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
     <!-- Tests are over before Java's thorough compiler pays: without it those of a module take a quarter less. -->

@@ -9,6 +9,10 @@
   <artifactId>keelson-agent</artifactId>
   <name>Keelson agent</name>
   <description>Nodes: what they report of themselves and of their pods.</description>
+  <properties>
+    <!-- Its tests wait for sockets and the kernel. -->
+    <tests.processes>2</tests.processes>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>dev.keelson</groupId>

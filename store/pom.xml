@@ -8,6 +8,10 @@
   </parent>
   <artifactId>keelson-store</artifactId>
   <name>Keelson store</name>
+  <properties>
+    <!-- Its tests wait for the disk. -->
+    <tests.processes>2</tests.processes>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>dev.keelson</groupId>

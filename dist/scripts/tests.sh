@@ -19,11 +19,11 @@ run_tests() {
   done
   need_packages etcd:etcd-server etcdctl:etcd-client curl:curl ip:iproute2 ps:procps cc:gcc /usr/include/stdio.h:libc6-dev \
     nft:nftables mkfs.ext4:e2fsprogs iptables:iptables conntrack:conntrack dig:bind9-dnsutils \
-    npm:npm faketime:faketime
+    npm:npm openssl:openssl faketime:faketime
   [[ -z $soak ]] || need_packages /usr/lib/postgresql:postgresql patroni:patroni
   need_maven
   started=$(mktemp)
-  maven_tests -T2 --builder smart "${options[@]}" "${names[@]}" || status=$?
+  maven_tests -T3 --builder smart "${options[@]}" "${names[@]}" || status=$?
   ((status != 0)) || try_again "$started" "${options[@]}" || status=$?
   slowest "$started"
   left_out "$started"

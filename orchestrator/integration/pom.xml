@@ -12,6 +12,8 @@
   <description>Tests of store, API server, controllers and scheduler together in one process. Nothing waits for them, so
     the product is assembled meanwhile.</description>
   <properties>
+    <!-- Its tests wait for servers. -->
+    <tests.processes>2</tests.processes>
     <jar.skipIfEmpty>true</jar.skipIfEmpty>
   </properties>
   <dependencies>

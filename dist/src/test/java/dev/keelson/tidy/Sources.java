@@ -27,21 +27,16 @@ final class Sources {
   /** Where the build says the checkout is, or the directory above this module's when started from an editor. */
   static Sources ofThisCheckout() {
     var root = Path.of(System.getProperty("keelson.sources", "..")).toAbsolutePath().normalize();
-    try (var all = Files.walk(root)) {
-      return new Sources(
-          root, all.filter(Files::isRegularFile).filter(file -> isWritten(root, file)).sorted().toList());
+    return new Sources(root, filesIn(root).sorted().toList());
+  }
+
+  private static Stream<Path> filesIn(Path directory) {
+    try (var entries = Files.list(directory)) {
+      return entries.filter(entry -> !SKIPPED.contains(entry.getFileName().toString())).toList().stream()
+          .flatMap(entry -> Files.isDirectory(entry) ? filesIn(entry) : Stream.of(entry));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
-  }
-
-  private static boolean isWritten(Path root, Path file) {
-    for (var part : root.relativize(file)) {
-      if (SKIPPED.contains(part.toString())) {
-        return false;
-      }
-    }
-    return true;
   }
 
   Stream<Path> all() {

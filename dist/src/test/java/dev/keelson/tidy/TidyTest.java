@@ -12,8 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** Rules for source text. Each failure names the place and the remedy. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TidyTest {
   private static final int LINE_MAX = 120;
   private static final int METHOD_LINES_MAX = 60;

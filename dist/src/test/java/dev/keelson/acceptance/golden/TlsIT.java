@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,14 +87,12 @@ final class TlsIT {
       var differences = new ArrayList<String>();
       for (var line : LINES) {
         // At the same time: some wait for seconds before they give up.
-        var running = executor.submit(() -> run(line, theirAddress, Program.etcdctl()));
+        var running = CompletableFuture.supplyAsync(() -> run(line, theirAddress, Program.etcdctl()), executor);
         var onOurs = executor.submit(() -> run(line, ourAddress, Program.etcdctl()));
-        var ourEtcdctl = run(line, theirAddress, Program.ours().executable());
-        var expected = running.get();
         // On a busy machine, Java's first handshake can take all the time that a command has.
-        for (int again = 0; again < TRIES && !expected.equals(ourEtcdctl) && ourEtcdctl.contains(LATE); again++) {
-          ourEtcdctl = run(line, theirAddress, Program.ours().executable());
-        }
+        var ourEtcdctl = runUntil(answer -> !answer.contains(LATE) || answer.equals(running.join()),
+            line, theirAddress, Program.ours().executable());
+        var expected = running.join();
         if (!expected.equals(ourEtcdctl)) {
           differences.add("$ " + line + "\n" + expected + "our etcdctl:\n" + ourEtcdctl);
         }
@@ -114,13 +114,18 @@ final class TlsIT {
   }
 
   /** On a busy machine, a server may need longer than the program waits before it asks for Java. */
-  private void assertQuick(String line, String address, Path quick) throws IOException, InterruptedException {
+  private void assertQuick(String line, String address, Path quick) {
     var expected = run(line, address, Program.etcdctl());
-    var answer = run(line, address, quick);
-    for (int again = 0; again < TRIES && !answer.equals(expected); again++) {
-      answer = run(line, address, quick);
+    assertEquals(expected, runUntil(expected::equals, line, address, quick), line);
+  }
+
+  /** The first answer that counts, or the last one. */
+  private String runUntil(Predicate<String> counts, String line, String address, Path program) {
+    var answer = run(line, address, program);
+    for (int again = 0; again < TRIES && !counts.test(answer); again++) {
+      answer = run(line, address, program);
     }
-    assertEquals(expected, answer, line);
+    return answer;
   }
 
   private ServerProcess start(Program program, String address) {
@@ -130,19 +135,23 @@ final class TlsIT {
         "--cert-file=server.pem", "--key-file=server.key", "--trusted-ca-file=ca.pem"), Map.of(), home);
   }
 
-  private String run(String line, String address, Path program) throws IOException, InterruptedException {
+  private String run(String line, String address, Path program) {
     var command = line.replace("{endpoint}", address).replace("{port}", address.substring(address.indexOf(':') + 1));
     return run(command, requireNonNull(program.getParent())).replace(address, "<address>");
   }
 
   /** What it prints, errors and all, and how it ends. */
-  private String run(String script, Path programs) throws IOException, InterruptedException {
+  private String run(String script, Path programs) {
     var builder = new ProcessBuilder("bash", "-c", script).directory(home.toFile()).redirectErrorStream(true);
     builder.environment().keySet().removeIf(name -> name.startsWith("ETCDCTL"));
     builder.environment().put("PATH", programs + ":" + System.getenv("PATH"));
-    var process = builder.start();
-    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return masked(output) + "exit " + process.waitFor() + "\n";
+    try {
+      var process = builder.start();
+      var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      return masked(output) + "exit " + process.waitFor() + "\n";
+    } catch (IOException | InterruptedException failed) {
+      throw new IllegalStateException("cannot run " + script, failed);
+    }
   }
 
   /**

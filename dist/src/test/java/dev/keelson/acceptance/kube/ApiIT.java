@@ -30,20 +30,18 @@ final class ApiIT implements ApiExpectations {
 
   @Test
   void what_was_acknowledged_is_there_after_kill_9() {
-    try (var other = ApiProcess.start()) {
-      var curl = new Curl(other);
-      for (int i = 0; i < 20; i++) {
-        var json = "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"m" + i + "\"}}";
-        Curl.expect("201", "\"uid\"", curl.master("POST", MAPS, json));
-      }
-      other.killAndRestart();
-      var list = curl.master("GET", MAPS, "");
-      for (int i = 0; i < 20; i++) {
-        assertTrue(list.contains("\"name\":\"m" + i + "\""), list);
-      }
-      assertEquals(0, Command.run(List.of("curl", "-sSf", "--cacert", other.authority().toString(),
-          other.url() + "/readyz"), Map.of(), Path.of("."), "").exit());
+    var curl = curl();
+    for (int i = 0; i < 20; i++) {
+      var json = "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"kept" + i + "\"}}";
+      Curl.expect("201", "\"uid\"", curl.master("POST", MAPS, json));
     }
+    server.killAndRestart();
+    var list = curl.master("GET", MAPS, "");
+    for (int i = 0; i < 20; i++) {
+      assertTrue(list.contains("\"name\":\"kept" + i + "\""), list);
+    }
+    assertEquals(0, Command.run(List.of("curl", "-sSf", "--cacert", server.authority().toString(),
+        server.url() + "/readyz"), Map.of(), Path.of("."), "").exit());
   }
 
   @Test

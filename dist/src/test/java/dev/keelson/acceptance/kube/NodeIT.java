@@ -12,10 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the API server passes on to the agents of nodes. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class NodeIT {
   private static final String POD = "/api/v1/namespaces/default/pods/p";
   private static final int BINARY_FRAME = 0x82;
@@ -23,6 +27,20 @@ final class NodeIT {
 
   @TempDir
   private Path home = Path.of(".");
+
+  private final ApiProcess server = ApiProcess.startForProxies();
+
+  @AfterEach
+  void removeWhatWasFurnished() {
+    var curl = new Curl(server);
+    curl.master("DELETE", "/api/v1/namespaces/default/pods?gracePeriodSeconds=0", "");
+    curl.master("DELETE", "/api/v1/nodes/n", "");
+  }
+
+  @AfterAll
+  void stop() {
+    server.close();
+  }
 
   private static void furnish(Curl curl, int port) {
     curl.master("POST", "/api/v1/nodes", """
@@ -36,7 +54,7 @@ final class NodeIT {
 
   @Test
   void what_concerns_a_pods_containers_is_its_nodes_business() throws Exception {
-    try (var server = ApiProcess.startForProxies(); var agent = new FakeAgent(home)) {
+    try (var agent = new FakeAgent(home)) {
       var curl = new Curl(server);
       furnish(curl, agent.port());
       Curl.expect("200", "one\ntwo\n", curl.master("GET", POD + "/log?container=c&tailLines=5&follow=true", ""));
@@ -53,11 +71,11 @@ final class NodeIT {
       Curl.expect("200", "one\ntwo\n", curl.master("GET", "/api/v1/nodes/n/proxy/stats/summary?a=b", ""));
       Curl.expect("403", "cannot get resource \\\"nodes/proxy\\\"",
           curl.as("guest", "GET", "/api/v1/nodes/n/proxy/x", ""));
-      assertEquals("one\ntwo\n", logByWebSocket(server));
+      assertEquals("one\ntwo\n", logByWebSocket());
     }
   }
 
-  private static String logByWebSocket(ApiProcess server) throws Exception {
+  private String logByWebSocket() throws Exception {
     try (var socket = TlsClient.connect(server)) {
       TlsClient.send(socket, "GET " + POD + "/log?container=c HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer master\r\n"
           + "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
@@ -80,19 +98,19 @@ final class NodeIT {
       System.out.println("not run here: kubectl top, which needs kubectl");
       return;
     }
-    try (var server = ApiProcess.startForProxies(); var agent = new FakeAgent(home)) {
+    try (var agent = new FakeAgent(home)) {
       furnish(new Curl(server), agent.port());
-      assertEquals("n 250m 1024Mi", top(server, "nodes").replaceAll(" (<unknown>|\\d+%)", ""));
-      assertEquals("p 123m 15Mi", top(server, "pods"));
-      assertEquals("p c 100m 10Mi\np d 23m 5Mi", top(server, "pods", "--containers"));
+      assertEquals("n 250m 1024Mi", top("nodes").replaceAll(" (<unknown>|\\d+%)", ""));
+      assertEquals("p 123m 15Mi", top("pods"));
+      assertEquals("p c 100m 10Mi\np d 23m 5Mi", top("pods", "--containers"));
       var pods = "/apis/metrics.k8s.io/v1beta1/pods?fieldSelector=";
-      assertEquals("p 123m 15Mi", top(server, "pods", "--field-selector=metadata.namespace=default,metadata.name!=q"));
+      assertEquals("p 123m 15Mi", top("pods", "--field-selector=metadata.namespace=default,metadata.name!=q"));
       Curl.expect("200", "\"items\":[]", new Curl(server).master("GET", pods + "metadata.namespace=other", ""));
       Curl.expect("400", "is not a known field selector", new Curl(server).master("GET", pods + "spec.a=b", ""));
     }
   }
 
-  private String top(ApiProcess server, String... what) {
+  private String top(String... what) {
     var words = new ArrayList<>(List.of("kubectl", "top", "--no-headers"));
     words.addAll(2, List.of(what));
     var environment = Map.of("KUBECONFIG", server.kubeconfig().toString(), "HOME", home.toString());
@@ -109,11 +127,11 @@ final class NodeIT {
 
   @Test
   void after_a_change_of_protocols_bytes_pass_both_ways() throws Exception {
-    try (var server = ApiProcess.start(); var agent = new FakeAgent(home)) {
-      var curl = new Curl(server);
+    try (var strict = ApiProcess.start(); var agent = new FakeAgent(home)) {
+      var curl = new Curl(strict);
       furnish(curl, agent.port());
       leadsNowhereElse(curl);
-      try (var socket = TlsClient.connect(server)) {
+      try (var socket = TlsClient.connect(strict)) {
         TlsClient.send(socket, "POST " + POD + "/exec?command=echo&command=a%20b&container=d&stdin=true&stdout=true"
             + " HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer master\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\n"
             + "X-Stream-Protocol-Version: v5.channel.k8s.io\r\nX-Stream-Protocol-Version: v4.channel.k8s.io\r\n\r\n");
@@ -145,37 +163,33 @@ final class NodeIT {
   /** Pods tell their addresses themselves. Not even {@code --proxy-to-loopback} leads to this server and its store. */
   @Test
   void a_pod_that_claims_the_servers_address_gets_nobody_there() {
-    try (var server = ApiProcess.startForProxies()) {
-      var curl = new Curl(server);
-      furnish(curl, 1);
-      Curl.expect("200", "\"podIP\":\"127.0.0.1\"", curl.as("master", "PATCH", POD + "/status",
-          "{\"status\":{\"podIP\":\"127.0.0.1\",\"podIPs\":[{\"ip\":\"127.0.0.1\"}]}}",
-          "-H", "Content-Type: application/merge-patch+json"));
-      int store = URI.create(server.storeUrl()).getPort();
-      Curl.expect("400", "address not allowed", curl.master("GET", POD + ":" + store + "/proxy/v2/keys", ""));
-      Curl.expect("400", "address not allowed", curl.master("GET",
-          "/api/v1/namespaces/default/pods/https:p:" + server.port() + "/proxy/api", ""));
-    }
+    var curl = new Curl(server);
+    furnish(curl, 1);
+    Curl.expect("200", "\"podIP\":\"127.0.0.1\"", curl.as("master", "PATCH", POD + "/status",
+        "{\"status\":{\"podIP\":\"127.0.0.1\",\"podIPs\":[{\"ip\":\"127.0.0.1\"}]}}",
+        "-H", "Content-Type: application/merge-patch+json"));
+    int store = URI.create(server.storeUrl()).getPort();
+    Curl.expect("400", "address not allowed", curl.master("GET", POD + ":" + store + "/proxy/v2/keys", ""));
+    Curl.expect("400", "address not allowed", curl.master("GET",
+        "/api/v1/namespaces/default/pods/https:p:" + server.port() + "/proxy/api", ""));
   }
 
   @Test
   void a_node_that_does_not_answer_is_told_as_upstream_does() {
-    try (var server = ApiProcess.startForProxies()) {
-      var curl = new Curl(server);
-      furnish(curl, 1);
-      var refused = "dial tcp 127.0.0.1:1: connect: connection refused";
-      Curl.expect("500", "Get \\\"https://127.0.0.1:1/containerLogs/default/p/c\\\": " + refused,
-          curl.master("GET", POD + "/log?container=c", ""));
-      Curl.expect("500", "error dialing backend: " + refused, curl.as("master", "GET",
-          POD + "/exec?container=c&command=sh&stdout=1", "", "-H", "Connection: Upgrade", "-H", "Upgrade: websocket",
-          "--http1.1"));
-      Curl.expect("503", "error trying to reach service: " + refused,
-          curl.master("GET", "/api/v1/nodes/n/proxy/healthz", ""));
-      curl.master("POST", "/api/v1/namespaces/default/pods", "{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":"
-          + "{\"name\":\"q\"},\"spec\":{\"containers\":[{\"name\":\"c\",\"image\":\"i\"}]}}");
-      Curl.expect("200", "", curl.master("GET", "/api/v1/namespaces/default/pods/q/log", ""));
-      Curl.expect("400", "pod q does not have a host assigned", curl.master("GET",
-          "/api/v1/namespaces/default/pods/q/exec?command=sh&stdout=1", ""));
-    }
+    var curl = new Curl(server);
+    furnish(curl, 1);
+    var refused = "dial tcp 127.0.0.1:1: connect: connection refused";
+    Curl.expect("500", "Get \\\"https://127.0.0.1:1/containerLogs/default/p/c\\\": " + refused,
+        curl.master("GET", POD + "/log?container=c", ""));
+    Curl.expect("500", "error dialing backend: " + refused, curl.as("master", "GET",
+        POD + "/exec?container=c&command=sh&stdout=1", "", "-H", "Connection: Upgrade", "-H", "Upgrade: websocket",
+        "--http1.1"));
+    Curl.expect("503", "error trying to reach service: " + refused,
+        curl.master("GET", "/api/v1/nodes/n/proxy/healthz", ""));
+    curl.master("POST", "/api/v1/namespaces/default/pods", "{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":"
+        + "{\"name\":\"q\"},\"spec\":{\"containers\":[{\"name\":\"c\",\"image\":\"i\"}]}}");
+    Curl.expect("200", "", curl.master("GET", "/api/v1/namespaces/default/pods/q/log", ""));
+    Curl.expect("400", "pod q does not have a host assigned", curl.master("GET",
+        "/api/v1/namespaces/default/pods/q/exec?command=sh&stdout=1", ""));
   }
 }

@@ -30,6 +30,9 @@ final class ThreeNodes implements AutoCloseable {
   /** The disk of the third node: small enough to be filled, and gone with the nodes. */
   private static final String SMALL_DISK = "$KEELSON_RUN/node3/lib";
 
+  /** A kubectl that is over so soon gains nothing from more threads, nor from collecting its garbage. */
+  private static final String QUICK_KUBECTL = "kubectl() { GOMAXPROCS=1 GOGC=1000 command kubectl \"$@\"; }\n";
+
   /** What nodes need and {@code ./dev up} cannot install, asked without its help. */
   private static final String NODES_POSSIBLE =
       "test $(id -u) = 0 && unshare --mount --uts --ipc --cgroup --net --pid --fork mount -t proc proc /proc";
@@ -106,7 +109,7 @@ final class ThreeNodes implements AutoCloseable {
 
   private Ran run(String command, Duration max) {
     try {
-      var builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", command)
+      var builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", QUICK_KUBECTL + command)
           .directory(checkout.toFile()).redirectErrorStream(true);
       builder.environment().putAll(environment);
       builder.environment().put("KUBECONFIG", checkout.resolve(run).resolve("m1.kubeconfig").toString());

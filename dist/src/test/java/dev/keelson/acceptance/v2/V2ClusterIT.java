@@ -34,7 +34,7 @@ final class V2ClusterIT {
   }
 
   @Test
-  void three_members_show_the_same_tree_and_the_first_write_has_index_8() {
+  void three_members_show_the_same_tree_and_members_and_the_first_write_has_index_8() {
     try (var cluster = Cluster.start(Program.underTest(), 3, "--enable-v2")) {
       assertEquals(8, new Client(cluster.member(1)).put("/v2/keys/first", "value=1").etcdIndex());
       for (var member : cluster.members()) {
@@ -48,6 +48,7 @@ final class V2ClusterIT {
         assertLeaderKnowsItsFollowers(cluster);
         return true;
       });
+      assertChangeOfPeerUrlsIsInEveryList(cluster); // last: that member can be reached no more
     }
   }
 
@@ -73,19 +74,16 @@ final class V2ClusterIT {
     assertEquals(1, leaders);
   }
 
-  @Test
-  void a_change_of_peer_urls_is_in_every_members_list() {
-    try (var cluster = Cluster.start(Program.underTest(), 3, "--enable-v2")) {
-      var client = new Client(cluster.member(0));
-      var id = client.get("/v2/members").body().split("\"", 7)[5];
-      assertEquals(204, client.json("PUT", "/v2/members/" + id, "{\"peerURLs\":[\"http://127.0.0.1:1\"]}").status());
-      for (var member : cluster.members()) {
-        Await.until(member.name() + " has it", LIMIT, cluster::logs,
-            () -> new Client(member).get("/v2/members").body().contains("\"peerURLs\":[\"http://127.0.0.1:1\"]"));
-      }
-      assertEquals("404 {\"message\":\"No such member: 123\"}",
-          told(client.json("PUT", "/v2/members/123", "{\"peerURLs\":[\"http://127.0.0.1:2\"]}")));
+  private static void assertChangeOfPeerUrlsIsInEveryList(Cluster cluster) {
+    var client = new Client(cluster.member(0));
+    var id = client.get("/v2/members").body().split("\"", 7)[5];
+    assertEquals(204, client.json("PUT", "/v2/members/" + id, "{\"peerURLs\":[\"http://127.0.0.1:1\"]}").status());
+    for (var member : cluster.members()) {
+      Await.until(member.name() + " has it", LIMIT, cluster::logs,
+          () -> new Client(member).get("/v2/members").body().contains("\"peerURLs\":[\"http://127.0.0.1:1\"]"));
     }
+    assertEquals("404 {\"message\":\"No such member: 123\"}",
+        told(client.json("PUT", "/v2/members/123", "{\"peerURLs\":[\"http://127.0.0.1:2\"]}")));
   }
 
   @Test

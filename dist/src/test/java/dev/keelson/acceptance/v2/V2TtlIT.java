@@ -115,15 +115,12 @@ final class V2TtlIT {
 
   @Test
   void what_ended_while_the_server_was_down_goes_soon_after_its_start() {
-    try (var other = Cluster.start(Program.underTest(), 1, "--enable-v2")) {
-      var its = new Client(other.member(0));
-      its.put("/v2/keys/down", "value=1&ttl=1");
-      its.put("/v2/keys/stays", "value=1&ttl=1000");
-      other.member(0).kill();
-      other.member(0).restart();
-      Await.until("it is gone", LIMIT, other::logs, () -> its.get("/v2/keys/down").status() == 404);
-      assertEquals(200, its.get("/v2/keys/stays").status());
-    }
+    client.put("/v2/keys/down", "value=1&ttl=1");
+    client.put("/v2/keys/stays", "value=1&ttl=1000");
+    cluster.member(0).kill();
+    cluster.member(0).restart();
+    awaitEnd("/down");
+    assertEquals(200, client.get("/v2/keys/stays").status());
   }
 
   private void awaitEnd(String key) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,8 +37,20 @@ class PkiDirectoryTest {
 
   @TempDir private Path directory;
 
+  /** Generating them takes seconds, so only tests that are about that do it. */
+  @BeforeEach
+  void bringTokenKeys() {
+    TokenKeyFiles.in(directory);
+  }
+
+  private void removeTokenKeys() throws IOException {
+    Files.delete(directory.resolve("sa.key"));
+    Files.delete(directory.resolve("sa.pub"));
+  }
+
   @Test
   void the_first_start_makes_what_the_next_one_reads() throws Exception {
+    removeTokenKeys();
     var first = at(START).ensure(KeyFlags.NONE, NAMES);
     assertEquals(first, at(START.plusSeconds(60)).ensure(KeyFlags.NONE, NAMES));
     assertEquals(first.rootAuthorities(), first.clientAuthorities());
@@ -45,6 +59,7 @@ class PkiDirectoryTest {
 
   @Test
   void keys_are_for_the_owner_only() throws Exception {
+    removeTokenKeys();
     at(START).ensure(KeyFlags.NONE, NAMES);
     for (var key : List.of("ca.key", "apiserver.key", "sa.key")) {
       assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(key))));
@@ -69,6 +84,7 @@ class PkiDirectoryTest {
 
   @Test
   void servers_that_start_at_once_share_one_authority() throws Exception {
+    removeTokenKeys();
     var made = new ArrayList<ClusterKeys>();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var starts = new ArrayList<Future<ClusterKeys>>();
