@@ -17,6 +17,7 @@
   <modules>
     <module>gotext</module>
     <module>store/meter</module>
+    <module>store/seeds</module>
     <module>store</module>
     <module>raft</module>
     <module>api/http</module>
@@ -133,6 +134,11 @@
       <dependency>
         <groupId>dev.keelson</groupId>
         <artifactId>keelson-meter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
+        <artifactId>keelson-seeds</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

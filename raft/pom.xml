@@ -54,6 +54,11 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.keelson</groupId>
+      <artifactId>keelson-seeds</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
 </project>

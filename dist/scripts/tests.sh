@@ -11,6 +11,7 @@ run_tests() {
     case $1 in
       --fast) options+=(-DskipITs) ;;
       --soak) options+=(-Dtests.excluded=none) soak=yes ;;
+      -D*) options+=("$1") ;;
       -*) die "test does not know $1; ./dev help" ;;
       # A name given to Surefire would make it run integration tests too, before the product is assembled.
       *) names=("-Dtest=$1,!*IT" "-Dit.test=$1") ;;

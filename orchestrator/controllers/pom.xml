@@ -33,5 +33,10 @@
       <artifactId>jqwik</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.keelson</groupId>
+      <artifactId>keelson-seeds</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -2,6 +2,7 @@ package dev.keelson.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.seeds.Seeds;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.command.RangeQuery;
@@ -20,35 +21,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The store against the model, by chance, with restarts and crashes in between. {@code -Dseed=7} replays one seed,
- * {@code -Dseeds=5000} tries more of them.
- */
+/** The store against the model, by chance, with restarts and crashes in between. */
 class ModelTest {
   private static final int ENTRIES = 120;
 
   @TempDir Path directory;
 
-  static LongStream seeds() {
-    Long replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, Long.getLong("seeds", 24));
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(24)
   void the_store_does_what_the_model_does(long seed) throws IOException {
     try (var run = new Run(seed, directory)) {
       for (int i = 0; i < ENTRIES; i++) {
         run.step();
       }
-    } catch (AssertionError | RuntimeException e) {
-      throw new AssertionError("seed " + seed + " (replay it with -Dseed=" + seed + ")", e);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.keelson.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.seeds.Seeds;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.command.Reply;
@@ -15,35 +16,21 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * The tree against its model, by chance, with restarts, crashes and installed copies in between. {@code -Dseed=7}
- * replays one seed, {@code -Dseeds=5000} tries more of them.
- */
+/** The tree against its model, by chance, with restarts, crashes and installed copies in between. */
 class TreeModelTest {
   /** Enough changes that the history forgets the first of them. */
   private static final int ENTRIES = 600;
 
   @TempDir Path directory;
 
-  static LongStream seeds() {
-    Long replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, Long.getLong("seeds", 8));
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(8)
   void the_tree_does_what_the_model_does(long seed) throws IOException {
     try (var run = new Run(seed, directory)) {
       for (int i = 0; i < ENTRIES; i++) {
         run.step();
       }
-    } catch (AssertionError | RuntimeException e) {
-      throw new AssertionError("seed " + seed + " (replay it with -Dseed=" + seed + ")", e);
     }
   }
 

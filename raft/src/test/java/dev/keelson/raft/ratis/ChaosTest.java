@@ -3,6 +3,7 @@ package dev.keelson.raft.ratis;
 import static dev.keelson.raft.ratis.TestCluster.putCommand;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.seeds.Seeds;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.model.Bytes;
 import java.nio.file.Path;
@@ -13,18 +14,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Clients write and read one register at every member while members are cut off, restarted, and leadership moves about.
- * Whatever they were told must be true. {@code -Draft.seed=n} runs one seed; threads keep their freedom, so a seed
+ * Whatever they were told must be true. Threads keep their freedom, so a seed
  * repeats the faults, not the interleaving.
  */
 final class ChaosTest {
-  private static final int SEEDS = 2;
   private static final int FAULTS = 8;
   private static final int OPERATIONS_BETWEEN_FAULTS = 40;
   private static final Duration OPERATION_TIMEOUT = Duration.ofSeconds(3);
@@ -33,13 +30,7 @@ final class ChaosTest {
   @TempDir
   Path directory;
 
-  static LongStream seeds() {
-    Long one = Long.getLong("raft.seed");
-    return one != null ? LongStream.of(one) : LongStream.range(0, SEEDS);
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(2)
   void what_clients_were_told_stays_true_whatever_happens_to_members(long seed) throws Exception {
     SplittableRandom random = new SplittableRandom(seed);
     RegisterHistory history = new RegisterHistory();
@@ -55,7 +46,7 @@ final class ChaosTest {
       for (int fault = 0; fault < FAULTS; fault++) {
         disturb(cluster, random);
         int before = history.size();
-        Await.until("the majority goes on, seed " + seed, () -> history.size() > before + OPERATIONS_BETWEEN_FAULTS);
+        Await.until("the majority goes on", () -> history.size() > before + OPERATIONS_BETWEEN_FAULTS);
       }
       cluster.network.heal();
       stop.set(true);
@@ -64,7 +55,7 @@ final class ChaosTest {
       }
       cluster.awaitSame(1);
       List<String> log = cluster.leader().applier().commands().stream().map(ChaosTest::valueOf).toList();
-      assertEquals(List.of(), history.contradictions(log), "seed " + seed);
+      assertEquals(List.of(), history.contradictions(log));
     }
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.seeds.Seeds;
 import dev.keelson.store.model.Lease;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +14,6 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class LessorTest {
   private static final long SECOND = 1_000_000_000L;
@@ -132,14 +131,8 @@ class LessorTest {
     assertEquals(full, lessor.dueForCheckpoint(NOW + 7 * SECOND, 100));
   }
 
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 200);
-  }
-
   /** Against a map from lease to end, walked through in full each time. */
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @Seeds(200)
   void it_agrees_with_a_slow_model(long seed) {
     var random = new SplittableRandom(seed);
     var ends = new TreeMap<Long, Long>();

@@ -2,6 +2,7 @@ package dev.keelson.store.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.seeds.Seeds;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;
 import java.util.ArrayList;
@@ -10,18 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class IntervalTreeTest {
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 300);
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @Seeds(300)
   void it_finds_what_a_walk_through_all_ranges_finds(long seed) {
     var random = new SplittableRandom(seed);
     var tree = new IntervalTree<KeyRange>(random.split());

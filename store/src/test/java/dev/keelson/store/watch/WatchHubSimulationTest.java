@@ -3,6 +3,7 @@ package dev.keelson.store.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.seeds.Seeds;
 import dev.keelson.store.loop.SimulatedLoop;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.Commit;
@@ -17,26 +18,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The real hub between a naive store and streams that stall, in a random order of everything that can happen.
  *
  * <p>Always: a watcher heard a prefix of what it should hear, whole revisions, and progress promises no more than was
- * heard. In the end, when all streams have space: it heard all of it. A seed replays with {@code -Dseed=}.
+ * heard. In the end, when all streams have space: it heard all of it.
  */
 class WatchHubSimulationTest {
   private static final int STEPS = 400;
 
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 200);
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @Seeds(200)
   void every_watcher_hears_everything_once_and_in_order(long seed) {
     var day = new Day(seed);
     for (int step = 0; step < STEPS; step++) {

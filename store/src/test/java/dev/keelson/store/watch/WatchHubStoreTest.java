@@ -3,6 +3,7 @@ package dev.keelson.store.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.seeds.Seeds;
 import dev.keelson.store.CommitListener;
 import dev.keelson.store.Store;
 import dev.keelson.store.StoreSettings;
@@ -24,23 +25,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The hub on a real store that applies a log, falls behind now and then, and is brought up by a copy of a better store.
- * What its watchers hear is compared with what that other store announced. A seed replays with {@code -Dseed=}.
+ * What its watchers hear is compared with what that other store announced.
  */
 class WatchHubStoreTest {
   private static final int STEPS = 250;
   private static final int WATCHERS = 6;
-
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 12);
-  }
 
   @TempDir
   Path directory;
@@ -54,8 +47,7 @@ class WatchHubStoreTest {
   private int applied;
   private int copies;
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @Seeds(12)
   void watchers_hear_what_happened_whatever_way_it_came_to_the_store(long seed) throws IOException {
     var random = new SplittableRandom(seed);
     var settings = new WatchSettings(WatchSettings.DEFAULT.progressInterval(), 2_000);

@@ -19,6 +19,7 @@ import dev.keelson.orchestrator.authn.TokenIssuer.Order;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.Names.ServiceAccount;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.seeds.Seeds;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
@@ -130,16 +131,15 @@ class ServiceAccountTokensTest {
     assertThrows(BadCredentials.class, () -> without.authenticate(old, API));
   }
 
-  @Test
-  void no_change_of_a_token_survives() {
-    long seed = Long.getLong("seed", 42);
+  @Seeds(1)
+  void no_change_of_a_token_survives(long seed) {
     var random = new Random(seed);
     var token = issuer("EC").issue(order(Duration.ofHours(1))).token();
     for (int round = 0; round < 500; round++) {
       var changed = changed(token, random);
       try {
         var found = check(changed);
-        assertTrue(found.isEmpty(), () -> "seed " + seed + ": " + changed);
+        assertTrue(found.isEmpty(), changed);
       } catch (BadCredentials _) {
         // as it should be
       }

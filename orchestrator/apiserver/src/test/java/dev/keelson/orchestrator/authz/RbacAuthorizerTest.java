@@ -6,16 +6,15 @@ import static dev.keelson.orchestrator.authz.Policies.user;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class RbacAuthorizerTest {
   private static final String POLICY = """
@@ -111,14 +110,8 @@ class RbacAuthorizerTest {
     assertEquals("", rules.problem());
   }
 
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 200);
-  }
-
   /** The oracle keeps all objects and goes through them. */
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(200)
   void after_any_changes_it_decides_as_one_who_reads_everything_anew(long seed) {
     var random = new Random(seed);
     var index = new RbacIndex();
@@ -136,7 +129,7 @@ class RbacAuthorizerTest {
       var wanted = attributes(user("u" + random.nextInt(3), "g" + random.nextInt(3)),
           "get r" + random.nextInt(3) + " n" + random.nextInt(2) + "/x");
       assertEquals(oracle(there, wanted), new RbacAuthorizer(index).decide(wanted).isAllowed(),
-          "seed " + seed + ", step " + step);
+          "step " + step);
     }
   }
 

@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.storage.Stored;
+import dev.keelson.seeds.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -23,9 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Random histories, with watches that break, compactions and silence of the store, and watchers that are slow or come
@@ -41,14 +39,7 @@ class WatchCacheModelTest {
   private static final CacheTimings QUICK =
       new CacheTimings(Duration.ofSeconds(3), Duration.ofMillis(2), Duration.ofMillis(1), Duration.ofMillis(4));
 
-  /** With {@code -Dseed=N} the one that is to be looked at. */
-  static LongStream seeds() {
-    Long replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 60);
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @Seeds(60)
   void watchers_see_what_happened(long seed) throws Exception {
     new Run(seed).play();
   }

@@ -13,6 +13,7 @@ import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Resources;
+import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +25,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The scheduler against a real API server. */
 final class LiveSchedulerTest {
@@ -33,12 +32,6 @@ final class LiveSchedulerTest {
 
   @TempDir
   private Path directory;
-
-  /** {@code -Dseed=N} replays one. */
-  static Stream<Long> seeds() {
-    var replay = Long.getLong("seed");
-    return replay == null ? Stream.of(1L, 2L, 3L) : Stream.of(replay);
-  }
 
   @Test
   void a_pod_finds_a_node_and_people_hear_of_it() throws InterruptedException {
@@ -174,19 +167,18 @@ final class LiveSchedulerTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void whatever_comes_and_goes_nothing_is_overcommitted_or_moved_and_all_that_fits_is_placed(long seed)
       throws InterruptedException {
     try (var cluster = new SmallCluster(directory)) {
       var moved = new ConcurrentLinkedQueue<String>();
       var watcher = watchMoves(cluster, moved);
       disturb(cluster, seed);
-      cluster.await("all that fits is placed (seed " + seed + ")", () -> isSettled(cluster));
+      cluster.await("all that fits is placed", () -> isSettled(cluster));
       watcher.close();
 
-      assertEquals(List.of(), List.copyOf(moved), "seed " + seed);
-      cluster.nodes().forEach(node -> assertHolds(node, seed));
+      assertEquals(List.of(), List.copyOf(moved));
+      cluster.nodes().forEach(node -> assertHolds(node));
     }
   }
 
@@ -260,10 +252,10 @@ final class LiveSchedulerTest {
         .allMatch(pod -> nodes.stream().noneMatch(node -> fits(pod, node)));
   }
 
-  private static void assertHolds(NodeInfo node, long seed) {
+  private static void assertHolds(NodeInfo node) {
     var there = NodeInfo.empty(node.facts());
     for (var pod : node.pods()) {
-      assertTrue(fits(pod, there), "seed " + seed + ": too much on " + node);
+      assertTrue(fits(pod, there), "too much on " + node);
       there = there.plus(pod);
     }
   }

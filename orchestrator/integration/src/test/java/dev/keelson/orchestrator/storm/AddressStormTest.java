@@ -15,18 +15,16 @@ import dev.keelson.orchestrator.controller.node.NodeAddressesController;
 import dev.keelson.orchestrator.controller.node.NodeTtlController;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Addresses that are handed out, while those who have them come and go faster than the news of them. */
 final class AddressStormTest {
@@ -50,12 +48,6 @@ final class AddressStormTest {
   @AfterEach
   void stop() {
     api.close();
-  }
-
-  /** {@code -Dseed=N} plays one again. */
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 3);
   }
 
   private List<String> addresses(ResourceType type, Function<ObjectNode, String> address) {
@@ -89,10 +81,8 @@ final class AddressStormTest {
     storm.calm("an address for each", () -> { }, () -> new HashSet<>(addresses(type, address)).size() == OWNERS);
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void no_two_nodes_have_the_same_addresses_for_pods(long seed) throws InterruptedException {
-    System.out.println("addresses of nodes in a storm: seed " + seed);
     try (var storm = new Storm(api, seed, ResourceTypes.NODES)) {
       storm.run(context -> new NodeAddressesController(context, "10.1.0.0/22", ""));
       storm.run(NodeTtlController::new);
@@ -101,10 +91,8 @@ final class AddressStormTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void no_two_services_have_the_same_address_outside(long seed) throws InterruptedException {
-    System.out.println("load balancers in a storm: seed " + seed);
     var pool = AddressPool.parse(List.of("10.9.0.0/30"));
     try (var storm = new Storm(api, seed, ResourceTypes.SERVICES)) {
       storm.run(context -> new BalancerController(context, pool));

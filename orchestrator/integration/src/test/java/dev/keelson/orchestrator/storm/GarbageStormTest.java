@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The garbage collector with old news and lost requests: it takes nobody who has a living owner. */
@@ -35,10 +35,8 @@ final class GarbageStormTest {
   @TempDir
   private Path directory;
 
-  @Test
-  void only_those_go_whose_owners_are_gone() throws InterruptedException {
-    long seed = Long.getLong("seed", 20_261_217);
-    System.out.println("garbage in a storm: seed " + seed);
+  @Seeds(1)
+  void only_those_go_whose_owners_are_gone(long seed) throws InterruptedException {
     var random = new SplittableRandom(seed);
     try (var api = LiveApi.start(directory);
         var storm = new Storm(api, seed, ResourceTypes.CONFIG_MAPS)) {

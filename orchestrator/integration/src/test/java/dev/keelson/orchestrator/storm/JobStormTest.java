@@ -18,6 +18,7 @@ import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -25,14 +26,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Jobs whose controllers come and go, and whose pods are slow to vanish. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -56,16 +54,8 @@ final class JobStormTest {
     api.close();
   }
 
-  /** {@code -Dseed=N} plays one again. */
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 3);
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void each_success_counts_once(long seed) throws InterruptedException {
-    System.out.println("jobs in a storm: seed " + seed);
     var key = world.create(ResourceTypes.JOBS, "job-" + seed, """
         metadata: {name: x}
         spec:
@@ -148,10 +138,8 @@ final class JobStormTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void cron_jobs_make_up_for_one_run_and_have_one_at_a_time(long seed) throws InterruptedException {
-    System.out.println("cron jobs in a storm: seed " + seed);
     var key = world.create(ResourceTypes.CRON_JOBS, "cron-" + seed, """
         metadata: {name: x}
         spec:

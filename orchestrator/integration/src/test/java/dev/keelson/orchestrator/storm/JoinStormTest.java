@@ -26,6 +26,7 @@ import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.pki.SigningRequest;
 import dev.keelson.orchestrator.value.Times;
+import dev.keelson.seeds.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -37,12 +38,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** What nodes join with: requests for certificates, and tokens, which others delete, make anew and prolong. */
 final class JoinStormTest {
@@ -70,16 +68,8 @@ final class JoinStormTest {
     api.close();
   }
 
-  /** {@code -Dseed=N} plays one again. */
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 3);
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void a_certificate_is_for_the_key_that_was_approved(long seed) throws Exception {
-    System.out.println("certificate requests in a storm: seed " + seed);
     var random = new SplittableRandom(seed);
     var waiting = new HashSet<String>();
     try (var storm = new Storm(api, seed, REQUESTS)) {
@@ -152,10 +142,8 @@ final class JoinStormTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void tokens_go_when_they_have_ended_and_sign_until_then(long seed) throws InterruptedException {
-    System.out.println("tokens in a storm: seed " + seed);
     client.create(ResourceTypes.CONFIG_MAPS, INFO.namespace(),
         Yaml.object("{metadata: {name: cluster-info}, data: {kubeconfig: hello}}"));
     var random = new SplittableRandom(seed);

@@ -14,14 +14,12 @@ import dev.keelson.orchestrator.controller.podgc.PodGcController;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.value.Times;
+import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nodes that are well, and controllers that were not there to see it. */
 final class NodeStormTest {
@@ -31,16 +29,8 @@ final class NodeStormTest {
   @TempDir
   private Path directory;
 
-  /** {@code -Dseed=N} plays one again. */
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 3);
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void pods_on_healthy_nodes_stay(long seed) throws InterruptedException {
-    System.out.println("nodes in a storm: seed " + seed);
     var random = new SplittableRandom(seed);
     try (var api = LiveApi.start(directory);
         var storm = new Storm(api, seed, ResourceTypes.NODES, ResourceTypes.PODS)) {

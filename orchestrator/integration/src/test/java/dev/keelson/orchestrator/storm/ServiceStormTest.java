@@ -19,17 +19,15 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is counted and listed of pods, while these come and go faster than the news of them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -52,12 +50,6 @@ final class ServiceStormTest {
   @AfterAll
   void stop() {
     api.close();
-  }
-
-  /** {@code -Dseed=N} plays one again. */
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 3);
   }
 
   /** Another pod, or one of them gone. */
@@ -87,10 +79,8 @@ final class ServiceStormTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void services_lead_to_the_pods_that_there_are(long seed) throws InterruptedException {
-    System.out.println("services in a storm: seed " + seed);
     var key = world.create(ResourceTypes.SERVICES, "service-" + seed,
         "{metadata: {name: x}, spec: {selector: {app: x}, ports: [{port: 80}]}}");
     var random = new SplittableRandom(seed);
@@ -120,10 +110,8 @@ final class ServiceStormTest {
         .map(address -> address.isArray() ? address.path(0).asText() : address.asText()).sorted().toList();
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void quotas_are_never_exceeded_and_never_full_of_what_is_gone(long seed) throws InterruptedException {
-    System.out.println("quotas in a storm: seed " + seed);
     var key = world.create(ResourceTypes.RESOURCE_QUOTAS, "quota-" + seed,
         "{metadata: {name: x}, spec: {hard: {pods: 2}}}");
     var random = new SplittableRandom(seed);
@@ -145,10 +133,8 @@ final class ServiceStormTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void evictions_leave_what_a_budget_wants(long seed) throws InterruptedException {
-    System.out.println("budgets in a storm: seed " + seed);
     var key = world.create(ResourceTypes.POD_DISRUPTION_BUDGETS, "budget-" + seed,
         "{metadata: {name: x}, spec: {minAvailable: 2, selector: {matchLabels: {app: x}}}}");
     var random = new SplittableRandom(seed);

@@ -22,18 +22,16 @@ import dev.keelson.orchestrator.controller.stateful.StatefulSetController;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever goes wrong on the way, sets of pods keep to their numbers, and end as desired. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -63,16 +61,6 @@ final class StormTest {
     api.close();
   }
 
-  /** {@code -Dseed=N} plays one again. */
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 3);
-  }
-
-  private void say(String what, long seed) {
-    System.out.println(what + " in a storm: seed " + seed);
-  }
-
   private static String image(ObjectNode pod) {
     return pod.at("/spec/containers/0/image").asText();
   }
@@ -98,11 +86,9 @@ final class StormTest {
     return pods.size() == count && pods.stream().allMatch(pod -> Pods.isReady(pod) && image(pod).equals(image));
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void deployments_have_no_more_pods_than_they_may_and_roll_out_the_last_template(long seed)
       throws InterruptedException {
-    say("deployments", seed);
     var key = world.create(ResourceTypes.DEPLOYMENTS, "deployment-" + seed, """
         metadata: {name: x}
         spec:
@@ -132,11 +118,9 @@ final class StormTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void stateful_sets_have_no_other_pods_than_their_own_and_end_with_the_last_template(long seed)
       throws InterruptedException {
-    say("stateful sets", seed);
     var key = world.create(ResourceTypes.STATEFUL_SETS, "stateful-" + seed, """
         metadata: {name: x}
         spec:
@@ -159,10 +143,8 @@ final class StormTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void daemon_sets_have_one_pod_on_each_node(long seed) throws InterruptedException {
-    say("daemon sets", seed);
     var key = world.create(ResourceTypes.DAEMON_SETS, "daemon-" + seed, """
         metadata: {name: x}
         spec:
@@ -187,10 +169,8 @@ final class StormTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void a_namespace_goes_last(long seed) throws InterruptedException {
-    say("namespaces", seed);
     var key = world.create(ResourceTypes.CONFIG_MAPS, "namespace-" + seed, "{metadata: {name: x}}");
     var namespace = ObjectKey.of(key.namespace());
     for (int i = 0; i < 5; i++) {

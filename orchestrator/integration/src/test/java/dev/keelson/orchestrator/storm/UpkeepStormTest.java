@@ -22,18 +22,16 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.value.Times;
+import dev.keelson.seeds.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is kept in order, while somebody brings it into disorder and controllers hear of it late. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -56,16 +54,8 @@ final class UpkeepStormTest {
     api.close();
   }
 
-  /** {@code -Dseed=N} plays one again. */
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 3);
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void accounts_come_back_and_tokens_are_those_of_accounts_that_there_are(long seed) throws InterruptedException {
-    System.out.println("accounts in a storm: seed " + seed);
     var namespace = world.create(ResourceTypes.CONFIG_MAPS, "account-" + seed, "{metadata: {name: x}}").namespace();
     var account = new ObjectKey(namespace, "default");
     var authority = new ObjectKey(namespace, "kube-root-ca.crt");
@@ -107,10 +97,8 @@ final class UpkeepStormTest {
   }
 
   /** A job that has ended makes room for another one of its name, which must not go with it. */
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void only_jobs_go_that_have_ended(long seed) throws InterruptedException {
-    System.out.println("ended jobs in a storm: seed " + seed);
     var job = """
         metadata: {name: x}
         spec:
@@ -155,10 +143,8 @@ final class UpkeepStormTest {
   }
 
   /** Nobody measures, so an autoscaler only keeps to its limits. */
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void scaled_controllers_keep_to_their_limits(long seed) throws InterruptedException {
-    System.out.println("autoscalers in a storm: seed " + seed);
     var key = world.create(ResourceTypes.REPLICATION_CONTROLLERS, "scaled-" + seed, """
         metadata: {name: x}
         spec:
@@ -201,10 +187,8 @@ final class UpkeepStormTest {
   }
 
   /** A pod that somebody wants to go is left alone for two minutes, whatever was the matter before. */
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void pods_that_were_spared_are_no_targets_and_others_are(long seed) throws InterruptedException {
-    System.out.println("spared pods in a storm: seed " + seed);
     var pod = "{metadata: {name: x}, spec: {containers: [{name: c, image: i}]}}";
     var key = world.create(ResourceTypes.PODS, "spared-" + seed, pod);
     var random = new SplittableRandom(seed);

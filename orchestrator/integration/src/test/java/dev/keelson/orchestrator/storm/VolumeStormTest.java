@@ -19,19 +19,17 @@ import dev.keelson.orchestrator.controller.volume.VolumeProtectionController;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Claims that are slow to go, and others of the same name that come after them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -60,12 +58,6 @@ final class VolumeStormTest {
     api.close();
   }
 
-  /** {@code -Dseed=N} plays one again. */
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 2);
-  }
-
   private static void runVolumes(Storm storm) {
     storm.run(BinderController::new);
     storm.run(ClaimProtectionController::new);
@@ -80,10 +72,8 @@ final class VolumeStormTest {
     return claim.path("status").path("phase").asText().equals("Bound") && !Metadata.isDeleting(claim);
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(2)
   void a_volume_is_bound_to_one_claim(long seed) throws InterruptedException {
-    System.out.println("volumes in a storm: seed " + seed);
     var random = new SplittableRandom(seed);
     try (var storm = new Storm(api, seed, ResourceTypes.PERSISTENT_VOLUME_CLAIMS, ResourceTypes.PERSISTENT_VOLUMES)) {
       runVolumes(storm);
@@ -137,10 +127,8 @@ final class VolumeStormTest {
   }
 
   /** Stateful sets and pods with volumes of their own both have claims by name. */
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(2)
   void pods_come_back_when_their_claims_are_slow_to_go(long seed) throws InterruptedException {
-    System.out.println("claims in a storm: seed " + seed);
     client.create(ResourceTypes.STATEFUL_SETS, "default", Yaml.object("""
         metadata: {name: x}
         spec:

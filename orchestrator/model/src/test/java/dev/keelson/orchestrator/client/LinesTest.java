@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.seeds.Seeds;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,17 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 final class LinesTest {
-  /** With {@code -Dseed=N} the one that is to be looked at. */
-  static LongStream seeds() {
-    Long replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 100);
-  }
-
   /** Gives as many bytes at a time as it likes. */
   private static final class Drops extends ByteArrayInputStream {
     private final Random random;
@@ -38,8 +30,7 @@ final class LinesTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @Seeds(100)
   void lines_are_as_they_were_written_however_they_arrive(long seed) throws IOException {
     var random = new Random(seed);
     var written = IntStream.range(0, random.nextInt(30))

@@ -2,7 +2,7 @@
  * Authorization of nodes: a node may read the objects that its pods refer to.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.authz.node.NodeAuthorizer}. {@link
- * dev.keelson.orchestrator.authz.node.NodeIndex} is updated by watches. Requests only read it.
+ * dev.keelson.orchestrator.authz.node.NodeIndex} is updated by watches. Requests only read it, on any thread.
  *
  * <p>Must not know: HTTP, storage, how a node was authenticated.
  */

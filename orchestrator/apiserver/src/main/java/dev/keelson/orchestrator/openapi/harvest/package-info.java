@@ -3,7 +3,7 @@
  * dev.keelson.orchestrator.openapi}. The text belongs to Kubernetes and changes with the library, so it is not kept in
  * the repository. The library is large, so it is not shipped.
  *
- * <p>Enter at {@code Harvest}. Must not know: anything but the schema.
+ * <p>Enter at {@code Harvest}. It has one thread. Must not know: anything but the schema.
  */
 @NullMarked
 package dev.keelson.orchestrator.openapi.harvest;

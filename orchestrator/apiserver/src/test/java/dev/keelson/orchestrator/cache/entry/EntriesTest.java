@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.cache.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.orchestrator.storage.Keys;
+import dev.keelson.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,21 +11,11 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class EntriesTest {
   private static final int STEPS = 3_000;
 
-  /** With {@code -Dseed=N} the one that is to be looked at. */
-  static LongStream seeds() {
-    Long replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 20);
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @Seeds(20)
   void they_are_as_a_tree_map_would_have_them(long seed) {
     var random = new Random(seed);
     int keys = 1 + random.nextInt(2_000);

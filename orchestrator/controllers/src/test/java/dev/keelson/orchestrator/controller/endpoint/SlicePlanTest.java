@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.endpoint.SlicePlan.Writes;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,10 +19,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class SlicePlanTest {
   private static final int PER_SLICE = 5;
@@ -134,20 +132,14 @@ class SlicePlanTest {
         writes.updates().getFirst().path("metadata").path("labels").toString());
   }
 
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 200);
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(200)
   void whatever_changes_each_endpoint_is_in_exactly_one_slice(long seed) {
     var random = new Random(seed);
     for (int step = 0; step < 30; step++) {
       var desired = randomDesired(random);
       write(desired);
-      check(desired, "seed " + seed + ", step " + step);
-      assertEquals("+0 ~0 -0", counts(write(desired)), "seed " + seed + ", step " + step);
+      check(desired, "step " + step);
+      assertEquals("+0 ~0 -0", counts(write(desired)), "step " + step);
     }
   }
 

@@ -17,15 +17,13 @@ import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.live.TestKubelet;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Daemon sets on a real API server, with a kubelet that does what the test wants. */
 final class DaemonSetControllerTest {
@@ -34,11 +32,6 @@ final class DaemonSetControllerTest {
 
   @TempDir
   private Path directory;
-
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 3);
-  }
 
   private static ObjectNode set() {
     return Yaml.object("""
@@ -50,8 +43,7 @@ final class DaemonSetControllerTest {
     return client.list(ResourceTypes.PODS, Selection.of("default")).items();
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void whatever_happens_each_node_gets_one_pod_of_the_newest_template(long seed) {
     var random = new SplittableRandom(seed);
     try (var api = LiveApi.start(directory)) {
@@ -73,8 +65,6 @@ final class DaemonSetControllerTest {
       assertEquals(NODES, pods(client).size());
       assertTrue(pods(client).stream()
           .allMatch(pod -> pod.path("spec").path("containers").get(0).path("image").asText().equals("last")));
-    } catch (RuntimeException | AssertionError broken) {
-      throw new AssertionError("replay with -Dseed=" + seed, broken);
     }
   }
 

@@ -20,6 +20,7 @@ import dev.keelson.orchestrator.live.Changes;
 import dev.keelson.orchestrator.live.EagerKubelet;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -142,14 +143,13 @@ final class DeploymentControllerTest {
   }
 
   /** Templates change in mid-rollout, pods vanish, others write: sizes stay in bounds, and the last spec is reached. */
-  @Test
-  void whatever_happens_the_last_template_is_rolled_out() throws InterruptedException {
-    long seed = Long.getLong("seed", 20_261_121);
+  @Seeds(1)
+  void whatever_happens_the_last_template_is_rolled_out(long seed) throws InterruptedException {
     var random = new SplittableRandom(seed);
     create();
     changes.always(api.informers(), ResourceTypes.REPLICA_SETS, () -> {
       int size = Sets.replicas(sets.inNamespace("default"));
-      return size > REPLICAS + SURGE ? "seed " + seed + ": " + size + " replicas" : "";
+      return size > REPLICAS + SURGE ? size + " replicas" : "";
     });
     var image = "a";
     for (var step = 0; step < 40; step++) {
@@ -163,11 +163,11 @@ final class DeploymentControllerTest {
       }
       if (random.nextInt(8) == 0) {
         var now = image;
-        changes.await("seed " + seed + ": " + now, () -> isRolledOut(now));
+        changes.await(now, () -> isRolledOut(now));
       }
     }
     var last = image;
-    changes.await("seed " + seed + ": " + last, () -> isRolledOut(last));
+    changes.await(last, () -> isRolledOut(last));
   }
 
   private void deleteAnyPod(SplittableRandom random) {

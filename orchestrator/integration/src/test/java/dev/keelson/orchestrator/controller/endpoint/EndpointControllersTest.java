@@ -14,19 +14,17 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Both controllers on a real server: what services lead to is what a walk over all pods says. */
 class EndpointControllersTest {
@@ -164,13 +162,7 @@ class EndpointControllersTest {
         """.formatted(name, annotation)));
   }
 
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 3);
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void after_any_changes_services_lead_where_a_walk_over_all_pods_says(long seed) {
     var random = new Random(seed);
     var pods = new TreeMap<String, String>();
@@ -194,7 +186,7 @@ class EndpointControllersTest {
     }
     await("s0", oracle("s0"));
     await("s1", oracle("s1"));
-    assertEquals(oracle("s0"), endpoints("s0"), "seed " + seed);
+    assertEquals(oracle("s0"), endpoints("s0"));
   }
 
   private List<String> oracle(String app) {

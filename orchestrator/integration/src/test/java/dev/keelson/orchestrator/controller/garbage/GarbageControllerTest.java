@@ -23,6 +23,7 @@ import dev.keelson.orchestrator.live.TestKinds;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,14 +36,11 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The collector on a real server. Config maps own config maps: what they are for does not matter to it. */
 class GarbageControllerTest {
@@ -288,14 +286,8 @@ class GarbageControllerTest {
     await(Set.of("child"));
   }
 
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 4);
-  }
-
   /** Whoever is deleted, in whatever way: in the end those are there that the rules of ownership leave. */
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(4)
   void after_any_deletions_those_stay_who_have_a_living_owner_or_never_had_one(long seed) {
     var random = new Random(seed);
     collect();
@@ -315,7 +307,7 @@ class GarbageControllerTest {
       attempt(() -> delete(name, foreground ? Deletion.foreground() : Deletion.background()));
       owners.keySet().remove(name);
       sweep(owners);
-      assertTrue(names().containsAll(owners.keySet()), () -> "seed " + seed + ": one too many was deleted");
+      assertTrue(names().containsAll(owners.keySet()), "one too many was deleted");
     }
     await(owners.keySet());
   }

@@ -23,6 +23,7 @@ import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.live.TestKubelet;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -35,11 +36,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Jobs on a real API server, with a kubelet that does what the test wants. */
 final class JobControllerTest {
@@ -51,11 +49,6 @@ final class JobControllerTest {
   private final Set<String> succeeded = new HashSet<>();
   private final Set<String> failed = new HashSet<>();
   private final AtomicInteger passes = new AtomicInteger();
-
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 3);
-  }
 
   private static ObjectNode job(String spec) {
     return Yaml.object("""
@@ -187,8 +180,7 @@ final class JobControllerTest {
     throw new AssertionError("not finished: " + client.get(ResourceTypes.JOBS, KEY).path("status"));
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void whatever_happens_each_pod_is_counted_once(long seed) {
     var random = new SplittableRandom(seed);
     try (var api = LiveApi.start(directory)) {
@@ -214,12 +206,10 @@ final class JobControllerTest {
         assertTrue(job.path("status").path("succeeded").asInt() <= succeeded.size(), "a success is counted twice");
         assertTrue(job.path("status").path("failed").asInt() <= failed.size(), "a failure is counted twice");
       }
-      assertTrue(isFinished(job), "no end; seed " + seed);
-      assertEquals(succeeded.size(), job.path("status").path("succeeded").asInt(), "seed " + seed);
-      assertEquals(failed.size(), job.path("status").path("failed").asInt(), "seed " + seed);
-      assertEquals(completions, succeeded.size(), "seed " + seed);
-    } catch (RuntimeException | AssertionError broken) {
-      throw new AssertionError("replay with -Dseed=" + seed, broken);
+      assertTrue(isFinished(job), "no end");
+      assertEquals(succeeded.size(), job.path("status").path("succeeded").asInt());
+      assertEquals(failed.size(), job.path("status").path("failed").asInt());
+      assertEquals(completions, succeeded.size());
     }
   }
 

@@ -19,6 +19,7 @@ import dev.keelson.orchestrator.live.EagerKubelet;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -118,15 +119,14 @@ final class ReplicaControllerTest {
   }
 
   /** Pods vanish, the spec changes, others write: there are never more pods than were ever wanted. */
-  @Test
-  void whatever_happens_the_number_comes_back() throws InterruptedException {
-    long seed = Long.getLong("seed", 20_261_121);
+  @Seeds(1)
+  void whatever_happens_the_number_comes_back(long seed) throws InterruptedException {
     var random = new SplittableRandom(seed);
     int most = 12;
     client.create(ResourceTypes.REPLICA_SETS, "default", set(6));
     changes.always(api.informers(), ResourceTypes.PODS, () -> {
       var active = pods.inNamespace("default").stream().filter(Pods::isActive).count();
-      return active > most ? "seed " + seed + ": " + active + " pods" : "";
+      return active > most ? active + " pods" : "";
     });
     int wanted = 6;
     for (var step = 0; step < 60; step++) {
@@ -140,11 +140,11 @@ final class ReplicaControllerTest {
       }
       if (random.nextInt(10) == 0) {
         int now = wanted;
-        changes.await("seed " + seed + ": " + now + " available", () -> available() == now && active() == now);
+        changes.await(now + " available", () -> available() == now && active() == now);
       }
     }
     int last = wanted;
-    changes.await("seed " + seed + ": " + last + " available", () -> available() == last && active() == last);
+    changes.await(last + " available", () -> available() == last && active() == last);
   }
 
   private void scale(int replicas) {

@@ -19,6 +19,7 @@ import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.live.TestKubelet;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -26,11 +27,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Stateful sets on a real API server, with a kubelet that does what the test wants. */
 final class StatefulSetControllerTest {
@@ -38,11 +36,6 @@ final class StatefulSetControllerTest {
 
   @TempDir
   private Path directory;
-
-  static LongStream seeds() {
-    var replay = Long.getLong("seed");
-    return replay != null ? LongStream.of(replay) : LongStream.range(0, 3);
-  }
 
   private static ObjectNode set(String spec) {
     return Yaml.object("""
@@ -181,8 +174,7 @@ final class StatefulSetControllerTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeds(3)
   void whatever_happens_there_is_one_pod_for_each_ordinal(long seed) {
     var random = new SplittableRandom(seed);
     try (var api = start(directory, seed)) {
@@ -206,8 +198,6 @@ final class StatefulSetControllerTest {
       int replicas = new StatefulSet(set).replicas();
       assertEquals(IntStream.range(0, replicas).mapToObj(ordinal -> "web-" + ordinal).toList(),
           pods(client).stream().map(Metadata::name).sorted().toList());
-    } catch (RuntimeException | AssertionError broken) {
-      throw new AssertionError("replay with -Dseed=" + seed, broken);
     }
   }
 
