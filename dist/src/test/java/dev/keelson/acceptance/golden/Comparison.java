@@ -1,5 +1,6 @@
 package dev.keelson.acceptance.golden;
 
+import dev.keelson.acceptance.transcript.Entry.Difference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,7 @@ record Comparison(Stage model, Stage candidate) {
         line.place(), line.command(), model.name(), indented(expected), candidate.name(), indented(actual), first));
   }
 
-  private Optional<String> wrongIn(Line.Intended intended, Line line, Outcome expected, Outcome actual) {
+  private Optional<String> wrongIn(Difference intended, Line line, Outcome expected, Outcome actual) {
     if (expected.equals(actual)) {
       return Optional.of(line.place() + "  $ " + line.command() + "\nthere is no difference; remove 'differs: "
           + intended.reason() + "'\n");

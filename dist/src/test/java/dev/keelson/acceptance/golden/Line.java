@@ -1,5 +1,6 @@
 package dev.keelson.acceptance.golden;
 
+import dev.keelson.acceptance.transcript.Entry.Difference;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,11 +12,12 @@ import java.util.Optional;
  * @param input what the command reads; in a terminal: what is typed
  * @param ending how the command ends, when it does not end by itself
  * @param manner how the command is run, and how its output is read
- * @param intended what our etcdctl does otherwise on purpose
+ * @param intended what our etcdctl prints otherwise on purpose; {@code ...} stands for any lines, and without
+ *     lines only the exit code has to be the same
  * @param server why our server answers otherwise than etcd does, whoever asks
  */
 record Line(String place, String command, List<String> input, Ending ending, Manner manner,
-    Optional<Intended> intended, Optional<String> server) {
+    Optional<Difference> intended, Optional<String> server) {
   /** How a command is run. */
   enum Manner {
     PLAIN,
@@ -39,14 +41,6 @@ record Line(String place, String command, List<String> input, Ending ending, Man
     /** It gets SIGINT, as from Ctrl-C, when it has printed so many lines; how it takes that belongs to its answer. */
     record Interrupted(int lines) implements Ending {}
   }
-
-  /**
-   * A difference that is meant.
-   *
-   * @param reason why
-   * @param answer what ours prints; {@code ...} stands for any lines; empty when only the exit code has to be the same
-   */
-  record Intended(String reason, List<String> answer) {}
 
   /** After how many lines of output somebody ends the command; 0 when nobody does. */
   int linesMax() {

@@ -3,6 +3,8 @@ package dev.keelson.acceptance.kube;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.acceptance.transcript.Entry;
+import dev.keelson.acceptance.transcript.Transcript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +72,7 @@ final class KubectlIT {
   private static void checkLength() throws IOException {
     int lines = 0;
     for (var file : files()) {
-      lines += Script.read(file).steps().size();
+      lines += Transcript.read(file).entries().size();
     }
     assertTrue(!System.getProperty("lines", "").isEmpty() || lines >= LINES_MIN, lines + " lines");
   }
@@ -80,36 +82,46 @@ final class KubectlIT {
   }
 
   private void play(Path file, List<Tool> tools) throws IOException, InterruptedException, ExecutionException {
-    var script = Script.read(file);
+    var transcript = Transcript.read(file);
     var printed = new LinkedHashMap<Tool, List<String>>();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var playing = new LinkedHashMap<Tool, Future<List<String>>>();
-      tools.forEach(tool -> playing.put(tool, threads.submit(() -> play(script, name(file), tool))));
+      tools.forEach(tool -> playing.put(tool, threads.submit(() -> play(transcript, name(file), tool))));
       for (var entry : playing.entrySet()) {
         printed.put(entry.getKey(), entry.getValue().get());
       }
     }
     if (REWRITE) {
-      script.recorded(printed).write(file);
+      recorded(transcript, printed).write();
     } else {
-      assertEquals("", String.join("\n\n", differences(script, printed)), server::log);
+      assertEquals("", String.join("\n\n", differences(transcript, printed)), server::log);
     }
   }
 
-  private List<String> play(Script script, String topic, Tool tool) throws IOException {
+  private List<String> play(Transcript transcript, String topic, Tool tool) throws IOException {
     try (var shell = KubectlShell.open(tool, topic, server.kubeconfig(), FILES)) {
-      return script.steps().stream().map(step -> shell.run(step.command())).toList();
+      return transcript.entries().stream().map(entry -> shell.run(entry.command())).toList();
     }
   }
 
-  private static List<String> differences(Script script, Map<Tool, List<String>> printed) {
+  private static Transcript recorded(Transcript transcript, Map<Tool, List<String>> printed) {
+    var entries = new ArrayList<Entry>();
+    for (var entry : transcript.entries()) {
+      var outputs = new LinkedHashMap<Tool, String>();
+      printed.forEach((tool, all) -> outputs.put(tool, all.get(entries.size())));
+      entries.add(Versions.recorded(entry, outputs));
+    }
+    return new Transcript(transcript.file(), entries);
+  }
+
+  private static List<String> differences(Transcript transcript, Map<Tool, List<String>> printed) {
     var differences = new ArrayList<String>();
     printed.forEach((tool, outputs) -> {
       for (int i = 0; i < outputs.size(); i++) {
-        var step = script.steps().get(i);
-        if (!step.allows(tool, outputs.get(i))) {
+        var entry = transcript.entries().get(i);
+        if (!Versions.allows(entry, tool, outputs.get(i))) {
           differences.add("%s $ %s\n%s\ninstead of\n%s".formatted(
-              tool.label(), step.command(), outputs.get(i), step.expected(tool)));
+              tool.label(), entry.command(), outputs.get(i), Versions.expected(entry, tool)));
         }
       }
     });

@@ -49,7 +49,8 @@ final class KubectlShell implements AutoCloseable {
   String run(String command) {
     var ended = Command.run(List.of("bash", "-o", "pipefail", "-c", command), environment, files, "");
     var output = ended.output().replace(home + "/tmp/", "/tmp/");
-    return Masks.of(namespace, output + (ended.exit() == 0 ? "" : "exit " + ended.exit()));
+    // In a transcript, empty lines before a command are no part of an answer.
+    return Masks.of(namespace, output + (ended.exit() == 0 ? "" : "exit " + ended.exit())).replaceAll("\n+\\z", "");
   }
 
   @Override

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.acceptance.cluster.Await;
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.keelson.acceptance.transcript.Entry;
+import dev.keelson.acceptance.transcript.Transcript;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,11 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * A file of command lines and what they print, played in a namespace of its own.
- *
- * <p>{@code $ LINE} runs once; {@code ~ LINE} runs until it prints what is below it, for what becomes true in a while.
- * Lines of {@code # } are remarks. What differs from run to run is masked: ages, addresses, ports, random parts of
- * names, which node it is.
+ * A {@link Transcript}, played in a namespace of its own. What differs from run to run is masked: ages, addresses,
+ * ports, random parts of names, which node it is.
  */
 final class ScriptRun {
   private static final boolean REWRITE = Boolean.getBoolean("rewrite");
@@ -41,48 +38,34 @@ final class ScriptRun {
   }
 
   /** Plays to the end, or fails at the first line that prints something else. */
-  void play() throws IOException {
-    var actual = new ArrayList<String>();
-    var lines = Files.readAllLines(file);
-    for (int i = 0; i < lines.size(); i++) {
-      var line = lines.get(i);
-      if (line.startsWith("# ") || line.isEmpty()) {
-        actual.add(line);
-      } else if (line.startsWith("$ ") || line.startsWith("~ ")) {
-        actual.add(line);
-        actual.addAll(answer(line, expected(lines, i + 1)));
-      }
-    }
+  void play() {
+    var entries = Transcript.read(file).entries();
     if (REWRITE) {
-      Files.write(file, actual);
+      new Transcript(file, entries.stream().map(this::recorded).toList()).write();
+    } else {
+      entries.forEach(this::check);
     }
   }
 
-  private static List<String> expected(List<String> lines, int from) {
-    return lines.subList(from, lines.size()).stream()
-        .takeWhile(line -> !line.matches("(?:[$~#] .*)?")).toList();
+  private Entry recorded(Entry entry) {
+    if (entry.repeats()) {
+      LockSupport.parkNanos(REWRITE_WAIT.toNanos());
+    }
+    return entry.withAnswers(run(entry.command()), entry.others());
   }
 
-  private List<String> answer(String line, List<String> expected) {
-    boolean becomes = line.startsWith("~");
-    if (REWRITE) {
-      if (becomes) {
-        LockSupport.parkNanos(REWRITE_WAIT.toNanos());
-      }
-      return run(line.substring(2));
-    }
+  private void check(Entry entry) {
     long first = System.nanoTime();
     long end = first + PATIENCE.toNanos();
     long began = first;
-    var actual = run(line.substring(2));
-    while (becomes && !actual.equals(expected) && System.nanoTime() < end) {
+    var actual = run(entry.command());
+    while (entry.repeats() && !actual.equals(entry.answer()) && System.nanoTime() < end) {
       Await.pauseAfter(first, began);
       began = System.nanoTime();
-      actual = run(line.substring(2));
+      actual = run(entry.command());
     }
-    var last = String.join("\n", actual);
-    assertEquals(line + "\n" + String.join("\n", expected), line + "\n" + last, evidence);
-    return actual;
+    assertEquals(String.join("\n", entry.answer()), String.join("\n", actual),
+        () -> entry.place() + ": " + entry.command() + "\n" + evidence.get());
   }
 
   private List<String> run(String line) {

@@ -4,98 +4,81 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A file of commands and their answers.
  *
  * <pre>
+ * == a title, which begins a section
  * # a remark
- * $ etcdctl txn
- * &lt; a line of standard input
- * ----
- * what it prints; lines of standard error begin with "! "
- * exit 0
- * ---- differs: the reason why we answer something else
- * what we print
- * exit 0
+ * $ a command
+ * &lt; a line of its standard input
+ * % a note on how it is run
+ * what it prints
+ * &#64; a label, such as a version or a reason
+ * what it prints in that case
+ *
+ * ~ a command that is repeated until it prints what follows
  * </pre>
+ *
+ * <p>Only commands have to be there. Titles, remarks and empty lines stand directly above a command; anywhere else they
+ * are part of an answer.
  */
-record Transcript(Path file, List<Entry> entries) {
-  private static final String COMMAND = "$ ";
-  private static final String INPUT = "< ";
-  private static final String RULE = "----";
-  private static final String DIFFERS = RULE + " differs: ";
-  private static final String EXIT = "exit ";
+public record Transcript(Path file, List<Entry> entries) {
+  private static final String TITLE = "== ";
 
-  static Transcript read(Path file) {
+  /** Commands that build on each other. */
+  public record Section(String title, List<Entry> entries) {}
+
+  public static Transcript read(Path file) {
+    List<String> lines;
     try {
-      var lines = new ArrayDeque<>(Files.readAllLines(file));
-      var entries = new ArrayList<Entry>();
-      while (!lines.isEmpty()) {
-        entries.add(readEntry(file, lines));
-      }
-      return new Transcript(file, List.copyOf(entries));
+      lines = Files.readAllLines(file);
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot read " + file, failed);
     }
+    var commands = IntStream.range(0, lines.size()).filter(i -> Entry.isCommand(lines.get(i))).toArray();
+    if (commands.length == 0 || above(lines, commands[0]) > 0) {
+      throw new IllegalStateException(file + " does not begin with a command, nor with remarks above one");
+    }
+    var entries = new ArrayList<Entry>();
+    for (int i = 0; i < commands.length; i++) {
+      int at = commands[i];
+      int end = i + 1 < commands.length ? above(lines, commands[i + 1]) : lines.size();
+      entries.add(Entry.read(file.getFileName() + ":" + (at + 1), lines.subList(above(lines, at), at),
+          lines.get(at), lines.subList(at + 1, end)));
+    }
+    return new Transcript(file, List.copyOf(entries));
   }
 
-  private static Entry readEntry(Path file, Deque<String> lines) {
-    var remarks = new ArrayList<String>();
-    while (!lines.isEmpty() && !lines.getFirst().startsWith(COMMAND)) {
-      remarks.add(lines.removeFirst());
+  /** Where the lines begin that stand above this command. */
+  private static int above(List<String> lines, int command) {
+    int first = command;
+    while (first > 0 && lines.get(first - 1).matches("|#( .*)?|" + TITLE + ".*")) {
+      first--;
     }
-    if (lines.isEmpty()) {
-      throw new IllegalStateException(file + " does not end with a command and its answer: " + remarks);
-    }
-    var command = lines.removeFirst().substring(COMMAND.length());
-    var input = new ArrayList<String>();
-    while (!lines.isEmpty() && lines.getFirst().startsWith(INPUT.strip())) {
-      input.add(lines.removeFirst().substring(1).stripLeading());
-    }
-    if (lines.isEmpty() || !lines.removeFirst().equals(RULE)) {
-      throw new IllegalStateException(file + ": no rule of dashes below '" + command + "'");
-    }
-    var expected = readAnswer(lines);
-    if (lines.isEmpty() || !lines.getFirst().startsWith(DIFFERS)) {
-      return new Entry(List.copyOf(remarks), command, List.copyOf(input), expected, Optional.empty());
-    }
-    var reason = lines.removeFirst().substring(DIFFERS.length());
-    var difference = new Entry.Difference(reason, readAnswer(lines));
-    return new Entry(List.copyOf(remarks), command, List.copyOf(input), expected, Optional.of(difference));
+    return first;
   }
 
-  private static List<String> readAnswer(Deque<String> lines) {
-    var answer = new ArrayList<String>();
-    while (!lines.isEmpty() && !lines.getFirst().startsWith(COMMAND)) {
-      answer.add(lines.removeFirst());
-      if (answer.getLast().startsWith(EXIT)) {
-        break;
-      }
-    }
-    return List.copyOf(answer);
-  }
-
-  void write() {
-    var lines = new ArrayList<String>();
+  public List<Section> sections() {
+    var sections = new ArrayList<Section>();
     for (var entry : entries) {
-      lines.addAll(entry.remarks());
-      lines.add(COMMAND + entry.command());
-      entry.input().forEach(line -> lines.add((INPUT + line).stripTrailing()));
-      lines.add(RULE);
-      lines.addAll(entry.expected());
-      entry.intended().ifPresent(difference -> {
-        lines.add(DIFFERS + difference.reason());
-        lines.addAll(difference.expected());
-      });
+      entry.remarks().stream().filter(line -> line.startsWith(TITLE))
+          .forEach(line -> sections.add(new Section(line.substring(TITLE.length()), new ArrayList<>())));
+      if (sections.isEmpty()) {
+        throw new IllegalStateException(entry.place() + ": no '" + TITLE + "title' above the first command");
+      }
+      sections.getLast().entries().add(entry);
     }
+    return sections;
+  }
+
+  public void write() {
     try {
-      Files.write(file, lines);
+      Files.write(file, entries.stream().flatMap(entry -> entry.lines().stream()).toList());
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot write " + file, failed);
     }

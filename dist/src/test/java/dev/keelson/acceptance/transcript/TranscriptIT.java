@@ -61,7 +61,8 @@ final class TranscriptIT {
 
   private void record(Transcript transcript) {
     var stage = new Stage(cluster.member(0));
-    var entries = transcript.entries().stream().map(entry -> entry.withExpected(stage.run(entry))).toList();
+    var entries = transcript.entries().stream()
+        .map(entry -> entry.withAnswers(stage.run(entry), entry.others())).toList();
     new Transcript(transcript.file(), entries).write();
   }
 
@@ -79,8 +80,8 @@ final class TranscriptIT {
 
   private List<String> expectedOf(Entry entry) {
     return program.isReference()
-        ? entry.expected()
-        : entry.intended().map(Entry.Difference::expected).orElse(entry.expected());
+        ? entry.answer()
+        : entry.intended().map(Entry.Difference::answer).orElse(entry.answer());
   }
 
   /** One member with nothing in it: no key, no lease, no alarm. */

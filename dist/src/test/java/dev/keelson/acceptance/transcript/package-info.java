@@ -1,8 +1,8 @@
 /**
- * Transcripts: the output of the real {@code etcdctl}, command by command.
+ * Transcripts: commands and their answers as text, and those of the real {@code etcdctl}.
  *
- * <p>Enter at {@code TranscriptIT}. The files under {@code transcripts/} contain a command line, a line of dashes and
- * the whole expected output, as recorded from a real etcd 3.4; {@code -Drewrite=true} records them again. Ids, times
+ * <p>{@link dev.keelson.acceptance.transcript.Transcript} is the language, for other packages too. {@code TranscriptIT}
+ * plays the files under {@code transcripts/}, which {@code -Drewrite=true} records from a real etcd 3.4. Ids, times
  * and sizes are masked by {@link dev.keelson.acceptance.transcript.Mask}. Revisions are relative to the start of the
  * file, so that one cluster can run all of them.
  *

@@ -1,17 +1,15 @@
 package dev.keelson.acceptance.v2;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import dev.keelson.acceptance.transcript.Transcript;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Requests, and what a real etcd 3.4.23 answered. Indexes count from the start of a section; {@code ~} is a directory
  * of its own.
  */
 final class Table {
+  private static final Path FILES = Path.of("src", "test", "resources", "v2");
   private static final String KEYS = "/v2/keys";
 
   private Table() {}
@@ -45,20 +43,10 @@ final class Table {
   /** Rows that belong together. */
   record Section(String title, List<Row> rows) {}
 
-  static List<Section> read(String resource) {
-    var sections = new ArrayList<Section>();
-    try (var table = Objects.requireNonNull(Table.class.getResourceAsStream(resource))) {
-      for (var block : new String(table.readAllBytes(), StandardCharsets.UTF_8).strip().split("\n\n", -1)) {
-        var lines = block.lines().toList();
-        var rows = new ArrayList<Row>();
-        for (int i = 1; i + 1 < lines.size(); i += 2) {
-          rows.add(new Row(lines.get(i), lines.get(i + 1).strip()));
-        }
-        sections.add(new Section(lines.getFirst().substring(2), rows));
-      }
-    } catch (IOException failed) {
-      throw new UncheckedIOException("cannot read " + resource, failed);
-    }
-    return sections;
+  static List<Section> read(String name) {
+    return Transcript.read(FILES.resolve(name)).sections().stream()
+        .map(section -> new Section(section.title(), section.entries().stream()
+            .map(entry -> new Row(entry.command(), String.join("\n", entry.answer()))).toList()))
+        .toList();
   }
 }

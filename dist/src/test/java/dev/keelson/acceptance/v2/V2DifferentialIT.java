@@ -30,7 +30,7 @@ final class V2DifferentialIT {
   /** The table has no heads. */
   @Example
   void users_and_roles_have_the_heads_and_bodies_of_etcd() {
-    for (var section : Table.read("/v2/users.txt")) {
+    for (var section : Table.read("users.txt")) {
       duel().play(section.rows().stream().<Step>map(row -> new Step.Ask(row.request())).toList());
     }
   }

@@ -26,7 +26,7 @@ final class V2TableIT {
 
   @TestFactory
   Stream<DynamicTest> answers_are_those_of_the_table() {
-    return Stream.of("/v2/answers.txt", "/v2/users.txt").flatMap(table -> Table.read(table).stream())
+    return Stream.of("answers.txt", "users.txt").flatMap(table -> Table.read(table).stream())
         .map(section -> DynamicTest.dynamicTest(section.title(), () -> play(section)));
   }
 
