@@ -87,14 +87,7 @@ public final class Objects {
   }
 
   private List<ObjectNode> single(ResourceType type, ObjectKey key) {
-    try {
-      return List.of(client.get(type, key));
-    } catch (Refusal refusal) {
-      if (refusal.reason() == Reason.NOT_FOUND) {
-        return List.of();
-      }
-      throw refusal;
-    }
+    return client.find(type, key).stream().toList();
   }
 
   private List<ObjectNode> read(Key key, Supplier<List<ObjectNode>> request) throws InterruptedException {

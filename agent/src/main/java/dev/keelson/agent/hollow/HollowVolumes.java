@@ -129,8 +129,8 @@ public final class HollowVolumes implements AutoCloseable {
   }
 
   private void delete(ObjectNode volume) {
-    unless(Reason.NOT_FOUND, () -> client.delete(ResourceTypes.PERSISTENT_VOLUMES, ObjectKey.of(volume),
-        Deletion.usual().ifUid(volume.path("metadata").path("uid").asText())));
+    client.deleteIfThere(ResourceTypes.PERSISTENT_VOLUMES, ObjectKey.of(volume),
+        Deletion.usual().ifUid(volume.path("metadata").path("uid").asText()));
   }
 
   /** That refusal means that it has been done. */

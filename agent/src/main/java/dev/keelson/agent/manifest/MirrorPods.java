@@ -9,7 +9,6 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.queue.Backoff;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
-import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -144,14 +143,8 @@ public final class MirrorPods implements AutoCloseable {
   }
 
   private void remove(ObjectKey key, ObjectNode mirror) {
-    try {
-      client.delete(ResourceTypes.PODS, key,
-          Deletion.usual().graceSeconds(0).ifUid(mirror.path("metadata").path("uid").asText()));
-    } catch (Refusal refused) {
-      if (refused.reason() != Reason.NOT_FOUND && refused.reason() != Reason.CONFLICT) {
-        throw refused;
-      }
-    }
+    client.deleteIfThere(ResourceTypes.PODS, key,
+        Deletion.usual().graceSeconds(0).ifUid(mirror.path("metadata").path("uid").asText()));
     mirrors.remove(key, mirror);
   }
 

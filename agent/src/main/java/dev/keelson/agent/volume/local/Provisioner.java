@@ -66,8 +66,8 @@ record Provisioner(ApiClient client, String node, Path directory, Mounting mount
     if (LocalVolume.isLeft(volume, node)) {
       var key = ObjectKey.of(volume);
       mounting.delete(directory.resolve(key.name()));
-      unless(Reason.NOT_FOUND, () -> client.delete(ResourceTypes.PERSISTENT_VOLUMES, key,
-          Deletion.usual().ifUid(volume.path("metadata").path("uid").asText())));
+      client.deleteIfThere(ResourceTypes.PERSISTENT_VOLUMES, key,
+          Deletion.usual().ifUid(volume.path("metadata").path("uid").asText()));
     }
   }
 

@@ -3,18 +3,16 @@ package dev.keelson.orchestrator.subresource;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.pod.DisruptionBudgets;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.status.Cause;
 import dev.keelson.orchestrator.status.Details;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Checks whether disruption budgets allow deleting a pod (registry/core/pod's EvictionREST). */
 public final class Eviction {
-  private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
-
   /** With a number of seconds, clients retry silently, which only helps if nothing but time is needed. */
   private static final int NOT_BY_ITSELF = 0;
 
@@ -25,8 +23,8 @@ public final class Eviction {
 
   /** Whether no budget has to be asked: the pod does no work. */
   public static boolean isFree(JsonNode pod) {
-    var phase = pod.path("status").path("phase").asText("");
-    return ENDED.contains(phase) || phase.equals("Pending") || pod.path("metadata").hasNonNull("deletionTimestamp");
+    return PodPhase.isEnded(pod) || PodPhase.of(pod).equals("Pending")
+        || pod.path("metadata").hasNonNull("deletionTimestamp");
   }
 
   /**

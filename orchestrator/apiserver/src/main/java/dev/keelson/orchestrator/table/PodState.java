@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.pod.PodPhase;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -120,7 +121,7 @@ final class PodState {
   private void deleted() {
     if (row.text("status", "reason").equals("NodeLost")) {
       reason = "Unknown";
-    } else if (!Set.of("Succeeded", "Failed").contains(row.text("status", "phase"))) {
+    } else if (!PodPhase.isEnded(row.object())) {
       reason = "Terminating";
     }
   }

@@ -2,16 +2,15 @@ package dev.keelson.orchestrator.verb;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.resource.Trait;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
 
 /** Computes the grace period of a pod's deletion (podStrategy.CheckGracefulDelete). */
 final class Grace {
   private static final long DEFAULT_SECONDS = 30;
-  private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
 
   private Grace() {}
 
@@ -20,7 +19,7 @@ final class Grace {
       return 0;
     }
     boolean nobodyEndsIt = old.path("spec").path("nodeName").asText("").isEmpty()
-        || ENDED.contains(old.path("status").path("phase").asText(""));
+        || PodPhase.isEnded(old);
     if (nobodyEndsIt) {
       return 0;
     }

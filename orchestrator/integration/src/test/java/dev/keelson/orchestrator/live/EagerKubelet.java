@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Pods;
+import dev.keelson.orchestrator.pod.PodPhase;
 
 /** Makes every pod run and be ready, as soon as it sees it; except those whose image is called {@code broken}. */
 public final class EagerKubelet implements Controller {
@@ -33,7 +34,7 @@ public final class EagerKubelet implements Controller {
   public Outcome reconcile(ObjectKey key) {
     pods.get(key)
         .filter(Pods::isActive)
-        .filter(pod -> !Pods.phase(pod).equals("Running"))
+        .filter(pod -> !PodPhase.of(pod).equals("Running"))
         .filter(pod -> !pod.at("/spec/containers/0/image").asText().equals("broken"))
         .ifPresent(kubelet::run);
     return Outcome.SETTLED;

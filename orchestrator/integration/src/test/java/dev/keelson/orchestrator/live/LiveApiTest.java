@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,7 +50,14 @@ final class LiveApiTest {
       assertEquals("{\"a\":\"1\",\"b\":\"2\"}", patched.path("data").toString());
       assertTrue(client.list(ResourceTypes.CONFIG_MAPS, Selection.of("default")).items().stream()
           .anyMatch(each -> Metadata.name(each).equals("c")));
-      client.delete(ResourceTypes.CONFIG_MAPS, key, Deletion.usual().ifUid(Metadata.uid(patched)));
+      var same = Deletion.usual().ifUid(Metadata.uid(patched));
+      assertFalse(client.deleteIfThere(ResourceTypes.CONFIG_MAPS, key, Deletion.usual().ifUid("another")));
+      assertEquals(Reason.CONFLICT, assertThrows(Refusal.class, () -> client.deleteIfThere(
+          ResourceTypes.CONFIG_MAPS, key, same.ifVersion(Metadata.resourceVersion(read)))).reason());
+      assertEquals(Optional.of(patched), client.find(ResourceTypes.CONFIG_MAPS, key));
+      assertTrue(client.deleteIfThere(ResourceTypes.CONFIG_MAPS, key, same));
+      assertFalse(client.deleteIfThere(ResourceTypes.CONFIG_MAPS, key, same));
+      assertEquals(Optional.empty(), client.find(ResourceTypes.CONFIG_MAPS, key));
       assertEquals(Reason.NOT_FOUND,
           assertThrows(Refusal.class, () -> client.get(ResourceTypes.CONFIG_MAPS, key)).reason());
     }

@@ -7,8 +7,8 @@ import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Clock;
@@ -68,7 +68,7 @@ public final class TestKubelet {
       container.putObject("state").putObject("terminated").put("exitCode", exitCode).put("finishedAt", now);
     }
     // Phases never go back from an end; whoever reads an old one here has lost a race.
-    return !Pods.isEnded(pod)
+    return !PodPhase.isEnded(pod)
         && succeeds(() -> client.patch(ResourceTypes.PODS, ObjectKey.of(pod), Patch.strategic(patch).status()));
   }
 

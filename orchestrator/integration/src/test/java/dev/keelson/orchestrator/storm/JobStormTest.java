@@ -18,6 +18,7 @@ import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -127,7 +128,8 @@ final class JobStormTest {
       informers.synced().join();
       controller.reconcile(key);
       world.active(key.namespace()).forEach(pod -> world.kubelet().end(pod, 0));
-      watches.letThrough(ResourceTypes.PODS, () -> pods.inNamespace(key.namespace()).stream().anyMatch(Pods::isEnded));
+      watches.letThrough(ResourceTypes.PODS, () ->
+          pods.inNamespace(key.namespace()).stream().anyMatch(PodPhase::isEnded));
       controller.reconcile(key);
       assertTrue(Conditions.isTrue(client.get(ResourceTypes.JOBS, key), "Complete"));
       watches.letThrough(ResourceTypes.PODS, () ->

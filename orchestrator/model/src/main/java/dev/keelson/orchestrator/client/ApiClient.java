@@ -1,16 +1,31 @@
 package dev.keelson.orchestrator.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
  * A client for the Kubernetes API. Calls block, so callers are virtual threads; any number of them at a time.
  *
- * <p>Every method throws {@link dev.keelson.orchestrator.status.Refusal} when the server returns an error, and {@link
- * Unreachable} when it does not respond.
+ * <p>Every method throws {@link Refusal} when the server returns an error, and {@link Unreachable} when it does not
+ * respond.
  */
 public interface ApiClient {
   ObjectNode get(ResourceType type, ObjectKey key);
+
+  /** Empty if there is no such object. */
+  default Optional<ObjectNode> find(ResourceType type, ObjectKey key) {
+    try {
+      return Optional.of(get(type, key));
+    } catch (Refusal refusal) {
+      if (refusal.reason() == Reason.NOT_FOUND) {
+        return Optional.empty();
+      }
+      throw refusal;
+    }
+  }
 
   /** All of them, whatever their number. */
   ObjectPage list(ResourceType type, Selection selection);
@@ -42,6 +57,22 @@ public interface ApiClient {
   ObjectNode patch(ResourceType type, ObjectKey key, Patch patch);
 
   void delete(ResourceType type, ObjectKey key, Deletion deletion);
+
+  /** False if the object has gone already, or if another one has its name now and the deletion names a uid. */
+  default boolean deleteIfThere(ResourceType type, ObjectKey key, Deletion deletion) {
+    try {
+      delete(type, key, deletion);
+      return true;
+    } catch (Refusal refusal) {
+      // With a version, a conflict may as well mean that the same object has changed.
+      boolean isAnother = refusal.reason() == Reason.CONFLICT
+          && deletion.uid().isPresent() && deletion.resourceVersion().isEmpty();
+      if (refusal.reason() == Reason.NOT_FOUND || isAnother) {
+        return false;
+      }
+      throw refusal;
+    }
+  }
 
   /** Posts to a subresource: {@code binding}, {@code eviction}, {@code token}. */
   ObjectNode post(ResourceType type, ObjectKey key, String subresource, ObjectNode body);

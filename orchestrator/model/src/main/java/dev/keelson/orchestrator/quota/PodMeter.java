@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.value.Quantity;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Instant;
@@ -42,9 +43,8 @@ final class PodMeter implements Meter {
   @Override
   public Amounts usage(JsonNode pod) {
     var counted = new Amounts(Map.of(COUNT, ObjectMeter.ONE));
-    var phase = pod.path("status").path("phase").asText("");
     boolean isOverdue = end(pod).filter(end -> !end.isAfter(now)).isPresent();
-    if (phase.equals("Failed") || phase.equals("Succeeded") || isOverdue) {
+    if (PodPhase.isEnded(pod) || isOverdue) {
       return counted;
     }
     var spec = pod.path("spec");

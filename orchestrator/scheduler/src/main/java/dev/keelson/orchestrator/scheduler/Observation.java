@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.scheduler;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.scheduler.plugin.Change;
 import dev.keelson.orchestrator.scheduler.queue.SchedulingQueue;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterState;
@@ -60,7 +61,7 @@ final class Observation {
   }
 
   void pod(ObjectKey key, Instant now) {
-    var object = pods.get(key).filter(pod -> !PodReader.isOver(pod));
+    var object = pods.get(key).filter(pod -> !PodPhase.isEnded(pod));
     var before = Optional.ofNullable(known.get(key));
     var after = object.map(PodReader::read);
     if (before.isPresent() && !before.map(PodInfo::uid).equals(after.map(PodInfo::uid))) {

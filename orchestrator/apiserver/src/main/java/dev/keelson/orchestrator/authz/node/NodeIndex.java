@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.authz.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.pod.PodPhase;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeIndex {
   private static final String MIRROR = "kubernetes.io/config.mirror";
-  private static final Set<String> OVER = Set.of("Succeeded", "Failed");
 
   private record Pod(String node, Set<Reference> uses) {}
 
@@ -32,8 +32,7 @@ public final class NodeIndex {
   /** A pod is new, or has changed. One that has ended, or that a kubelet only mirrors, uses nothing. */
   public void putPod(ObjectNode pod) {
     var node = pod.path("spec").path("nodeName").asText("");
-    boolean idle = OVER.contains(pod.path("status").path("phase").asText())
-        || pod.path("metadata").path("annotations").has(MIRROR);
+    boolean idle = PodPhase.isEnded(pod) || pod.path("metadata").path("annotations").has(MIRROR);
     replacePod(key(pod), node.isEmpty() ? null : new Pod(node, idle ? Set.of() : PodReferences.of(pod)));
   }
 

@@ -12,8 +12,6 @@ import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.account.TokenSecretPlan.Step;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.status.Reason;
-import dev.keelson.orchestrator.status.Refusal;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -84,13 +82,6 @@ public final class TokenSecretController implements Controller {
 
   /** Only the server can confirm that an account is gone: the informer may have received the secret first. */
   private Optional<ObjectNode> live(ObjectKey key) {
-    try {
-      return Optional.of(client.get(ResourceTypes.SERVICE_ACCOUNTS, key));
-    } catch (Refusal refusal) {
-      if (refusal.reason() == Reason.NOT_FOUND) {
-        return Optional.empty();
-      }
-      throw refusal;
-    }
+    return client.find(ResourceTypes.SERVICE_ACCOUNTS, key);
   }
 }

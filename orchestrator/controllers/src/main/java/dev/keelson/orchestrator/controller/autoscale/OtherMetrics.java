@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.controller.autoscale.Metrics.Reading;
 import dev.keelson.orchestrator.controller.autoscale.Metrics.Unreadable;
 import dev.keelson.orchestrator.controller.pods.Pods;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Quantity;
 import java.math.BigDecimal;
@@ -93,7 +94,7 @@ final class OtherMetrics {
       throw new UsagePlan.Unknown(
           "unable to calculate ready pods: no pods returned by selector while calculating replica count");
     }
-    return (int) selected.stream().filter(pod -> Pods.phase(pod).equals("Running") && Pods.isReady(pod)).count();
+    return (int) selected.stream().filter(pod -> PodPhase.of(pod).equals("Running") && Pods.isReady(pod)).count();
   }
 
   /** Whatever name is given, an autoscaler reads only its own namespace. */

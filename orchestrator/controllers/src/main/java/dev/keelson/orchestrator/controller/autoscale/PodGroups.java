@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,11 +28,11 @@ record PodGroups(List<ObjectNode> ready, List<ObjectNode> unready, List<ObjectNo
   static PodGroups of(List<ObjectNode> pods, Map<String, Measured> measured, String resource, Instant now) {
     var groups = new PodGroups(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     for (var pod : pods) {
-      if (Pods.isDeleting(pod) || Pods.phase(pod).equals("Failed")) {
+      if (Pods.isDeleting(pod) || PodPhase.of(pod).equals("Failed")) {
         continue;
       }
       var use = measured.get(Metadata.name(pod));
-      if (Pods.phase(pod).equals("Pending")) {
+      if (PodPhase.of(pod).equals("Pending")) {
         groups.unready().add(pod);
       } else if (use == null) {
         groups.missing().add(pod);

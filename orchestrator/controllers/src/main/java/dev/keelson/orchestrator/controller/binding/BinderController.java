@@ -13,8 +13,6 @@ import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.status.Reason;
-import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.volume.ClaimView;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.VolumeView;
@@ -156,13 +154,6 @@ public final class BinderController implements Controller {
 
   /** What the server has, for steps that cannot be taken back. */
   private Optional<ObjectNode> find(ResourceType type, ObjectKey key) {
-    try {
-      return Optional.of(client.get(type, key)).filter(object -> !Metadata.uid(object).isEmpty());
-    } catch (Refusal refusal) {
-      if (refusal.reason() == Reason.NOT_FOUND) {
-        return Optional.empty();
-      }
-      throw refusal;
-    }
+    return client.find(type, key).filter(object -> !Metadata.uid(object).isEmpty());
   }
 }

@@ -126,26 +126,18 @@ public final class CronJobController implements Controller {
   }
 
   private Optional<ObjectNode> fetch(CronJob cronJob, String name) {
-    try {
-      return Optional.of(client.get(ResourceTypes.JOBS, new ObjectKey(Metadata.namespace(cronJob.object()), name)));
-    } catch (Refusal refusal) {
-      if (refusal.reason() == Reason.NOT_FOUND) {
-        return Optional.empty();
-      }
-      throw refusal;
-    }
+    return client.find(ResourceTypes.JOBS, new ObjectKey(Metadata.namespace(cronJob.object()), name));
   }
 
   private void delete(CronJob cronJob, String name, String uid) {
     var key = new ObjectKey(Metadata.namespace(cronJob.object()), name);
     try {
-      client.delete(ResourceTypes.JOBS, key, Deletion.background().ifUid(uid));
-      recordEvent(cronJob, CronEvent.normal("SuccessfulDelete", "Deleted job " + name));
-    } catch (Refusal refusal) {
-      if (refusal.reason() != Reason.NOT_FOUND && refusal.reason() != Reason.CONFLICT) {
-        recordEvent(cronJob, CronEvent.warning("FailedDelete", "Deleted job: " + refusal.text()));
-        throw refusal;
+      if (client.deleteIfThere(ResourceTypes.JOBS, key, Deletion.background().ifUid(uid))) {
+        recordEvent(cronJob, CronEvent.normal("SuccessfulDelete", "Deleted job " + name));
       }
+    } catch (Refusal refusal) {
+      recordEvent(cronJob, CronEvent.warning("FailedDelete", "Deleted job: " + refusal.text()));
+      throw refusal;
     }
   }
 

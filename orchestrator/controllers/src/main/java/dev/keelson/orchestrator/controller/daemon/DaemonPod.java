@@ -5,6 +5,7 @@ import static java.util.Comparator.comparing;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import java.time.Instant;
 import java.util.Comparator;
 
@@ -53,11 +54,11 @@ record DaemonPod(ObjectNode object) {
   }
 
   boolean hasFailed() {
-    return Pods.phase(object).equals("Failed");
+    return PodPhase.of(object).equals("Failed");
   }
 
   boolean hasSucceeded() {
-    return Pods.phase(object).equals("Succeeded");
+    return PodPhase.of(object).equals("Succeeded");
   }
 
   boolean isReady() {

@@ -125,15 +125,10 @@ final class DeploymentActions {
   }
 
   private void delete(ObjectNode set) {
-    try {
-      context.client().delete(ResourceTypes.REPLICA_SETS, ObjectKey.of(set),
-          Deletion.background().ifUid(Metadata.uid(set)).ifVersion(Metadata.resourceVersion(set)));
+    if (context.client().deleteIfThere(ResourceTypes.REPLICA_SETS, ObjectKey.of(set),
+        Deletion.background().ifUid(Metadata.uid(set)).ifVersion(Metadata.resourceVersion(set)))) {
       expectations.deleted(ObjectKey.of(deployment), set);
       sets.removeIf(each -> Metadata.uid(each).equals(Metadata.uid(set)));
-    } catch (Refusal refusal) {
-      if (refusal.reason() != Reason.NOT_FOUND) {
-        throw refusal;
-      }
     }
   }
 

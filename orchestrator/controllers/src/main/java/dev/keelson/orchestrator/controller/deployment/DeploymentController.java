@@ -13,8 +13,8 @@ import dev.keelson.orchestrator.controller.pods.Adoption;
 import dev.keelson.orchestrator.controller.pods.Expectations;
 import dev.keelson.orchestrator.controller.pods.Orphans;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.value.Trees;
 import java.time.Instant;
@@ -112,7 +112,7 @@ public final class DeploymentController implements Controller {
     var rollout = Rollout.of(deployment, adoption.claim(deployment, selector(deployment), candidates));
     return rollout.withOldPodsRunning(rollout.recreates() && rollout.old().stream()
         .flatMap(set -> pods.controlledBy(Metadata.uid(set)).stream())
-        .anyMatch(pod -> !Pods.isEnded(pod)));
+        .anyMatch(pod -> !PodPhase.isEnded(pod)));
   }
 
   private Outcome refuse(ObjectNode deployment) {

@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,7 +54,7 @@ public final class StaleDisruptionController implements Controller {
 
   /** When it was said that the pod would have to go, if nothing has come of that yet. */
   private static Optional<Instant> since(ObjectNode pod) {
-    return Pods.isDeleting(pod) || Pods.isEnded(pod)
+    return Pods.isDeleting(pod) || PodPhase.isEnded(pod)
         ? Optional.empty()
         : Conditions.find(pod, CONDITION)
             .filter(condition -> condition.path("status").asText("").equals("True"))

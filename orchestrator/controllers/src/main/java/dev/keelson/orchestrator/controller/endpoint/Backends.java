@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import java.util.Comparator;
 import java.util.List;
@@ -46,7 +47,7 @@ final class Backends {
   static boolean isServing(JsonNode pod, boolean alsoTerminating) {
     boolean addressed = !pod.path("status").path("podIP").asText("").isEmpty()
         || !pod.path("status").path("podIPs").isEmpty();
-    return !Pods.isEnded(pod) && addressed && (alsoTerminating || !Metadata.isDeleting(pod));
+    return !PodPhase.isEnded(pod) && addressed && (alsoTerminating || !Metadata.isDeleting(pod));
   }
 
   static boolean publishesUnready(JsonNode service) {

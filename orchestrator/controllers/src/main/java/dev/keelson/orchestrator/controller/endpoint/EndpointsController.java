@@ -14,7 +14,6 @@ import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.endpoint.EndpointsPlan.Subsets;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.stream.Stream;
@@ -63,13 +62,7 @@ public final class EndpointsController implements Controller {
   }
 
   private void delete(ObjectKey key) {
-    try {
-      client.delete(ResourceTypes.ENDPOINTS, key, Deletion.background());
-    } catch (Refusal refusal) {
-      if (refusal.reason() != Reason.NOT_FOUND) {
-        throw refusal;
-      }
-    }
+    client.deleteIfThere(ResourceTypes.ENDPOINTS, key, Deletion.background());
   }
 
   private void write(ObjectKey key, ObjectNode service) {

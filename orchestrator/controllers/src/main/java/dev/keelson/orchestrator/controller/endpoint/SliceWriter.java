@@ -8,7 +8,6 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.controller.endpoint.SlicePlan.Writes;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import java.time.InstantSource;
 import java.util.List;
@@ -71,13 +70,7 @@ final class SliceWriter {
 
   private void delete(ObjectKey service, ObjectNode slice) {
     var key = ObjectKey.of(slice);
-    try {
-      client.delete(ResourceTypes.ENDPOINT_SLICES, key, Deletion.background().ifUid(Metadata.uid(slice)));
-    } catch (Refusal refusal) {
-      if (refusal.reason() != Reason.NOT_FOUND && refusal.reason() != Reason.CONFLICT) {
-        throw refusal;
-      }
-    }
+    client.deleteIfThere(ResourceTypes.ENDPOINT_SLICES, key, Deletion.background().ifUid(Metadata.uid(slice)));
     sliceExpectations.forget(service, key);
   }
 }

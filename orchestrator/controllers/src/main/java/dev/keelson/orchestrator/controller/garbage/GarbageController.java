@@ -17,7 +17,6 @@ import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.garbage.Graph.Member;
 import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import java.time.Duration;
 import java.util.List;
@@ -170,14 +169,7 @@ public final class GarbageController implements Controller {
   }
 
   private Optional<ObjectNode> live(ResourceType type, ObjectKey key) {
-    try {
-      return Optional.of(client.get(type, key));
-    } catch (Refusal refusal) {
-      if (refusal.reason() == Reason.NOT_FOUND) {
-        return Optional.empty();
-      }
-      throw refusal;
-    }
+    return client.find(type, key);
   }
 
   private void look(Member item) {

@@ -101,14 +101,8 @@ public final class RevisionKeeper {
   /** Deletes the oldest unused revisions above the limit. */
   public void trim(Revisions revisions, Set<String> live, int limit) {
     for (var revision : HistoryPlan.surplus(revisions.all(), live, limit)) {
-      try {
-        client.delete(ResourceTypes.CONTROLLER_REVISIONS, ObjectKey.of(revision.object()),
-            Deletion.background().ifUid(Metadata.uid(revision.object())));
-      } catch (Refusal refusal) {
-        if (refusal.reason() != Reason.NOT_FOUND && refusal.reason() != Reason.CONFLICT) {
-          throw refusal;
-        }
-      }
+      client.deleteIfThere(ResourceTypes.CONTROLLER_REVISIONS, ObjectKey.of(revision.object()),
+          Deletion.background().ifUid(Metadata.uid(revision.object())));
     }
   }
 }

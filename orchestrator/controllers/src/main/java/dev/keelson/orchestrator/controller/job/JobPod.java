@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -44,16 +45,16 @@ record JobPod(ObjectNode object) {
   }
 
   boolean hasSucceeded() {
-    return Pods.phase(object).equals("Succeeded");
+    return PodPhase.of(object).equals("Succeeded");
   }
 
   boolean hasFailed() {
-    return Pods.phase(object).equals("Failed");
+    return PodPhase.of(object).equals("Failed");
   }
 
   /** Going away, but its containers may still run. */
   boolean isTerminating() {
-    return Pods.isDeleting(object) && !Pods.isEnded(object);
+    return Pods.isDeleting(object) && !PodPhase.isEnded(object);
   }
 
   /** Empty for pods without a legible index. */
@@ -82,7 +83,7 @@ record JobPod(ObjectNode object) {
 
   /** How often its containers were started again while it still counts for something. */
   int restarts() {
-    var phase = Pods.phase(object);
+    var phase = PodPhase.of(object);
     if (!phase.equals("Running") && !phase.equals("Pending")) {
       return 0;
     }

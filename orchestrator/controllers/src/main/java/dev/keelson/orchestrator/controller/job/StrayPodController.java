@@ -11,8 +11,6 @@ import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.status.Reason;
-import dev.keelson.orchestrator.status.Refusal;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -81,13 +79,6 @@ public final class StrayPodController implements Controller {
   }
 
   private Optional<ObjectNode> fetch(ObjectKey key) {
-    try {
-      return Optional.of(client.get(ResourceTypes.JOBS, key));
-    } catch (Refusal refusal) {
-      if (refusal.reason() == Reason.NOT_FOUND) {
-        return Optional.empty();
-      }
-      throw refusal;
-    }
+    return client.find(ResourceTypes.JOBS, key);
   }
 }

@@ -13,8 +13,6 @@ import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.status.Reason;
-import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,16 +69,8 @@ public final class NamespaceController implements Controller {
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    ObjectNode namespace;
-    try {
-      namespace = client.get(ResourceTypes.NAMESPACES, key);
-    } catch (Refusal refusal) {
-      if (refusal.reason() == Reason.NOT_FOUND) {
-        return Outcome.SETTLED;
-      }
-      throw refusal;
-    }
-    if (!Metadata.isDeleting(namespace) || namespace.path("spec").path("finalizers").isEmpty()) {
+    var namespace = client.find(ResourceTypes.NAMESPACES, key).orElse(null);
+    if (namespace == null || !Metadata.isDeleting(namespace) || namespace.path("spec").path("finalizers").isEmpty()) {
       return Outcome.SETTLED;
     }
     var early = Duration.between(clock.instant(), receivedByAll(namespace));

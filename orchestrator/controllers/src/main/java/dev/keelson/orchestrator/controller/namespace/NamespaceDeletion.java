@@ -11,7 +11,6 @@ import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.discovery.Discovery;
 import dev.keelson.orchestrator.client.discovery.ServedResource;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,10 +71,10 @@ final class NamespaceDeletion {
   /** Why the object could not be deleted; empty when it is on its way. */
   private Optional<String> refusal(ResourceType type, ObjectNode object) {
     try {
-      client.delete(type, ObjectKey.of(object), Deletion.background());
+      client.deleteIfThere(type, ObjectKey.of(object), Deletion.background());
       return Optional.empty();
     } catch (Refusal refusal) {
-      return refusal.reason() == Reason.NOT_FOUND ? Optional.empty() : Optional.of(refusal.text());
+      return Optional.of(refusal.text());
     }
   }
 

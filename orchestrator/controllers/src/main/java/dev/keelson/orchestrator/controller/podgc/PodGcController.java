@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Times;
@@ -100,20 +101,12 @@ public final class PodGcController implements Controller {
   }
 
   private boolean isThere(String node) {
-    try {
-      client.get(ResourceTypes.NODES, ObjectKey.of(node));
-      return true;
-    } catch (Refusal refusal) {
-      if (refusal.reason() == Reason.NOT_FOUND) {
-        return false;
-      }
-      throw refusal;
-    }
+    return client.find(ResourceTypes.NODES, ObjectKey.of(node)).isPresent();
   }
 
   /** A pod that has not ended counts as failed, because its node will never report. */
   private void end(ObjectNode pod, String message) {
-    if (!Pods.isEnded(pod)) {
+    if (!PodPhase.isEnded(pod)) {
       var body = JsonNodeFactory.instance.objectNode();
       body.putObject("metadata").put("uid", Metadata.uid(pod));
       body.putObject("status").put("phase", "Failed").putArray("conditions").addObject()

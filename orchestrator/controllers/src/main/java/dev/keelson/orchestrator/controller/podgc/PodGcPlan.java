@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -18,7 +19,7 @@ final class PodGcPlan {
 
   /** The oldest of those that have ended, as far as there are more than so many. */
   static List<ObjectNode> ended(Collection<ObjectNode> pods, int endedMax) {
-    var ended = pods.stream().filter(pod -> Pods.isEnded(pod) && !Metadata.isDeleting(pod))
+    var ended = pods.stream().filter(pod -> PodPhase.isEnded(pod) && !Metadata.isDeleting(pod))
         .sorted(Comparator.comparing((ObjectNode pod) -> Metadata.text(pod, "creationTimestamp"))
             .thenComparing(Metadata::name))
         .toList();

@@ -7,6 +7,7 @@ import static java.util.Comparator.comparingLong;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ public final class DeletionOrder {
 
   private Comparator<JsonNode> order() {
     return comparing((JsonNode pod) -> !Pods.nodeName(pod).isEmpty())
-        .thenComparingInt(pod -> Math.max(0, PHASES.indexOf(Pods.phase(pod))))
+        .thenComparingInt(pod -> Math.max(0, PHASES.indexOf(PodPhase.of(pod))))
         .thenComparing(Pods::isReady)
         .thenComparingInt(DeletionOrder::cost)
         .thenComparing(comparingInt(this::neighbours).reversed())

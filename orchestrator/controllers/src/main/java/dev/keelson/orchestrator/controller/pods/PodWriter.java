@@ -8,7 +8,6 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 
 /** Creates and deletes pods, and records events for their owner (kubernetes' RealPodControl). */
@@ -50,13 +49,12 @@ public final class PodWriter {
   public void delete(ObjectNode pod, ObjectNode owner) {
     var name = Metadata.name(pod);
     try {
-      client.delete(ResourceTypes.PODS, ObjectKey.of(pod), Deletion.background().ifUid(Metadata.uid(pod)));
-      events.record(owner, EventType.NORMAL, "SuccessfulDelete", "Deleted pod: " + name);
-    } catch (Refusal refusal) {
-      if (refusal.reason() != Reason.NOT_FOUND && refusal.reason() != Reason.CONFLICT) {
-        events.record(owner, EventType.WARNING, "FailedDelete", "Error deleting: " + refusal.text());
-        throw refusal;
+      if (client.deleteIfThere(ResourceTypes.PODS, ObjectKey.of(pod), Deletion.background().ifUid(Metadata.uid(pod)))) {
+        events.record(owner, EventType.NORMAL, "SuccessfulDelete", "Deleted pod: " + name);
       }
+    } catch (Refusal refusal) {
+      events.record(owner, EventType.WARNING, "FailedDelete", "Error deleting: " + refusal.text());
+      throw refusal;
     }
   }
 

@@ -1,27 +1,16 @@
 package dev.keelson.orchestrator.controller.pods;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 
 /** Reads the state of a pod (kubernetes' podutil). */
 public final class Pods {
-  private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
-
   private Pods() {}
-
-  public static String phase(JsonNode pod) {
-    return pod.path("status").path("phase").asText("");
-  }
-
-  /** Whether it will never run again. */
-  public static boolean isEnded(JsonNode pod) {
-    return ENDED.contains(phase(pod));
-  }
 
   public static boolean isDeleting(JsonNode pod) {
     return pod.path("metadata").hasNonNull("deletionTimestamp");
@@ -29,7 +18,7 @@ public final class Pods {
 
   /** Whether it counts for its owner: neither ended nor going away. */
   public static boolean isActive(JsonNode pod) {
-    return !isEnded(pod) && !isDeleting(pod);
+    return !PodPhase.isEnded(pod) && !isDeleting(pod);
   }
 
   /** Empty while no scheduler has found a node. */

@@ -11,9 +11,9 @@ import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
-import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.Amounts;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.quota.QuotaCount;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,7 +97,7 @@ public final class QuotaController implements Controller {
     if (before.isEmpty() || after.isEmpty()) {
       return true;
     }
-    return Pods.isEnded(before.get()) != Pods.isEnded(after.get())
+    return PodPhase.isEnded(before.get()) != PodPhase.isEnded(after.get())
         || Metadata.isDeleting(before.get()) != Metadata.isDeleting(after.get())
         || !before.get().path("spec").equals(after.get().path("spec"));
   }

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.controller.stateful;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import java.time.Instant;
 import java.util.OptionalInt;
 
@@ -36,7 +37,7 @@ record SetPod(ObjectNode object) {
   }
 
   boolean isPending() {
-    return Pods.phase(object).equals("Pending");
+    return PodPhase.of(object).equals("Pending");
   }
 
   boolean isTerminating() {
@@ -44,15 +45,15 @@ record SetPod(ObjectNode object) {
   }
 
   boolean hasEnded() {
-    return Pods.isEnded(object);
+    return PodPhase.isEnded(object);
   }
 
   boolean hasFailed() {
-    return Pods.phase(object).equals("Failed");
+    return PodPhase.of(object).equals("Failed");
   }
 
   boolean isRunningAndReady() {
-    return Pods.phase(object).equals("Running") && Pods.isReady(object);
+    return PodPhase.of(object).equals("Running") && Pods.isReady(object);
   }
 
   boolean isAvailable(long minReadySeconds, Instant now) {

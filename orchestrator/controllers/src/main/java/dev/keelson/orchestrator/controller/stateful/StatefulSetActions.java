@@ -83,14 +83,13 @@ final class StatefulSetActions {
 
   private void delete(StatefulSet set, SetPod pod) {
     try {
-      client.delete(ResourceTypes.PODS, ObjectKey.of(pod.object()),
-          Deletion.background().ifUid(Metadata.uid(pod.object())));
-      recordEvent(set, "delete", pod.name());
-    } catch (Refusal refusal) {
-      if (refusal.reason() != Reason.NOT_FOUND && refusal.reason() != Reason.CONFLICT) {
-        fail(set, "delete", pod.name(), refusal);
-        throw refusal;
+      if (client.deleteIfThere(ResourceTypes.PODS, ObjectKey.of(pod.object()),
+          Deletion.background().ifUid(Metadata.uid(pod.object())))) {
+        recordEvent(set, "delete", pod.name());
       }
+    } catch (Refusal refusal) {
+      fail(set, "delete", pod.name(), refusal);
+      throw refusal;
     }
   }
 

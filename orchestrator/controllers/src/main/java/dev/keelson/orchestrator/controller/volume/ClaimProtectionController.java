@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import java.util.Collection;
 import java.util.stream.Stream;
 
@@ -53,7 +54,7 @@ public final class ClaimProtectionController implements Controller {
 
   /** A pod without a node cannot start any more once the claim is being deleted. */
   static boolean isUsed(String claim, Collection<ObjectNode> pods) {
-    return pods.stream().anyMatch(pod -> !Pods.isEnded(pod) && !Pods.nodeName(pod).isEmpty()
+    return pods.stream().anyMatch(pod -> !PodPhase.isEnded(pod) && !Pods.nodeName(pod).isEmpty()
         && claims(pod).anyMatch(claim::equals));
   }
 

@@ -16,6 +16,7 @@ import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 
@@ -56,7 +57,7 @@ public final class EphemeralVolumeController implements Controller {
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    pods.get(key).filter(pod -> !Pods.isDeleting(pod) && !Pods.isEnded(pod)).ifPresent(pod ->
+    pods.get(key).filter(pod -> !Pods.isDeleting(pod) && !PodPhase.isEnded(pod)).ifPresent(pod ->
         pod.path("spec").path("volumes").valueStream().filter(volume -> volume.has("ephemeral"))
             .forEach(volume -> provide(pod, volume)));
     return Outcome.SETTLED;

@@ -22,6 +22,7 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.live.TestKubelet;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
@@ -175,7 +176,7 @@ final class JobControllerTest {
       if (isFinished(job)) {
         return job;
       }
-      pods(client).stream().filter(pod -> !Pods.isEnded(pod)).forEach(kubelet);
+      pods(client).stream().filter(pod -> !PodPhase.isEnded(pod)).forEach(kubelet);
     }
     throw new AssertionError("not finished: " + client.get(ResourceTypes.JOBS, KEY).path("status"));
   }
@@ -232,7 +233,7 @@ final class JobControllerTest {
         // Whoever deleted it, it has not succeeded: the kubelet stops it.
         kubelet.end(pod, 137);
         kubelet.remove(pod);
-      } else if (!Pods.isEnded(pod)) {
+      } else if (!PodPhase.isEnded(pod)) {
         move(client, kubelet, random, pod);
       }
     }

@@ -18,6 +18,7 @@ import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.live.TestKubelet;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
@@ -192,7 +193,7 @@ final class StatefulSetControllerTest {
       // The status may still be that from before the last step: only a new template shows that all has been seen.
       patch(client, "{spec: {template: {spec: {containers: [{name: 'c', image: 'last'}]}}}}");
       var set = settle(client, pods -> {
-        pods.stream().filter(Pods::isEnded).forEach(kubelet::remove);
+        pods.stream().filter(PodPhase::isEnded).forEach(kubelet::remove);
         serve(kubelet, pods);
       });
       int replicas = new StatefulSet(set).replicas();

@@ -35,12 +35,6 @@ public final class PodReader {
     return new PodInfo(id, demand(pod), new ConstraintReader(spec, id.namespace(), labels).read(), placement(pod));
   }
 
-  /** Whether it has given back all that it took: it ran to its end. */
-  public static boolean isOver(JsonNode pod) {
-    var phase = pod.path("status").path("phase").asText("");
-    return phase.equals("Succeeded") || phase.equals("Failed");
-  }
-
   private static Optional<PodId.Owner> owner(JsonNode pod) {
     for (var owner : pod.path("metadata").path("ownerReferences")) {
       if (owner.path("controller").asBoolean(false)) {
