@@ -31,18 +31,18 @@ final class CrowdIT {
   @ParameterizedTest
   @MethodSource("few")
   void others_are_served_beside_a_crowd(Crowd crowd) throws Exception {
-    serve(crowd);
+    serve(Program.underTest(), crowd);
   }
 
   @Tag("soak")
   @ParameterizedTest
   @MethodSource("many")
   void others_are_served_beside_a_large_crowd(Crowd crowd) throws Exception {
-    serve(crowd);
+    serve(Program.underTest().asInstalled(), crowd);
   }
 
-  private static void serve(Crowd crowd) throws Exception {
-    try (var cluster = Cluster.start(Program.underTest().asInstalled(), 1); crowd) {
+  private static void serve(Program program, Crowd crowd) throws Exception {
+    try (var cluster = Cluster.start(program, 1); crowd) {
       var member = cluster.member(0);
       crowd.prepare(member);
       long before = member.running().residentBytes();

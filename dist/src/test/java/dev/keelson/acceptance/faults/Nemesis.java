@@ -84,7 +84,7 @@ final class Nemesis {
     machines.ifPresent(Machines::heal);
     step.faults().forEach(fault -> end(fault, byRank));
     startEnded();
-    cluster.members().forEach(Member::awaitReady);
+    load.whileMembersStart(() -> cluster.members().forEach(Member::awaitReady));
     recover("after " + step);
     System.out.printf("nemesis: %.1f s for %s%n", (System.nanoTime() - began) / 1e9, step);
   }
@@ -111,7 +111,7 @@ final class Nemesis {
       case Fault.OtherFlags(var flags) -> byRank.reversed().forEach(member -> {
         member.stop();
         member.changeFlags(flags);
-        member.restart();
+        load.whileMembersStart(member::restart);
       });
     }
   }
@@ -159,14 +159,18 @@ final class Nemesis {
   private void replaceDisk(Member member, Member at) {
     kill(List.of(member));
     disk(member).replace();
+    load.whileMembersStart(() -> assertRefusesToStart(member));
+    disk(member).replace();
+    operator.replace(member, at);
+    load.whileMembersStart(member::restart);
+  }
+
+  private static void assertRefusesToStart(Member member) {
     member.start();
     int code = member.running().awaitExit(Operator.LIMIT);
     if (code == 0 || REFUSALS.stream().noneMatch(member.running().log()::contains)) {
       throw new AssertionError("a member without its data should not start\n" + member.log());
     }
-    disk(member).replace();
-    operator.replace(member, at);
-    member.restart();
   }
 
   private static void kill(Collection<Member> members) {

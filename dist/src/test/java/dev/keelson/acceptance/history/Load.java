@@ -52,6 +52,7 @@ public final class Load implements AutoCloseable {
   private final List<Observer> observers;
   private final List<Worker> using = new ArrayList<>();
   private final List<Worker> observing = new ArrayList<>();
+  private volatile boolean membersStart;
 
   /** @param between sees what goes to and fro, and may change it */
   public Load(Cluster cluster, RandomGenerator.SplittableGenerator random, ClientInterceptor between, Pace pace) {
@@ -73,11 +74,18 @@ public final class Load implements AutoCloseable {
   }
 
   private void use(String name, Runnable call, Pace pace) {
-    using.add(new Worker(name, () -> pace.call(call)).start());
+    using.add(new Worker(name, () -> pace.call(call, membersStart)).start());
   }
 
   private static <T> List<T> each(int count, IntFunction<T> make) {
     return IntStream.range(0, count).mapToObj(make).toList();
+  }
+
+  /** Clients that have a pace call less often meanwhile. */
+  public void whileMembersStart(Runnable starts) {
+    membersStart = true;
+    starts.run();
+    membersStart = false;
   }
 
   /** Every watch has seen what is up to here. */

@@ -13,12 +13,16 @@ public enum Pace {
 
   private static final long STEP_NANOS = Duration.ofMillis(50).toNanos();
 
+  /** On a busy machine a start takes 20 s, and at their usual pace clients would be the reason for half of that. */
+  private static final long STEP_WHILE_STARTING_NANOS = 5 * STEP_NANOS;
+
   /** A call that has lasted into the next step is followed by another at once. */
-  void call(Runnable call) {
+  void call(Runnable call, boolean membersStart) {
     long began = System.nanoTime();
     call.run();
     if (this == IN_STEP) {
-      LockSupport.parkNanos(began - Math.floorMod(began, STEP_NANOS) + STEP_NANOS - System.nanoTime());
+      long step = membersStart ? STEP_WHILE_STARTING_NANOS : STEP_NANOS;
+      LockSupport.parkNanos(began - Math.floorMod(began, step) + step - System.nanoTime());
     }
   }
 }

@@ -1,17 +1,10 @@
 package dev.keelson.acceptance.machine;
 
 import dev.keelson.acceptance.cluster.Place;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** A network address, a disk and a clock. */
 public final class Machine {
-  /**
-   * A machine would have a processor of its own. Beside other tests, a member took 20 s to start, and its clients kept
-   * the other members busy all that time.
-   */
-  private static final List<String> PRIORITY = List.of("nice", "-n", "-5");
-
   private final LinuxNamespaces space;
   private final String address;
   private final Disk disk;
@@ -43,6 +36,6 @@ public final class Machine {
   /** For a member that is to run here. */
   public Place place() {
     return new Place(address, disk.directory(),
-        Stream.of(PRIORITY, space.commandPrefix(), clock.commandPrefix()).flatMap(List::stream).toList());
+        Stream.concat(space.commandPrefix().stream(), clock.commandPrefix().stream()).toList());
   }
 }

@@ -26,10 +26,11 @@ public record Keys(String name, KeyStore store) {
   }
 
   public static Keys make(Path directory, String name, String algorithm, String... size) throws Exception {
-    var file = directory.resolve(name + ".p12");
+    var file = directory.resolve(name + ".jks");
     var keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
     var command = new ArrayList<>(List.of(keytool, "-genkeypair", "-alias", ALIAS, "-keyalg", algorithm,
-        "-dname", "CN=" + name, "-ext", "san=dns:localhost,ip:127.0.0.1", "-validity", "3650", "-storetype", "PKCS12",
+        "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC",
+        "-dname", "CN=" + name, "-ext", "san=dns:localhost,ip:127.0.0.1", "-validity", "3650", "-storetype", "JKS",
         "-keystore", file.toString(), "-storepass", new String(PASSWORD)));
     command.addAll(List.of(size));
     var made = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -37,7 +38,7 @@ public record Keys(String name, KeyStore store) {
     if (made.waitFor() != 0) {
       throw new IOException(told);
     }
-    var store = KeyStore.getInstance("PKCS12");
+    var store = KeyStore.getInstance("JKS"); // PKCS12 would hash the password 10,000 times at each use
     try (var in = Files.newInputStream(file)) {
       store.load(in, PASSWORD);
     }
