@@ -31,7 +31,7 @@ public record Keys(String name, KeyStore store) {
     var command = new ArrayList<>(List.of(keytool, "-genkeypair", "-alias", ALIAS, "-keyalg", algorithm,
         "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC",
         "-dname", "CN=" + name, "-ext", "san=dns:localhost,ip:127.0.0.1", "-validity", "3650", "-storetype", "JKS",
-        "-keystore", file.toString(), "-storepass", new String(PASSWORD)));
+        "-keystore", file.toString(), "-storepass", new String(PASSWORD), "-keypass", new String(PASSWORD)));
     command.addAll(List.of(size));
     var made = new ProcessBuilder(command).redirectErrorStream(true).start();
     var told = new String(made.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
