@@ -288,6 +288,11 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
     }
 
     @Override
+    public void lost() {
+      closed();
+    }
+
+    @Override
     public void failed(Throwable why) {
       LOG.error("{} failed to write its answer", method.getFullMethodName(), why);
       abort(Status.INTERNAL.withDescription("the server failed to write its answer"));

@@ -25,6 +25,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -33,6 +34,9 @@ import org.junit.jupiter.api.Timeout;
 class FlowTest {
   private static final int PIECE = 50_000;
   private static final int OUTBOX_PIECES_MAX = (1 << 20) / PIECE + 1;
+
+  /** Far more than windows and outbox hold. It ends a sender that is never told to stop. */
+  private static final int PIECES_MAX = 5_000;
 
   @Test
   void a_sender_stops_when_its_client_does_not_read_and_goes_on_when_it_does() throws Exception {
@@ -54,6 +58,35 @@ class FlowTest {
       }
       assertTrue(sent.get() > before, "went on after onReady");
       call.cancel("enough", null);
+    }
+  }
+
+  /**
+   * When a socket breaks, Netty fails writes before it reports the end of their stream. A sender that took them for
+   * room would keep the event loop for itself. Whether a write or a read notices first is chance.
+   */
+  @RepeatedTest(10)
+  void a_sender_stops_when_its_connection_breaks() throws Exception {
+    var sent = new AtomicInteger();
+    var cancelled = new CountDownLatch(1);
+    var service = Echo.list((_, to) -> {
+      var call = (ServerCallStreamObserver<BytesValue>) to;
+      sendWhileReady(call, sent, new Semaphore(0));
+      call.setOnCancelHandler(cancelled::countDown);
+    });
+    try (var server = new GrpcTestServer(service)) {
+      var call = server.channel().newCall(Echo.LIST, CallOptions.DEFAULT);
+      var client = new SlowClient();
+      call.start(client, new Metadata());
+      call.sendMessage(bytes(0));
+      call.halfClose();
+      call.request(10 * OUTBOX_PIECES_MAX);
+      for (int i = 0; i < OUTBOX_PIECES_MAX; i++) {
+        client.heard.take();
+      }
+      server.channel().shutdownNow();
+      cancelled.await();
+      assertTrue(sent.get() < PIECES_MAX, "went on sending to nobody");
     }
   }
 
@@ -175,7 +208,7 @@ class FlowTest {
 
   private static void sendWhileReady(ServerCallStreamObserver<BytesValue> to, AtomicInteger sent, Semaphore full) {
     Runnable fill = () -> {
-      while (to.isReady() && !to.isCancelled()) {
+      while (to.isReady() && !to.isCancelled() && sent.get() < PIECES_MAX) {
         to.onNext(bytes(PIECE));
         sent.incrementAndGet();
       }

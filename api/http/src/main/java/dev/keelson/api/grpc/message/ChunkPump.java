@@ -17,7 +17,7 @@ final class ChunkPump {
 
   /** Notifies the writer. */
   interface Listener {
-    void sent(long bytes);
+    void wrote(boolean written, long bytes);
 
     /** The last piece has been written. */
     void done();
@@ -121,8 +121,8 @@ final class ChunkPump {
     inFlight += bytes;
     stream.writeData(piece, false).addListener(written -> {
       inFlight -= bytes;
-      listener.sent(bytes);
-      if (written.isSuccess()) { // otherwise the stream is closed, and its call is notified of that
+      listener.wrote(written.isSuccess(), bytes);
+      if (written.isSuccess()) {
         fill();
       }
     });

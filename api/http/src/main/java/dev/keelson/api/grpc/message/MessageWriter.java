@@ -18,6 +18,9 @@ public final class MessageWriter {
     /** That many bytes have left, prefixes included. */
     void sent(long bytes);
 
+    /** The stream takes nothing more, although its end may not have been reported yet. */
+    void lost();
+
     /** A message could not be made; nothing more will be written. */
     void failed(Throwable why);
   }
@@ -89,7 +92,16 @@ public final class MessageWriter {
       return;
     }
     int bytes = frame.readableBytes();
-    stream.writeData(frame, false).addListener(_ -> listener.sent(bytes));
+    stream.writeData(frame, false).addListener(written -> report(written.isSuccess(), bytes));
+  }
+
+  /** Bytes that were not written make no room for more. */
+  private void report(boolean written, long bytes) {
+    if (written) {
+      listener.sent(bytes);
+    } else {
+      listener.lost();
+    }
   }
 
   private ByteBuf frame(WireMessage.Whole message) {
@@ -131,8 +143,8 @@ public final class MessageWriter {
 
   private final class Progress implements ChunkPump.Listener {
     @Override
-    public void sent(long bytes) {
-      listener.sent(bytes);
+    public void wrote(boolean written, long bytes) {
+      report(written, bytes);
     }
 
     @Override
