@@ -9,8 +9,8 @@
   <artifactId>keelson-store</artifactId>
   <name>Keelson store</name>
   <properties>
-    <!-- Its tests wait for the disk. -->
-    <tests.processes>2</tests.processes>
+    <!-- Its tests wait for the disk, and most other modules wait for them. -->
+    <tests.processes>3</tests.processes>
   </properties>
   <dependencies>
     <dependency>
