@@ -20,7 +20,7 @@ public final class Undeletable {
   private static ApiClient client(ApiClient real, Predicate<ObjectKey> held) {
     return (ApiClient) Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {ApiClient.class},
         (_, method, arguments) -> {
-          if (method.getName().equals("delete") && held.test((ObjectKey) arguments[1])) {
+          if (method.getName().startsWith("delete") && held.test((ObjectKey) arguments[1])) {
             throw Refusals.forbidden("", "objects", ((ObjectKey) arguments[1]).name(), "a webhook says no");
           }
           try {

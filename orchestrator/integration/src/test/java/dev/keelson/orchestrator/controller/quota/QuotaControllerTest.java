@@ -109,6 +109,7 @@ class QuotaControllerTest {
       now.set(now.get().plusSeconds(5));
       assertInstanceOf(Outcome.CheckAgainAfter.class, controller.reconcile(QUOTA));
       assertEquals("{\"count/pods\":\"1\",\"pods\":\"1\"}", used(client.get(ResourceTypes.RESOURCE_QUOTAS, QUOTA)));
+      hear(api, ResourceTypes.RESOURCE_QUOTAS);
       now.set(now.get().plusSeconds(3_600));
       controller.reconcile(QUOTA);
       assertEquals("{\"count/pods\":\"1\",\"pods\":\"0\"}", used(client.get(ResourceTypes.RESOURCE_QUOTAS, QUOTA)));
