@@ -82,7 +82,7 @@
 
     <!-- The JUnit tag that a plain run leaves out; ./dev test with the flag soak includes it. -->
     <tests.excluded>soak</tests.excluded>
-    <!-- Three modules are built at a time. Each further process loads and compiles a module's classes again, so only
+    <!-- Two modules are built at a time. Each further process loads and compiles a module's classes again, so only
          modules whose tests wait much have more than one. -->
     <tests.processes>1</tests.processes>
     <tests.processes.integration>4</tests.processes.integration>

@@ -24,7 +24,7 @@ run_tests() {
   [[ -z $soak ]] || need_packages /usr/lib/postgresql:postgresql patroni:patroni
   need_maven
   started=$(mktemp)
-  maven_tests -T3 --builder smart "${options[@]}" "${names[@]}" || status=$?
+  maven_tests -T2 --builder smart "${options[@]}" "${names[@]}" || status=$?
   ((status != 0)) || try_again "$started" "${options[@]}" || status=$?
   slowest "$started"
   left_out "$started"
@@ -54,6 +54,7 @@ try_again() {
   for class in "${failed[@]}"; do
     if [[ $class == *IT ]]; then integration+=,$class; else unit+=,$class; fi
   done
+  [[ $integration != none ]] || set -- "$@" -DskipITs # and with them the making of start caches
   maven_tests "$@" -Dtests.processes=1 -Dtests.processes.integration=1 \
     "-Dtest=$unit" "-Dit.test=$integration" || status=$?
   for class in "${failed[@]}"; do
