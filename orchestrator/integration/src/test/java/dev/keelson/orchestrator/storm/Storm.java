@@ -113,6 +113,7 @@ final class Storm implements AutoCloseable {
   /** The failures are over: whatever controllers want to do is done until it holds; {@code world} does the rest. */
   void calm(String goal, Runnable world, BooleanSupplier holds) throws InterruptedException {
     client.calm();
+    watches.release();
     for (int round = 0; round < ROUNDS_MAX; round++) {
       hearAll();
       boolean idle = true;

@@ -21,6 +21,7 @@ final class Watches {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Set<ResourceType> open = new HashSet<>();
+  private boolean released;
 
   Watches(Set<ResourceType> held) {
     this.held = Set.copyOf(held);
@@ -41,6 +42,20 @@ final class Watches {
     }
   }
 
+  /**
+   * Nothing is held back any more. An object that came and went leaves an informer up to date without its news, which
+   * {@link #letThrough} would therefore never let through.
+   */
+  void release() {
+    lock.lock();
+    try {
+      released = true;
+      changed.signalAll();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   ChangeStream hold(ResourceType type, ChangeStream stream) {
     return held.contains(type) ? new Held(type, stream) : stream;
   }
@@ -48,7 +63,7 @@ final class Watches {
   private void await(ResourceType type) {
     lock.lock();
     try {
-      while (!open.contains(type)) {
+      while (!released && !open.contains(type)) {
         changed.await();
       }
     } catch (InterruptedException ending) {
