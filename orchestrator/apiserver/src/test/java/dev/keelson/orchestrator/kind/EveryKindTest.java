@@ -12,7 +12,6 @@ import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.selector.FieldSelector;
 import dev.keelson.orchestrator.status.Refusal;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
