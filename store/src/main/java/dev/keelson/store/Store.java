@@ -7,6 +7,7 @@ import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.command.Submission;
 import dev.keelson.store.disk.StoreDirectory;
+import dev.keelson.store.model.Commit;
 import dev.keelson.store.model.KeyRange;
 import dev.keelson.store.model.StoreFailure;
 import dev.keelson.store.row.RowKey;
@@ -114,8 +115,10 @@ public final class Store implements Applier, AutoCloseable {
 
   @Override
   public List<Reply> apply(LogPosition at, List<Submission> submissions) {
+    long before = revision();
     Outcome outcome = unlessFailed(() -> live.applier().apply(at, submissions));
     published.publish(Image.of(live));
+    requireNewAndReadable(outcome.commits(), before);
     announce(outcome);
     return outcome.replies();
   }
@@ -178,6 +181,14 @@ public final class Store implements Applier, AutoCloseable {
     closed = true;
     published.end();
     live.close();
+  }
+
+  /** The watch hub checks its side: that no revision is missing. */
+  private void requireNewAndReadable(List<Commit> commits, long before) {
+    if (!commits.isEmpty() && (commits.getFirst().revision() <= before || commits.getLast().revision() > revision())) {
+      throw new AssertionError("commits %d to %d took the store from %d to %d"
+          .formatted(commits.getFirst().revision(), commits.getLast().revision(), before, revision()));
+    }
   }
 
   private void announce(Outcome outcome) {

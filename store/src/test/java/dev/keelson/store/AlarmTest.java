@@ -3,11 +3,11 @@ package dev.keelson.store;
 import static dev.keelson.store.StoreDriver.doing;
 import static dev.keelson.store.StoreDriver.one;
 import static dev.keelson.store.StoreDriver.refusal;
+import static dev.keelson.store.StoreDriver.txnPut;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.keelson.store.command.Command;
-import dev.keelson.store.command.Operation;
 import dev.keelson.store.command.Refusal;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.model.Alarm;
@@ -44,7 +44,7 @@ class AlarmTest {
     driver.reopen();
     assertEquals(new Refusal.NoSpace(), refusal(driver.put("b", "2")));
     assertEquals(new Refusal.NoSpace(), refusal(driver.run(new Command.GrantLease(1, 60))));
-    assertEquals(new Refusal.NoSpace(), refusal(driver.run(doing(StoreDriver.nested(Operation.put("b", "2"))))));
+    assertEquals(new Refusal.NoSpace(), refusal(driver.run(doing(StoreDriver.nested(txnPut("b", "2"))))));
     assertInstanceOf(Reply.Txn.class, driver.run(doing(StoreDriver.delete(one("x")))));
     assertInstanceOf(Reply.DeleteRange.class, driver.run(StoreDriver.deleting(KeyRange.ALL)));
     assertInstanceOf(Reply.Done.class, driver.run(new Command.Compact(2)));

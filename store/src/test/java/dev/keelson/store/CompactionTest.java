@@ -4,12 +4,12 @@ import static dev.keelson.store.StoreDriver.deleting;
 import static dev.keelson.store.StoreDriver.doing;
 import static dev.keelson.store.StoreDriver.nested;
 import static dev.keelson.store.StoreDriver.one;
+import static dev.keelson.store.StoreDriver.txnPut;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.store.command.Command;
-import dev.keelson.store.command.Operation;
 import dev.keelson.store.command.RangeQuery;
 import dev.keelson.store.command.Refusal;
 import dev.keelson.store.command.Reply;
@@ -66,7 +66,7 @@ class CompactionTest {
 
   @Test
   void a_version_that_its_own_revision_superseded_is_gone_after_compaction_to_it() throws InterruptedException {
-    driver.run(doing(nested(Operation.put("c", "1")), nested(Operation.put("c", "2")))); // 7
+    driver.run(doing(nested(txnPut("c", "1")), nested(txnPut("c", "2")))); // 7
     assertEquals(2, history(7).orElseThrow().commits().getFirst().events().size());
     driver.run(new Command.Compact(7));
     assertEquals(1, history(7).orElseThrow().commits().getFirst().events().size());
@@ -150,7 +150,7 @@ class CompactionTest {
       driver.entry(puts);
     }
     driver.run(deleting(KeyRange.ALL));
-    var commit = driver.heard.commits.getLast();
+    var commit = driver.received.commits.getLast();
     assertTrue(commit.spilled());
     assertEquals(List.of(), commit.events());
     assertEquals(11_001, history(commit.revision()).orElseThrow().commits().getFirst().events().size());

@@ -55,14 +55,14 @@ class LeaseTest {
     assertEquals(new Reply.Done(5), driver.run(new Command.RevokeLease(7)));
     assertEquals("c=1", driver.all());
     assertEquals(List.of(Bytes.utf8("a"), Bytes.utf8("b")),
-        driver.heard.commits.getLast().events().stream().map(event -> event.kv().key()).toList());
+        driver.received.commits.getLast().events().stream().map(event -> event.kv().key()).toList());
     assertEquals(new Refusal.LeaseNotFound(7), refusal(driver.run(new Command.RevokeLease(7))));
   }
 
   @Test
   void a_revocation_without_keys_makes_no_revision() {
     assertEquals(new Reply.Done(1), driver.run(new Command.RevokeLease(7)));
-    assertEquals(List.of("granted 7 60", "revoked 7"), driver.heard.notes);
+    assertEquals(List.of("granted 7 60", "revoked 7"), driver.received.notes);
   }
 
   @Test

@@ -63,9 +63,9 @@ class MembersTest {
   /** By this, others know a member that comes back without its data. */
   @Test
   void whoever_looks_after_members_hears_that_one_has_published_itself() {
-    int before = driver.heard.memberChanges;
+    int before = driver.received.memberChanges;
     driver.run(new Command.PublishMember(FIRST.id(), "a", List.of("http://a:2")));
-    assertEquals(before + 1, driver.heard.memberChanges);
+    assertEquals(before + 1, driver.received.memberChanges);
   }
 
   @Test

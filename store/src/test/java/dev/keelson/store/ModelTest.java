@@ -58,7 +58,7 @@ class ModelTest {
     private final Model model = new Model();
     private final List<List<Submission>> log = new ArrayList<>();
     private final Path directory;
-    private RecordingListener heard = new RecordingListener();
+    private RecordingListener received = new RecordingListener();
     private int generation;
     private Store store;
 
@@ -70,7 +70,7 @@ class ModelTest {
       this.settings = settings;
       this.chance = new RandomCommands(new SplittableRandom(seed));
       this.directory = directory;
-      this.store = Store.open(here(), settings, heard);
+      this.store = Store.open(here(), settings, received);
     }
 
     void step() throws IOException {
@@ -100,10 +100,10 @@ class ModelTest {
         submissions.add(new Submission(command, true));
         expected.add(model.apply(command));
       }
-      heard.commits.clear();
+      received.commits.clear();
       log.add(List.copyOf(submissions));
       assertEquals(expected, store.apply(new LogPosition(1, log.size() - 1), submissions), submissions::toString);
-      assertEquals(model.commits().subList(announced, model.commits().size()), heard.commits);
+      assertEquals(model.commits().subList(announced, model.commits().size()), received.commits);
     }
 
     private void checkRange() {
@@ -195,7 +195,7 @@ class ModelTest {
       switch (chance.below(30)) {
         case 0 -> {
           store.close();
-          store = Store.open(here(), settings, heard);
+          store = Store.open(here(), settings, received);
         }
         case 1 -> crash();
         case 2 -> install();
@@ -210,8 +210,8 @@ class ModelTest {
       generation++;
       CrashCopy.copy(dead, here());
       store.close();
-      heard = new RecordingListener();
-      store = Store.open(here(), settings, heard);
+      received = new RecordingListener();
+      store = Store.open(here(), settings, received);
       replay();
     }
 
@@ -223,8 +223,8 @@ class ModelTest {
       applyEntry();
       store.close();
       generation++;
-      heard = new RecordingListener();
-      store = Store.open(here(), settings, heard);
+      received = new RecordingListener();
+      store = Store.open(here(), settings, received);
       store.install(copy);
       assertEquals(position, store.applied());
       replay();

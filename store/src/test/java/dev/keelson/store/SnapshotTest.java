@@ -48,7 +48,7 @@ class SnapshotTest {
       assertEquals(position, other.store().applied());
       assertEquals("a=2", other.all());
       assertEquals("a=1", other.allAt(2));
-      assertEquals("replaced 3 -1", other.heard.notes.getLast());
+      assertEquals("replaced 3 -1", other.received.notes.getLast());
       assertFalse(Files.exists(copy()));
       other.put("b", "1");
       other.reopen();

@@ -21,13 +21,13 @@ import java.util.Optional;
 final class StoreDriver implements AutoCloseable {
   static final StoreSettings SMALL = new StoreSettings(8L << 20, 4L << 20, 16L << 10, 4L << 20);
 
-  final RecordingListener heard = new RecordingListener();
+  final RecordingListener received = new RecordingListener();
   private final Path directory;
   private Store store;
 
   StoreDriver(Path directory) throws IOException {
     this.directory = directory;
-    this.store = Store.open(directory, SMALL, heard);
+    this.store = Store.open(directory, SMALL, received);
   }
 
   Store store() {
@@ -36,7 +36,7 @@ final class StoreDriver implements AutoCloseable {
 
   void reopen() throws IOException {
     store.close();
-    store = Store.open(directory, SMALL, heard);
+    store = Store.open(directory, SMALL, received);
   }
 
   List<Reply> entry(Command... commands) {
@@ -67,6 +67,10 @@ final class StoreDriver implements AutoCloseable {
 
   static Command.Txn doing(Operation... operations) {
     return new Command.Txn(List.of(), List.of(operations), List.of());
+  }
+
+  static Operation txnPut(String key, String value) {
+    return new Operation.Put(new Command.Put(Bytes.utf8(key), Bytes.utf8(value), 0, false, false, false));
   }
 
   static Operation.Nested nested(Operation... operations) {

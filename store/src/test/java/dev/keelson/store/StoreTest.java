@@ -4,6 +4,7 @@ import static dev.keelson.store.StoreDriver.deleting;
 import static dev.keelson.store.StoreDriver.doing;
 import static dev.keelson.store.StoreDriver.one;
 import static dev.keelson.store.StoreDriver.range;
+import static dev.keelson.store.StoreDriver.txnPut;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,7 +12,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.LogPosition;
-import dev.keelson.store.command.Operation;
 import dev.keelson.store.command.RangeQuery;
 import dev.keelson.store.command.Refusal;
 import dev.keelson.store.command.Reply;
@@ -114,7 +114,7 @@ class StoreTest {
   @Test
   void a_transaction_reads_its_own_writes() {
     driver.put("a", "1");
-    var reply = (Reply.Txn) driver.run(doing(Operation.put("b", "2"),
+    var reply = (Reply.Txn) driver.run(doing(txnPut("b", "2"),
         StoreDriver.reading(RangeQuery.all(KeyRange.ALL)), StoreDriver.delete(one("a"))));
     var read = (Reply.Range) reply.replies().get(1);
     assertEquals("a=1 b=2", StoreDriver.show(read.result()));

@@ -38,7 +38,7 @@ class TreeModelTest {
     private final RandomTreeCommands chance;
     private final TreeModel model = new TreeModel();
     private final List<List<Submission>> log = new ArrayList<>();
-    private final List<TreeEvent> told = new ArrayList<>();
+    private final List<TreeEvent> reported = new ArrayList<>();
     private final Path directory;
     private int generation;
     private Store store;
@@ -73,10 +73,10 @@ class TreeModelTest {
         submissions.add(new Submission(new Command.Tree(command), true));
         expected.add(new Reply.Tree(1, model.apply(command)));
       }
-      told.clear();
+      reported.clear();
       log.add(List.copyOf(submissions));
       assertEquals(expected, store.apply(new LogPosition(1, log.size() - 1), submissions), submissions::toString);
-      assertEquals(model.events().subList(known, model.events().size()), told);
+      assertEquals(model.events().subList(known, model.events().size()), reported);
     }
 
     private void checkGet() {
@@ -142,9 +142,9 @@ class TreeModelTest {
     }
 
     private CommitListener listener() {
-      var heard = new RecordingListener();
-      heard.treeListener = changes -> changes.stream().map(TreeChange::event).forEach(told::add);
-      return heard;
+      var received = new RecordingListener();
+      received.treeListener = changes -> changes.stream().map(TreeChange::event).forEach(reported::add);
+      return received;
     }
 
     private Path here() {

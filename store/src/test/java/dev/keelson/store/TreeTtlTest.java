@@ -161,9 +161,9 @@ class TreeTtlTest {
     var replies = tree.replies(tree.setting("/a", 7), tree.setting("/b", 3), tree.setting("/c", 5));
     assertEquals(3, replies.size());
     assertEquals(OptionalLong.of(TreeDriver.EPOCH + 3 * TreeDriver.SECOND),
-        tree.driver.heard.firstExpirations.getLast());
+        tree.driver.received.firstExpirations.getLast());
     tree.set("/d", "1");
-    assertTrue(tree.driver.heard.firstExpirations.getLast().isEmpty());
+    assertTrue(tree.driver.received.firstExpirations.getLast().isEmpty());
   }
 
   private List<String> history(long from) {

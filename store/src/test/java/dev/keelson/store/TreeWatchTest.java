@@ -23,15 +23,14 @@ import org.junit.jupiter.api.io.TempDir;
 class TreeWatchTest {
   @TempDir Path directory;
   private final SimulatedLoop loop = new SimulatedLoop();
-  private final TreeHub hub = new TreeHub(loop);
+  private TreeHub hub;
   private TreeDriver tree;
 
   @BeforeEach
   void open() throws IOException {
     tree = new TreeDriver(directory);
-    tree.driver.heard.treeListener = hub::changed;
-    hub.start(tree.tree());
-    loop.runAll();
+    hub = new TreeHub(loop, tree.tree());
+    tree.driver.received.treeListener = hub::changed;
   }
 
   @AfterEach
@@ -54,7 +53,7 @@ class TreeWatchTest {
   }
 
   @Test
-  void every_action_is_told() {
+  void every_action_is_reported() {
     var watch = stream("/foo");
     tree.create("/foo", "1");
     tree.update("/foo", "2");
@@ -114,7 +113,7 @@ class TreeWatchTest {
   }
 
   @Test
-  void what_is_hidden_below_the_watched_path_is_not_told() {
+  void what_is_hidden_below_the_watched_path_is_not_reported() {
     var above = streamAll("/");
     var inside = streamAll("/_secret");
     var exact = stream("/_secret/key");
@@ -127,7 +126,7 @@ class TreeWatchTest {
   }
 
   @Test
-  void a_refresh_is_never_told() {
+  void a_refresh_is_never_reported() {
     tree.set("/foo", "1", 5);
     var watch = stream("/foo");
     tree.refresh("/foo", 10);
@@ -203,7 +202,7 @@ class TreeWatchTest {
   void the_history_survives_a_restart() throws IOException {
     tree.set("/foo", "1");
     tree.driver.reopen();
-    hub.start(tree.tree());
+    hub = new TreeHub(loop, tree.tree());
     assertEquals(List.of("set /foo=1 1/1", "end"), watchFrom("/foo", 1).taken());
   }
 
@@ -257,10 +256,10 @@ class TreeWatchTest {
   void who_misses_changes_that_are_in_the_history_hears_of_them_later() {
     tree.set("/dir/key", "0");
     var watch = stream("/dir/key");
-    tree.driver.heard.treeListener = _ -> {};
+    tree.driver.received.treeListener = _ -> {};
     tree.set("/dir/key", "1");
     tree.deleteAll("/dir");
-    tree.driver.heard.treeListener = hub::changed;
+    tree.driver.received.treeListener = hub::changed;
     tree.set("/dir/key", "2");
     hub.jumped();
     assertEquals(List.of("set /dir/key=1 2/2 < /dir/key=0 1/1", "delete /dir/ 3/1 < /dir/ 1/1", "set /dir/key=2 4/4"),
@@ -270,7 +269,7 @@ class TreeWatchTest {
   @Test
   void who_misses_more_than_the_history_has_is_given_up() {
     var watch = stream("/foo");
-    tree.driver.heard.treeListener = _ -> {};
+    tree.driver.received.treeListener = _ -> {};
     for (int i = 0; i < 1_001; i++) {
       tree.set("/bar", "v");
     }

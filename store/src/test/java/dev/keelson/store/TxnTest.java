@@ -7,6 +7,7 @@ import static dev.keelson.store.StoreDriver.one;
 import static dev.keelson.store.StoreDriver.reading;
 import static dev.keelson.store.StoreDriver.refusal;
 import static dev.keelson.store.StoreDriver.show;
+import static dev.keelson.store.StoreDriver.txnPut;
 import static dev.keelson.store.StoreDriver.versionIs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -46,8 +47,8 @@ class TxnTest {
 
   @Test
   void the_branch_follows_the_compares() {
-    var txn = new Command.Txn(List.of(versionIs("a", 1)), List.of(Operation.put("yes", "")),
-        List.of(Operation.put("no", "")));
+    var txn = new Command.Txn(List.of(versionIs("a", 1)), List.of(txnPut("yes", "")),
+        List.of(txnPut("no", "")));
     assertTrue(((Reply.Txn) driver.run(txn)).succeeded());
     driver.put("a", "2");
     assertFalse(((Reply.Txn) driver.run(txn)).succeeded());
@@ -73,7 +74,7 @@ class TxnTest {
   @Test
   void replies_say_the_old_revision_before_the_first_write_and_the_new_one_after() {
     var all = reading(RangeQuery.all(KeyRange.ALL));
-    var reply = (Reply.Txn) driver.run(doing(all, delete(one("x")), Operation.put("b", "2"), all, delete(one("x"))));
+    var reply = (Reply.Txn) driver.run(doing(all, delete(one("x")), txnPut("b", "2"), all, delete(one("x"))));
     assertEquals(List.of(2L, 2L, 3L, 3L, 3L), reply.replies().stream().map(Reply::revision).toList());
     assertEquals(3, reply.revision());
   }
@@ -87,20 +88,20 @@ class TxnTest {
   @Test
   void the_whole_way_is_decided_before_the_first_step() {
     var nested = new Operation.Nested(new Command.Txn(List.of(versionIs("b", 0)),
-        List.of(Operation.put("saw-no-b", "")), List.of(Operation.put("saw-b", ""))));
-    driver.run(doing(Operation.put("b", ""), nested));
+        List.of(txnPut("saw-no-b", "")), List.of(txnPut("saw-b", ""))));
+    driver.run(doing(txnPut("b", ""), nested));
     assertEquals("a=1 b= saw-no-b=", driver.all());
   }
 
   @Test
   void one_key_may_change_several_times_in_one_revision() {
-    driver.run(doing(nested(delete(one("a"))), nested(Operation.put("a", "2")), nested(Operation.put("a", "3"))));
+    driver.run(doing(nested(delete(one("a"))), nested(txnPut("a", "2")), nested(txnPut("a", "3"))));
     var kv = driver.read(RangeQuery.all(one("a"))).kvs().getFirst();
     assertEquals(3, kv.createRevision());
     assertEquals(2, kv.version());
     assertEquals("a=1", driver.allAt(2));
     assertEquals("a=3", driver.allAt(3));
-    var events = driver.heard.commits.getLast().events();
+    var events = driver.received.commits.getLast().events();
     assertEquals(List.of(Event.Kind.DELETE, Event.Kind.PUT, Event.Kind.PUT),
         events.stream().map(Event::kind).toList());
     assertEquals(List.of(true, false, false), events.stream().map(event -> event.previous().isPresent()).toList());
@@ -111,14 +112,14 @@ class TxnTest {
 
   @Test
   void a_refused_transaction_changes_nothing() {
-    var reply = driver.run(doing(Operation.put("b", "2"), new Operation.Put(StoreDriver.putting("c", "3", 77))));
+    var reply = driver.run(doing(txnPut("b", "2"), new Operation.Put(StoreDriver.putting("c", "3", 77))));
     assertEquals(new Refusal.LeaseNotFound(77), refusal(reply));
     assertEquals("a=1", driver.all());
   }
 
   @Test
   void only_the_taken_branch_is_checked() {
-    var txn = new Command.Txn(List.of(), List.of(Operation.put("b", "2")),
+    var txn = new Command.Txn(List.of(), List.of(txnPut("b", "2")),
         List.of(new Operation.Put(StoreDriver.putting("c", "3", 77))));
     assertTrue(driver.run(txn) instanceof Reply.Txn);
   }
@@ -133,7 +134,7 @@ class TxnTest {
   @Test
   void an_older_revision_is_read_without_own_writes() {
     driver.put("a", "2");
-    var reply = (Reply.Txn) driver.run(doing(Operation.put("a", "3"),
+    var reply = (Reply.Txn) driver.run(doing(txnPut("a", "3"),
         reading(RangeQuery.all(KeyRange.ALL).at(2)), reading(RangeQuery.all(KeyRange.ALL).at(3))));
     assertEquals("a=1", show(((Reply.Range) reply.replies().get(1)).result()));
     assertEquals("a=2", show(((Reply.Range) reply.replies().get(2)).result()));
@@ -142,7 +143,7 @@ class TxnTest {
   @Test
   void a_revision_that_an_earlier_command_of_the_entry_made_can_be_read() {
     var replies = driver.entry(StoreDriver.putting("a", "2", 0), StoreDriver.deleting(KeyRange.ALL),
-        doing(Operation.put("b", ""), reading(RangeQuery.all(KeyRange.ALL).at(3))));
+        doing(txnPut("b", ""), reading(RangeQuery.all(KeyRange.ALL).at(3))));
     assertEquals("a=2", show(((Reply.Range) ((Reply.Txn) replies.get(2)).replies().get(1)).result()));
   }
 
@@ -183,7 +184,7 @@ class TxnTest {
       assertEquals(new Refusal.AnswerTooLong(false), StoreDriver.refusal(view.readOnlyTxn(StoreDriver.doing(all))));
     }
     assertEquals(new Refusal.AnswerTooLong(true),
-        StoreDriver.refusal(driver.run(StoreDriver.doing(Operation.put("new", "1"), all))));
+        StoreDriver.refusal(driver.run(StoreDriver.doing(txnPut("new", "1"), all))));
     assertEquals(1, driver.read(RangeQuery.all(StoreDriver.one("new"))).count());
     assertEquals(new Refusal.AnswerTooLong(true),
         StoreDriver.refusal(driver.run(StoreDriver.deleting(StoreDriver.range("k", "l")))));

@@ -2,11 +2,15 @@ package dev.keelson.api.etcd;
 
 import dev.keelson.raft.LeadershipListener;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Passes changes of leadership on to several listeners, one after the other. */
-record LeadershipListeners(List<LeadershipListener> listeners) implements LeadershipListener {
-  LeadershipListeners {
-    listeners = List.copyOf(listeners);
+final class LeadershipListeners implements LeadershipListener {
+  private final List<LeadershipListener> listeners = new CopyOnWriteArrayList<>();
+
+  /** Before the replica is started. */
+  void add(LeadershipListener listener) {
+    listeners.add(listener);
   }
 
   @Override

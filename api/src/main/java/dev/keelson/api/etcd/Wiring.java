@@ -14,6 +14,7 @@ import dev.keelson.api.etcd.call.TimedApplier;
 import dev.keelson.api.etcd.cluster.LearnerQueries;
 import dev.keelson.api.etcd.cluster.MemberChanges;
 import dev.keelson.api.etcd.cluster.MembershipUpdates;
+import dev.keelson.api.etcd.cluster.QueryRouter;
 import dev.keelson.api.etcd.compaction.AutoCompactor;
 import dev.keelson.api.etcd.config.MemberSettings;
 import dev.keelson.api.etcd.config.Retention;
@@ -47,16 +48,17 @@ import dev.keelson.raft.Replica;
 import dev.keelson.raft.ReplicaDependencies;
 import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.ratis.RatisReplica;
+import dev.keelson.store.CommitListeners;
 import dev.keelson.store.Store;
 import dev.keelson.store.StoreSettings;
 import dev.keelson.store.View;
 import dev.keelson.store.loop.Loop;
 import dev.keelson.store.loop.SystemTime;
 import dev.keelson.store.loop.ThreadLoop;
-import dev.keelson.store.model.Lease;
 import dev.keelson.store.model.Member;
 import dev.keelson.store.v2.watch.TreeHub;
 import dev.keelson.store.watch.WatchHub;
+import dev.keelson.store.watch.WatchOrigin;
 import dev.keelson.store.watch.WatchSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,7 +72,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** Creates and connects a member's parts: store → watch hub → replica → services → HTTP server. */
+/** Creates and connects a member's parts: store → replica → their listeners → services → HTTP server. */
 final class Wiring {
   private static final long PUBLISH_PAUSE_MILLIS = 100;
 
@@ -100,58 +102,73 @@ final class Wiring {
 
   Server start() throws IOException {
     Readers readers = parts.add(new Readers("reader", Limits.READER_THREADS));
+    Replicated replicated = replicate(readers);
+    begin(replicated);
+    return serve(replicated, readers);
+  }
+
+  /** The store, the replica that applies entries to it, and all that listens to one of them. */
+  private record Replicated(Store store, RatisReplica replica, TimedApplier applier, WatchHub hub, TreeHub treeHub,
+      LeaseKeeper keeper, MembershipUpdates members, Accounts accounts, AuthTree authTree, LeaderTracker leader) {}
+
+  /** Nothing is applied, and nobody is notified, before {@link #begin}. */
+  private Replicated replicate(Readers readers) throws IOException {
     Readers history = parts.add(new Readers("history", Limits.HISTORY_THREADS));
-    WatchHub hub = watchHub(history);
-    LeaseSettings leases = leases();
-    Loop expiry = loop("expiry");
-    var keeper = new LeaseKeeper(expiry, time, leases, work);
-    TreeHub treeHub = parts.add(new TreeHub(loop("tree")));
-    var sweeper = new TtlSweeper(expiry, time, time);
-    var memberNews = new MembershipUpdates(identity.memberId());
-    var accounts = new Accounts();
-    var authTree = new AuthTree();
-    var listeners = new TreeListeners(treeHub, sweeper);
-    var fan = new CommitListeners(List.of(hub, keeper, listeners, memberNews, accounts, authTree));
-    Store store = parts.add(Store.open(directory.store(), StoreSettings.DEFAULT, fan));
-    begin(hub, store);
-    accounts.start(store);
-    authTree.start(store.tree());
-    treeHub.start(store.tree());
+    var commits = new CommitListeners();
+    var leadership = new LeadershipListeners();
+    var queries = new QueryRouter();
+    Store store = parts.add(Store.open(directory.store(), StoreSettings.DEFAULT, commits));
     var applier = new TimedApplier(store, time, work);
-    var sight = new LeaderTracker(time, time);
-    var leadership = new LeadershipListeners(List.of(keeper, sweeper, sight, exitCauses));
-    var queries = new LearnerQueries(keeper);
-    var dependencies = new ReplicaDependencies(
-        applier, queries, leadership, exitCauses, peerPages(store, readers), secure.peers().map(tls -> tls));
-    Replica replica = parts.add(replica(store, dependencies));
-    queries.start(replica);
-    strikeOthers(store, replica);
-    memberNews.start(store, replica);
-    sweeper.start(store.tree(), replica, requestTimeout());
-    takeOver(store, replica);
-    keeper.start(() -> leases(store), replica);
-    Backend backend = backend(store, replica, readers);
+    RatisReplica replica = replica(store, new ReplicaDependencies(
+        applier, queries, leadership, exitCauses, peerPages(store, readers), secure.peers().map(tls -> tls)));
+
+    Loop expiry = loop("expiry");
+    var all = new Replicated(store, replica, applier, watchHub(store, history),
+        parts.add(new TreeHub(loop("tree"), store.tree())),
+        new LeaseKeeper(expiry, time, leases(), store, replica, work),
+        new MembershipUpdates(identity.memberId(), store, replica), new Accounts(store), new AuthTree(store.tree()),
+        new LeaderTracker(time, time));
+    var sweeper = new TtlSweeper(expiry, time, time, store.tree(), replica, requestTimeout());
+    List.of(all.hub, all.keeper, new TreeListeners(all.treeHub, sweeper), all.members, all.accounts, all.authTree)
+        .forEach(commits::add);
+    List.of(all.keeper, sweeper, all.leader, exitCauses).forEach(leadership::add);
+    queries.add(LeaseKeeper.KINDS, all.keeper);
+    queries.add(LearnerQueries.KINDS, new LearnerQueries(replica));
+    return all;
+  }
+
+  private void begin(Replicated all) throws IOException {
+    all.replica.start();
+    parts.add(all.replica);
+    strikeOthers(all.store, all.replica);
+    all.members.start();
+    takeOver(all.store, all.replica);
+    all.keeper.start();
+  }
+
+  private Server serve(Replicated all, Readers readers) throws IOException {
+    Backend backend = backend(all.store, all.replica, readers);
     var changes = new MemberChanges(
         backend, settings.features().strictReconfiguration(), settings.features().learnersMax(), time,
         requestTimeout());
-    Auth auth = parts.add(Auth.open(settings.auth(), accounts, backend, time));
-    var callChecks = new CallChecks(auth, memberNews::isLearner);
-    var services = new Services(settings, backend, changes, new Services.Followers(hub, keeper), callChecks,
-        directory.path(), loop("upkeep"));
-    Operations operations = operations(backend, applier, hub, services);
+    Auth auth = parts.add(Auth.open(settings.auth(), all.accounts, backend, time));
+    var callChecks = new CallChecks(auth, all.members::isLearner);
+    var services = new Services(settings, backend, changes, new Services.Followers(all.hub, all.keeper),
+        callChecks, directory.path(), loop("upkeep"));
+    Operations operations = operations(backend, all.applier, all.hub, services);
     var ports = new Listeners(settings.client(), secure.clients(), operations, readers, parts);
     ports.forMetrics();
-    HttpHandler v2 = v2(backend, changes, treeHub, sight, authTree, auth);
+    HttpHandler v2 = v2(backend, changes, all.treeHub, all.leader, all.authTree, auth);
     HttpServer server = ports.forClients(services.all(), apis(services, operations, readers, v2));
     parts.add(services).start();
-    startCompaction(store, replica);
-    return new Server(server, services.local(), publish(replica));
+    startCompaction(all.store, all.replica);
+    return new Server(server, services.local(), publish(all.replica));
   }
 
-  private WatchHub watchHub(Readers history) {
+  private WatchHub watchHub(Store store, Readers history) {
     var watchSettings = new WatchSettings(
         settings.features().watchProgressInterval(), WatchSettings.DEFAULT.ringBytes());
-    return parts.add(new WatchHub(loop("watch"), history, random.split(), watchSettings));
+    return parts.add(new WatchHub(loop("watch"), WatchOrigin.of(store), history, random.split(), watchSettings));
   }
 
   /** A member that starts alone leaves the others for good. */
@@ -195,14 +212,14 @@ final class Wiring {
   }
 
   private HttpHandler v2(
-      Backend backend, MemberChanges changes, TreeHub hub, LeaderTracker sight, AuthTree authTree, Auth auth) {
+      Backend backend, MemberChanges changes, TreeHub hub, LeaderTracker leader, AuthTree authTree, Auth auth) {
     if (!settings.features().v2()) {
       return Texts::notFound;
     }
     Replica replica = backend.replica();
     var tree = new TreeService(backend.store().tree(), hub, replica, backend.reads(), requestTimeout(), time);
     var stats = new StatsPages(
-        settings.member().name(), identity.memberId(), startedUnix, replica, sight, tree::stats);
+        settings.member().name(), identity.memberId(), startedUnix, replica, leader, tree::stats);
     return new V2Api(backend, changes, tree, stats.pages(), authTree, auth);
   }
 
@@ -214,28 +231,12 @@ final class Wiring {
     return parts.add(ThreadLoop.start(name, time, cause -> exitCauses.fault("the loop " + name + " broke", cause)));
   }
 
-  private static void begin(WatchHub hub, Store store) {
-    try (View view = store.view()) {
-      hub.start((from, wanted, previous, bytesMax) -> {
-        try (View now = store.view()) {
-          return now.history(from, wanted, previous, bytesMax);
-        }
-      }, view.revision(), view.compactedTo());
-    }
-  }
-
   private LeaseSettings leases() {
     return new LeaseSettings(
         settings.member().timing().electionTimeout(), requestTimeout(), settings.features().leaseCheckpoints());
   }
 
-  private static List<Lease> leases(Store store) {
-    try (View view = store.view()) {
-      return view.leases();
-    }
-  }
-
-  private Replica replica(Store store, ReplicaDependencies dependencies) throws IOException {
+  private RatisReplica replica(Store store, ReplicaDependencies dependencies) throws IOException {
     MemberSettings member = settings.member();
     Path log = member.logDirectory().isEmpty() ? directory.log() : Path.of(member.logDirectory());
     var replicaSettings = new ReplicaSettings(
@@ -254,7 +255,7 @@ final class Wiring {
     if (begin == ReplicaSettings.Start.ALONE) {
       directory.setLeavingOthers(true);
     }
-    return RatisReplica.start(replicaSettings, dependencies, time, random.split());
+    return RatisReplica.open(replicaSettings, dependencies, time, random.split());
   }
 
   /** The store knows the members once they are in the log; before that the identity does. */

@@ -252,15 +252,15 @@ class AccessTest {
   @ParameterizedTest
   @CsvSource({"-, false", "ann, false", "rita, true", "root, true"})
   void a_socket_is_no_other_way_in(String user, boolean allowed) throws Exception {
-    var heard = new FirstMessage();
+    var received = new FirstMessage();
     var sockets = HTTP.newWebSocketBuilder();
     if (!user.equals("-")) {
       sockets.subprotocols("Bearer", token(user));
     }
-    var socket = sockets.buildAsync(URI.create(url.replaceFirst("http", "ws") + "/v3/watch"), heard)
+    var socket = sockets.buildAsync(URI.create(url.replaceFirst("http", "ws") + "/v3/watch"), received)
         .get(60, TimeUnit.SECONDS);
     socket.sendText("{\"create_request\":{\"key\":\"YQ==\"}}", true).get(60, TimeUnit.SECONDS);
-    var answer = heard.get();
+    var answer = received.get();
     assertEquals(allowed, isPast(answer), answer);
     assertTrue(!allowed || answer.contains("\"created\":true"), answer);
     socket.abort();

@@ -8,26 +8,26 @@ import org.jspecify.annotations.Nullable;
 
 /** What a client hears first by a WebSocket: a message, or why there is none. */
 final class FirstMessage implements WebSocket.Listener {
-  private final CompletableFuture<String> heard = new CompletableFuture<>();
+  private final CompletableFuture<String> received = new CompletableFuture<>();
 
   String get() throws Exception {
-    return heard.get(60, TimeUnit.SECONDS);
+    return received.get(60, TimeUnit.SECONDS);
   }
 
   @Override
   public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence text, boolean last) {
-    heard.complete(text.toString());
+    received.complete(text.toString());
     return null;
   }
 
   @Override
   public @Nullable CompletionStage<?> onClose(WebSocket from, int status, String reason) {
-    heard.complete("closed " + status + ": " + reason);
+    received.complete("closed " + status + ": " + reason);
     return null;
   }
 
   @Override
   public void onError(WebSocket from, Throwable error) {
-    heard.completeExceptionally(error);
+    received.completeExceptionally(error);
   }
 }

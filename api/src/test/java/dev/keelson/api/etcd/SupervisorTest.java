@@ -22,18 +22,18 @@ import org.junit.jupiter.api.io.TempDir;
 final class SupervisorTest {
   @Test
   void a_member_says_that_it_is_ready(@TempDir Path home) throws Exception {
-    var heard = new CompletableFuture<String>();
+    var received = new CompletableFuture<String>();
     try (var group = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory())) {
       var socket = home.resolve("notify").toFile();
       new Bootstrap().group(group).channel(EpollDomainDatagramChannel.class)
           .handler(new SimpleChannelInboundHandler<DomainDatagramPacket>() {
             @Override
             protected void channelRead0(ChannelHandlerContext context, DomainDatagramPacket packet) {
-              heard.complete(packet.content().toString(UTF_8));
+              received.complete(packet.content().toString(UTF_8));
             }
           }).bind(new DomainSocketAddress(socket)).sync();
       new Supervisor(Map.of("NOTIFY_SOCKET", socket.toString())).ready();
-      assertEquals("READY=1", heard.get(60, TimeUnit.SECONDS));
+      assertEquals("READY=1", received.get(60, TimeUnit.SECONDS));
     }
   }
 }

@@ -21,20 +21,22 @@ public final class Leadership {
   private final Loop loop;
   private final Time time;
   private final Supplier<MemberRole> truth;
+  private final LongPredicate connected;
   private final LeadershipListener listener;
   private final Duration electionTimeout;
   private final List<Consumer<MemberRole>> parts = new ArrayList<>();
   private final AtomicLong changes = new AtomicLong();
-  private LongPredicate connected = _ -> true;
   private MemberRole memberRole = new MemberRole.Leaderless(0);
   private long leaderAnnounced;
   private long leaderKnownSinceNanos;
 
-  public Leadership(
-      Loop loop, Time time, Supplier<MemberRole> truth, LeadershipListener listener, Duration electionTimeout) {
+  /** @param connected whether a member can be reached */
+  public Leadership(Loop loop, Time time, Supplier<MemberRole> truth, LongPredicate connected,
+      LeadershipListener listener, Duration electionTimeout) {
     this.loop = loop;
     this.time = time;
     this.truth = truth;
+    this.connected = connected;
     this.listener = listener;
     this.electionTimeout = electionTimeout;
     this.leaderKnownSinceNanos = time.monotonicNanos();
@@ -46,11 +48,6 @@ public final class Leadership {
    */
   public void addListener(Consumer<MemberRole> observer) {
     parts.add(observer);
-  }
-
-  /** Before the first review: how to find out whether a member can be reached. */
-  public void connections(LongPredicate reachable) {
-    connected = reachable;
   }
 
   public MemberRole memberRole() {

@@ -7,21 +7,20 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /** Changes of the group that this member leads, carried out by Ratis. */
-record OwnGroup(Supplier<RatisNode> node, Appenders appenders, Duration electionTimeout)
+record OwnGroup(RatisNode node, Appenders appenders, Duration electionTimeout)
     implements MembershipReconciler.Group {
   @Override
   public CompletableFuture<Void> configure(Configuration next) {
-    return node.get().configure(next);
+    return node.configure(next);
   }
 
   @Override
   public CompletableFuture<Void> handOver(Set<Long> voters) {
     OptionalLong heir = appenders.mostAdvanced(voters, electionTimeout);
     return heir.isPresent()
-        ? node.get().transferLeadership(heir.getAsLong(), electionTimeout)
+        ? node.transferLeadership(heir.getAsLong(), electionTimeout)
         : CompletableFuture.failedFuture(new IllegalStateException("no other member has answered lately"));
   }
 }

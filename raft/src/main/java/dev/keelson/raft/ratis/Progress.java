@@ -6,12 +6,12 @@ import dev.keelson.store.command.LogPosition;
 
 /** Records how far this member has applied the log, and notifies what waits for it. */
 final class Progress implements EntryApplier.Advance {
-  private final ReplicaParts replicaParts;
+  private final ReplicaParts parts;
   private final LogKeeper keeper;
   private long term; // the applying thread's
 
-  Progress(ReplicaParts replicaParts, LogKeeper keeper) {
-    this.replicaParts = replicaParts;
+  Progress(ReplicaParts parts, LogKeeper keeper) {
+    this.parts = parts;
     this.keeper = keeper;
   }
 
@@ -20,21 +20,21 @@ final class Progress implements EntryApplier.Advance {
     reached(at);
     if (at.term() > term) {
       term = at.term();
-      replicaParts.loop.post(() -> replicaParts.proposer.termApplied(at.term()));
+      parts.transport.loop.post(() -> parts.proposer.termApplied(at.term()));
     }
-    keeper.applied(entryBytes, replicaParts);
+    keeper.applied(entryBytes, parts);
   }
 
   /** A checkpoint took the place of everything up to here. Any thread. */
   void jumped(LogPosition to) {
     reached(to);
-    replicaParts.loop.post(replicaParts.proposer::stateReplaced);
+    parts.transport.loop.post(parts.proposer::stateReplaced);
   }
 
   private void reached(LogPosition at) {
-    if (replicaParts.applied.advance(at.index())) {
-      replicaParts.loop.post(replicaParts.reads::advanced);
+    if (parts.applied.advance(at.index())) {
+      parts.transport.loop.post(parts.reads::advanced);
     }
-    replicaParts.backlog.advanced();
+    parts.backlog.advanced();
   }
 }

@@ -47,7 +47,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.ProtoUtils;
 
-/** A running Ratis server with its one group. */
+/** A Ratis server with its one group. */
 final class RatisNode implements LeaderLog, AutoCloseable {
   /** The first half of the group's UUID, the second is the cluster id. */
   private static final long GROUP_MARK = 0x6b65_656c_736f_6e00L;
@@ -55,16 +55,22 @@ final class RatisNode implements LeaderLog, AutoCloseable {
   private final RaftServer server;
   private final RaftServer.Division division;
   private final LogMachine machine;
+  private final PeerRpc.Parts parts;
+  private final Path directory;
   private final ClientId client = ClientId.randomId();
   private final AtomicLong nextCall = new AtomicLong(1);
 
-  private RatisNode(RaftServer server, RaftServer.Division division, LogMachine machine) {
+  private RatisNode(
+      RaftServer server, RaftServer.Division division, LogMachine machine, PeerRpc.Parts parts, Path directory) {
     this.server = server;
     this.division = division;
     this.machine = machine;
+    this.parts = parts;
+    this.directory = directory;
   }
 
-  static RatisNode start(
+  /** It neither opens its log nor calls the machine before {@link #start}. */
+  static RatisNode create(
       ReplicaSettings settings, LogMachine machine, PeerRpc.Parts parts, LogFiles.Contents contents)
       throws IOException {
     ExitUtils.disableSystemExit(); // or a port taken in the last millisecond ends the process without a word
@@ -80,22 +86,34 @@ final class RatisNode implements LeaderLog, AutoCloseable {
         .setOption(RaftStorage.StartupOption.RECOVER)
         .build();
     try {
-      parts.peerListener().open(settings.listen());
+      return new RatisNode(server, server.getDivision(group), machine, parts, settings.directory());
+    } catch (IOException | RuntimeException refused) {
+      server.close();
+      throw doesNotStart(settings.directory(), refused);
+    }
+  }
+
+  /** Listens for other members, and opens the log. A server that fails to start is closed. */
+  void start() throws IOException {
+    try {
+      parts.peerListener().open(parts.listen());
     } catch (IOException taken) {
       server.close();
       throw taken;
     }
     try {
-      RaftServer.Division division = server.getDivision(group);
       parts.steps().takeOver(division);
       server.start();
       parts.appenders().lead(division);
-      return new RatisNode(server, division, machine);
     } catch (IOException | RuntimeException refused) {
       server.close();
       parts.peerListener().close();
-      throw new IOException("the log in %s does not start: %s".formatted(settings.directory(), refused), refused);
+      throw doesNotStart(directory, refused);
     }
+  }
+
+  private static IOException doesNotStart(Path directory, Exception cause) {
+    return new IOException("the log in %s does not start: %s".formatted(directory, cause), cause);
   }
 
   /** Where Ratis keeps the log. */

@@ -1,7 +1,6 @@
 package dev.keelson.raft.ratis;
 
 import dev.keelson.raft.AppendFigures;
-import dev.keelson.raft.FaultHandler;
 import dev.keelson.raft.PeerFigures;
 import dev.keelson.raft.RaftStatus;
 import dev.keelson.raft.Replica;
@@ -10,21 +9,13 @@ import dev.keelson.raft.ReplicaFigures;
 import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.raft.ReplicationException.Kind;
-import dev.keelson.raft.apply.ApplierGate;
-import dev.keelson.raft.apply.EntryApplier;
 import dev.keelson.raft.checkpoint.CheckpointSender;
 import dev.keelson.raft.checkpoint.LogKeeper;
-import dev.keelson.raft.checkpoint.Staging;
-import dev.keelson.raft.disk.LogFiles;
-import dev.keelson.raft.disk.MemberDirectory;
 import dev.keelson.raft.proposal.Limits;
-import dev.keelson.raft.ratis.rpc.FollowerSteps;
-import dev.keelson.raft.ratis.rpc.OldCopyCheck;
-import dev.keelson.raft.ratis.rpc.PeerRpc;
+import dev.keelson.raft.wire.Method;
 import dev.keelson.raft.wire.PeerListener;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.CommandCodec;
-import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.loop.Time;
 import dev.keelson.store.model.Member;
@@ -53,31 +44,37 @@ public final class RatisReplica implements Replica {
   /** Of the two seconds that a stop may take. */
   private static final Duration HAND_OVER_MAX = Duration.ofMillis(800);
 
+  private final ReplicaSettings settings;
+  private final LocalState state;
   private final ReplicaParts parts;
+  private final Transport transport;
   private final RatisNode node;
+  private final ReplicaTicker ticker;
   private final LogKeeper keeper;
   private final CheckpointSender sender;
-  private final int requestBytesMax;
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  private RatisReplica(
-      ReplicaParts parts, RatisNode node, LogKeeper keeper, CheckpointSender sender, int requestBytesMax) {
+  private RatisReplica(ReplicaSettings settings, LocalState state, ReplicaParts parts, ReplicaTicker ticker,
+      LogKeeper keeper, CheckpointSender sender) {
+    this.settings = settings;
+    this.state = state;
     this.parts = parts;
-    this.node = node;
+    this.transport = parts.transport;
+    this.node = parts.node;
+    this.ticker = ticker;
     this.keeper = keeper;
     this.sender = sender;
-    this.requestBytesMax = requestBytesMax;
   }
 
   /**
-   * Starts this member. Returns when it listens and knows its log; a leader is found later.
+   * Checks what this member has on disk, and builds its parts. They do nothing before {@link #start}.
    *
-   * @throws IOException when an address cannot be listened on, or the directory is not this member's, or is broken
+   * @throws IOException when the directory is not this member's, or is broken
    */
-  public static RatisReplica start(
+  public static RatisReplica open(
       ReplicaSettings settings, ReplicaDependencies dependencies, Time time, RandomGenerator random)
       throws IOException {
-    return start(settings, dependencies, time, random, PeerListener.Admission.ALL);
+    return open(settings, dependencies, time, random, PeerListener.Admission.ALL);
   }
 
   /**
@@ -85,53 +82,46 @@ public final class RatisReplica implements Replica {
    *
    * @param admission which members may connect
    */
-  static RatisReplica start(
-      ReplicaSettings settings, ReplicaDependencies dependencies, Time time, RandomGenerator random,
+  static RatisReplica open(
+      ReplicaSettings settings, ReplicaDependencies given, Time time, RandomGenerator random,
       PeerListener.Admission admission) throws IOException {
-    ApplierGate gate = new ApplierGate(dependencies.applier());
-    LogPosition applied = gate.applied();
-    LogFiles files = RatisNode.files(settings);
-    boolean alone = settings.start() == ReplicaSettings.Start.ALONE;
-    if (!alone) {
-      files.requireFor(applied);
-    }
-    MemberDirectory.claim(settings);
-    LogFiles.Contents contents = files.recover(applied);
-    if (alone) {
-      SoleVoter.impose(settings, applied, contents.next());
-    }
-    boolean begins = !files.exists();
-    Staging staging = new Staging(settings.checkpoints());
-    staging.sweep(settings.directory());
-    ReplicaParts parts = new ReplicaParts(settings, dependencies, time, random, files, contents);
-    FaultHandler faults = dependencies.faults().once();
-    parts.applied.advance(applied.index());
-    LogKeeper keeper = new LogKeeper(gate, parts.links, staging, settings.snapshotEntries(), faults);
-    CheckpointSender sender = new CheckpointSender(dependencies.applier(), staging);
-    Progress progress = new Progress(parts, keeper);
-    EntryApplier applier = new EntryApplier(gate, parts.book, settings.memberId(), progress);
-    LogMachine machine = new LogMachine(applier, applied, faults, new MachineEvents(parts, keeper, progress), files);
-    PeerListener peerListener = new PeerListener(parts.loop, settings.clusterId(), settings.memberId(),
-        RatisProperties.MESSAGE_BYTES_MAX, parts.admission(settings.start(), admission), parts.links.traffic());
-    peerListener.show(dependencies.pages());
-    dependencies.tls().ifPresent(peerListener::secure);
-    parts.serve(peerListener, sender::send);
+    ReplicaDependencies dependencies = given.withFirstFaultOnly();
+    LocalState state = LocalState.recover(settings, dependencies.applier());
+    Transport transport = new Transport(settings, dependencies, time, admission,
+        () -> state.contents().next() == 0 && dependencies.applier().applied().index() < 0);
+    LogKeeper keeper = new LogKeeper(
+        state.gate(), transport.links, state.staging(), settings.snapshotEntries(), dependencies.faults());
     try {
-      RatisNode node = RatisNode.start(
-          settings, machine, new PeerRpc.Parts(
-              parts.links, peerListener, settings.listen(), parts.appenders, new FollowerSteps(parts.loop),
-              parts.backlog, parts.blankMember, new OldCopyCheck(settings.memberId(), faults), files), contents);
-      if (begins) {
-        files.forceNames(); // the next start wants to find the log, also when a checkpoint was all that ever came
-      }
-      parts.start(node);
-      return new RatisReplica(parts, node, keeper, sender,
-          Math.min(settings.requestBytesMax(), Limits.COMMAND_BYTES_MAX));
+      ReplicaParts parts = new ReplicaParts(settings, dependencies, time, random, state, transport, keeper);
+      ReplicaTicker ticker = new ReplicaTicker(settings, dependencies, time, parts, state.contents());
+      CheckpointSender sender = new CheckpointSender(dependencies.applier(), state.staging());
+      transport.listener.onParts(Method.CHECKPOINT, sender::send);
+      return new RatisReplica(settings, state, parts, ticker, keeper, sender);
     } catch (IOException | RuntimeException refused) {
       keeper.close();
-      parts.close();
+      transport.close();
       throw refused;
     }
+  }
+
+  /**
+   * Returns when this member listens and knows its log; a leader is found later. If it fails, the replica is closed.
+   *
+   * @throws IOException when an address cannot be listened on, or the log cannot be opened
+   */
+  public void start() throws IOException {
+    try {
+      node.start();
+      if (state.begins()) {
+        state.files().forceNames(); // the next start wants to find the log, also when a checkpoint was all that came
+      }
+    } catch (IOException | RuntimeException refused) {
+      closed.set(true);
+      keeper.close();
+      transport.close();
+      throw refused;
+    }
+    ticker.start();
   }
 
   /** Where a member of that cluster has its log, below the directory that it was given for it. */
@@ -151,6 +141,7 @@ public final class RatisReplica implements Replica {
 
   private CompletableFuture<Reply> propose(Command command, Function<byte[], CompletableFuture<Reply>> proposing) {
     byte[] bytes = CommandCodec.encode(command);
+    int requestBytesMax = Math.min(settings.requestBytesMax(), Limits.COMMAND_BYTES_MAX);
     if (bytes.length > requestBytesMax + Limits.COMMAND_OVERHEAD_BYTES) {
       return failed(
           Kind.TOO_LARGE, "a command of %d bytes, at most %d may be".formatted(bytes.length, requestBytesMax));
@@ -190,18 +181,18 @@ public final class RatisReplica implements Replica {
 
   @Override
   public Map<Long, PeerFigures> peers() {
-    return parts.links.traffic().figures();
+    return transport.links.traffic().figures();
   }
 
   @Override
   public AppendFigures appends() {
-    return parts.traffic.figures();
+    return transport.traffic.figures();
   }
 
   @Override
   public void members(List<Member> members, Set<Long> removed) {
-    parts.loop.post(() -> {
-      if (parts.members(members, removed)) {
+    transport.loop.post(() -> {
+      if (ticker.members(members, removed)) {
         keeper.save(); // after a crash the log is applied only when others are reached, and the state says where
       }
     });
@@ -209,12 +200,12 @@ public final class RatisReplica implements Replica {
 
   @Override
   public OptionalLong matchIndex(long memberId) {
-    return status().leads() ? parts.appenders.matchIndex(memberId) : OptionalLong.empty();
+    return status().leads() ? transport.appenders.matchIndex(memberId) : OptionalLong.empty();
   }
 
   @Override
   public Optional<Duration> connectedFor(long memberId) {
-    return parts.links.connectedFor(memberId);
+    return transport.links.connectedFor(memberId);
   }
 
   @Override
@@ -240,21 +231,21 @@ public final class RatisReplica implements Replica {
       return;
     }
     handOver();
-    parts.stop();
+    ticker.stop();
     keeper.close();
     try {
       node.close();
     } catch (IOException late) {
       LOG.warn("the log did not close properly", late);
     }
-    parts.close();
+    transport.close();
   }
 
   private void handOver() {
     if (!status().leads()) {
       return;
     }
-    parts.appenders.mostAdvanced(node.configuration().voters(), parts.electionTimeout).ifPresent(member -> {
+    transport.appenders.mostAdvanced(node.configuration().voters(), settings.electionTimeout()).ifPresent(member -> {
       try {
         node.transferLeadership(member, HAND_OVER_MAX).get(HAND_OVER_MAX.toMillis(), TimeUnit.MILLISECONDS);
       } catch (ExecutionException | TimeoutException refused) {
@@ -271,22 +262,5 @@ public final class RatisReplica implements Replica {
 
   private static <T> CompletableFuture<T> failed(Kind kind, String message) {
     return CompletableFuture.failedFuture(new ReplicationException(kind, message));
-  }
-
-  private record MachineEvents(ReplicaParts parts, LogKeeper keeper, Progress progress) implements LogMachine.Events {
-    @Override
-    public void leadershipChanged() {
-      parts.loop.post(parts::review);
-    }
-
-    @Override
-    public void committed(long index) {
-      parts.appenders.committed(index);
-    }
-
-    @Override
-    public CompletableFuture<LogPosition> installCheckpoint(long leaderId) {
-      return keeper.install(leaderId, progress::jumped);
-    }
   }
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 final class PeerAddress {
   private final AtomicReference<List<URI>> urls;
-  private final AtomicInteger turn = new AtomicInteger();
+  private final AtomicInteger attempts = new AtomicInteger();
 
   PeerAddress(List<String> urls) {
     this.urls = new AtomicReference<>(parse(urls));
@@ -25,7 +25,8 @@ final class PeerAddress {
   /** The address for the next attempt, resolved only now; empty while it is unknown. */
   Optional<URI> next() {
     List<URI> now = urls.get();
-    return now.isEmpty() ? Optional.empty() : Optional.of(now.get(Math.floorMod(turn.getAndIncrement(), now.size())));
+    return now.isEmpty()
+        ? Optional.empty() : Optional.of(now.get(Math.floorMod(attempts.getAndIncrement(), now.size())));
   }
 
   private static List<URI> parse(List<String> urls) {

@@ -46,7 +46,7 @@ final class LogKeeperTransferTest {
 
   @TempDir private Path directory;
   private final ApplierGate gate = new ApplierGate(new Installed());
-  private Runnable told = () -> { };
+  private Runnable reported = () -> { };
 
   @Test
   void the_connection_ends_when_the_checkpoint_has_come() throws Exception {
@@ -92,7 +92,7 @@ final class LogKeeperTransferTest {
     var applier = new EntryApplier(
         gate, new ProposalBook(new SplittableRandom(1), new SystemTime()), SELF, (_, _) -> order.add("applied"));
     Thread applying = new Thread(() -> applier.skip(POSITION));
-    told = () -> {
+    reported = () -> {
       applying.start();
       while (applying.getState() != Thread.State.BLOCKED && order.isEmpty()) {
         Thread.onSpinWait();
@@ -139,7 +139,7 @@ final class LogKeeperTransferTest {
     NettyLoop loop = NettyLoop.start("transfer-test", _ -> { });
     try (ServerSocket leader = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         LogKeeper keeper = keeper(loop, leader.getLocalPort())) {
-      CompletableFuture<LogPosition> installed = keeper.install(LEADER, _ -> told.run());
+      CompletableFuture<LogPosition> installed = keeper.install(LEADER, _ -> reported.run());
       try (Socket follower = leader.accept()) {
         follower.setSoTimeout(60_000);
         say(follower, new Frame.Begin(POSITION));

@@ -33,7 +33,8 @@ final class LogWriterTest {
 
   private final TestLoop still = new TestLoop(new SystemTime());
   private final Leadership leadership = new Leadership(
-      still.loop(), new SystemTime(), () -> new MemberRole.Leading(TERM), NOBODY, Duration.ofSeconds(1));
+      still.loop(), new SystemTime(), () -> new MemberRole.Leading(TERM), _ -> true, NOBODY,
+      Duration.ofSeconds(1));
   private final ProposalBook book = new ProposalBook(new SplittableRandom(1), new SystemTime());
   private final Proposer own = new Proposer(still.loop(), new SystemTime(), book, leadership,
       (_, _) -> CompletableFuture.failedFuture(new IllegalStateException("a leader forwards nothing")), 1);

@@ -34,7 +34,7 @@ final class ProposerTest {
   private final TestLoop still = new TestLoop(new SystemTime());
   private final AtomicReference<MemberRole> truth = new AtomicReference<>(new MemberRole.Following(5, 2));
   private final Leadership leadership =
-      new Leadership(still.loop(), new SystemTime(), truth::get, NOBODY, Duration.ofSeconds(1));
+      new Leadership(still.loop(), new SystemTime(), truth::get, _ -> true, NOBODY, Duration.ofSeconds(1));
   private final ProposalBook book = new ProposalBook(new SplittableRandom(1), new SystemTime());
   private final List<Sent> sent = new CopyOnWriteArrayList<>();
   private final Proposer proposer =

@@ -110,8 +110,9 @@ final class TestCluster implements AutoCloseable {
         (what, cause) -> faults.add(new AssertionError(what, cause)),
         PeerPages.NONE,
         Optional.empty());
-    RatisReplica replica = RatisReplica.start(
+    RatisReplica replica = RatisReplica.open(
         settings(id, start), dependencies, new SystemTime(), new SplittableRandom(id * 1_000 + starts++), network);
+    replica.start();
     Running member = new Running(id, replica, applier);
     running.put(id, member);
     return member;

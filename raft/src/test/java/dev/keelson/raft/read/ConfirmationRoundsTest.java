@@ -33,7 +33,7 @@ final class ConfirmationRoundsTest {
   private final TestLoop still = new TestLoop(() -> 0); // so nothing is repeated
   private final AtomicReference<MemberRole> truth = new AtomicReference<>(new MemberRole.Leading(TERM));
   private final Leadership leadership =
-      new Leadership(still.loop(), new SystemTime(), truth::get, NOBODY, Duration.ofSeconds(1));
+      new Leadership(still.loop(), new SystemTime(), truth::get, _ -> true, NOBODY, Duration.ofSeconds(1));
   private final FakeHeartbeats heartbeats = new FakeHeartbeats();
   private final ConfirmationRounds confirmationRounds = new ConfirmationRounds(still.loop(), leadership, heartbeats);
 

@@ -94,9 +94,9 @@ class LinkTest {
 
   @Test
   void requests_are_heard_in_the_order_in_which_they_were_made() throws Exception {
-    List<Integer> heard = new ArrayList<>();
+    List<Integer> received = new ArrayList<>();
     server.on(Method.FORWARD, request -> {
-      heard.add(ByteBuffer.wrap(request).getInt());
+      received.add(ByteBuffer.wrap(request).getInt());
       return CompletableFuture.completedFuture(Payload.of(new byte[0]));
     });
     server.open(List.of(address));
@@ -109,7 +109,7 @@ class LinkTest {
     for (CompletableFuture<byte[]> call : calls) {
       call.get();
     }
-    assertEquals(made, heard);
+    assertEquals(made, received);
   }
 
   @Test
@@ -246,13 +246,13 @@ class LinkTest {
 
   @Test
   void a_member_that_was_removed_is_told_so() throws Exception {
-    CompletableFuture<Void> told = new CompletableFuture<>();
-    links.whenExpelled(() -> told.complete(null));
+    CompletableFuture<Void> reported = new CompletableFuture<>();
+    links.whenExpelled(() -> reported.complete(null));
     echo();
     ask("as a member").get();
     server.expel(Set.of(CALLER));
     failure(ask("as a stranger"));
-    told.get();
+    reported.get();
   }
 
   @Test

@@ -26,12 +26,6 @@ final class CommitDispatcher {
     this.catchUp = catchUp;
   }
 
-  void start(long revision, long compactedTo) {
-    ring.restart(revision + 1);
-    position.revision = revision;
-    position.compactedTo = compactedTo;
-  }
-
   void take() {
     for (Change change : queue.take()) {
       switch (change) {
@@ -49,6 +43,9 @@ final class CommitDispatcher {
 
   private void collect(Change.Committed committed) {
     Commit commit = committed.commit();
+    if (commit.revision() != position.revision + 1) {
+      throw new AssertionError("commit " + commit.revision() + " came after " + position.revision);
+    }
     keep(committed);
     position.revision = commit.revision();
     for (Event event : commit.events()) {

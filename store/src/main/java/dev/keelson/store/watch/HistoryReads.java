@@ -33,25 +33,20 @@ final class HistoryReads {
 
   private final Loop loop;
   private final Consumer<Runnable> hub;
+  private final HistorySource source;
   private final Executor executor;
   private final WatchCounters counters;
   private final Map<Wanted, Set<Watcher>> wanted = new LinkedHashMap<>();
   private final Queue<Wanted> queue = new ArrayDeque<>();
-  private HistorySource source = (from, _, _, _) -> {
-    throw new IllegalStateException("history from " + from + " was wanted before the hub was started");
-  };
   private int inFlight;
 
   /** {@code hub} runs a task on the loop, between turns. */
-  HistoryReads(Loop loop, Consumer<Runnable> hub, Executor executor, WatchCounters counters) {
+  HistoryReads(Loop loop, Consumer<Runnable> hub, HistorySource source, Executor executor, WatchCounters counters) {
     this.loop = loop;
     this.hub = hub;
+    this.source = source;
     this.executor = executor;
     this.counters = counters;
-  }
-
-  void start(HistorySource opened) {
-    source = opened;
   }
 
   /** Brings the page at {@code from} to {@code watcher}, unless it is on its way already. */
@@ -70,9 +65,8 @@ final class HistoryReads {
       Wanted next = queue.remove();
       inFlight++;
       counters.historyRead();
-      HistorySource from = source;
       try {
-        executor.execute(() -> read(from, next, reader));
+        executor.execute(() -> read(next, reader));
       } catch (RuntimeException full) {
         retryLater(next, reader);
         return;
@@ -81,10 +75,10 @@ final class HistoryReads {
   }
 
   /** On a reader thread. */
-  private void read(HistorySource from, Wanted next, Reader reader) {
+  private void read(Wanted next, Reader reader) {
     try {
       EventSelection want = next.group.want;
-      var page = from.read(next.from, want::accepts, want.previous(), Limits.BATCH_BYTES);
+      var page = source.read(next.from, want::accepts, want.previous(), Limits.BATCH_BYTES);
       hub.accept(() -> arrived(next, page, reader));
     } catch (RuntimeException transientFailure) {
       LOG.warn("cannot read history from revision {}; trying again in {}", next.from, Limits.HISTORY_RETRY,

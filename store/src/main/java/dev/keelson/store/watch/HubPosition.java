@@ -6,5 +6,10 @@ final class HubPosition {
   long revision;
 
   /** History below is gone; -1 before the first compaction. */
-  long compactedTo = -1;
+  long compactedTo;
+
+  HubPosition(long revision, long compactedTo) {
+    this.revision = revision;
+    this.compactedTo = compactedTo;
+  }
 }

@@ -18,7 +18,7 @@ public final class WatchHub implements CommitListener, AutoCloseable {
   private final WatchCounters counters = new WatchCounters(queue);
 
   // From here on: owned by the loop.
-  private final HubPosition position = new HubPosition();
+  private final HubPosition position;
   private final WatcherRegistry watcherRegistry;
   private final HistoryReads history;
   private final CatchUp catchUp;
@@ -31,26 +31,17 @@ public final class WatchHub implements CommitListener, AutoCloseable {
    * @param historyReaders runs reads of history, which block
    * @param random for the shape of a search tree and for the spreading of progress
    */
-  public WatchHub(Loop loop, Executor historyReaders, RandomGenerator random, WatchSettings settings) {
+  public WatchHub(
+      Loop loop, WatchOrigin origin, Executor historyReaders, RandomGenerator random, WatchSettings settings) {
     this.loop = loop;
+    this.position = new HubPosition(origin.revision(), origin.compactedTo());
     var ring = new CommitRing(settings.ringBytes());
+    ring.restart(origin.revision() + 1);
     this.watcherRegistry = new WatcherRegistry(new RangeIndex(random), new WatcherPlacement(counters), counters);
-    this.history = new HistoryReads(loop, this::afterTurn, historyReaders, counters);
+    this.history = new HistoryReads(loop, this::post, origin.history(), historyReaders, counters);
     this.catchUp = new CatchUp(position, ring, watcherRegistry, history);
     this.commitDispatcher = new CommitDispatcher(queue, position, ring, watcherRegistry, catchUp);
     this.progress = new ProgressNotifier(loop, settings.progressInterval(), random, position);
-  }
-
-  /**
-   * Sets the store's revision when it is opened. Must be called before the first change and the first watcher.
-   *
-   * @param compactedTo as {@link dev.keelson.store.View#compactedTo}
-   */
-  public void start(HistorySource source, long revision, long compactedTo) {
-    loop.post(() -> {
-      history.start(source);
-      commitDispatcher.start(revision, compactedTo);
-    });
   }
 
   @Override
@@ -59,22 +50,22 @@ public final class WatchHub implements CommitListener, AutoCloseable {
     for (Commit commit : commits) {
       first |= queue.offer(Change.Committed.of(commit));
     }
-    turnIf(first);
+    wakeIf(first);
   }
 
   @Override
   public void replaced(long revision, long compactedTo) {
-    turnIf(queue.offer(new Change.Jumped(revision, compactedTo)));
+    wakeIf(queue.offer(new Change.Jumped(revision, compactedTo)));
   }
 
   @Override
   public void compacted(long revision) {
-    turnIf(queue.offer(new Change.Compacted(revision)));
+    wakeIf(queue.offer(new Change.Compacted(revision)));
   }
 
   /** Adds a watcher. {@code watchId} is unique within the sink; the caller chose it. */
   public void watch(WatchSink sink, long watchId, WatchRequest request) {
-    afterTurn(() -> {
+    post(() -> {
       Watcher watcher = watcherRegistry.add(sink, watchId, request);
       sink.created(watchId, position.revision);
       place(watcher, request.startRevision());
@@ -84,7 +75,7 @@ public final class WatchHub implements CommitListener, AutoCloseable {
 
   /** Ends one watcher; the sink's {@code cancelled} is called. Unknown ids are ignored. */
   public void cancel(WatchSink sink, long watchId) {
-    afterTurn(() -> watcherRegistry.watcher(sink, watchId).ifPresent(watcher -> {
+    post(() -> watcherRegistry.watcher(sink, watchId).ifPresent(watcher -> {
       watcherRegistry.end(watcher);
       sink.cancelled(watchId, position.revision);
     }));
@@ -92,12 +83,12 @@ public final class WatchHub implements CommitListener, AutoCloseable {
 
   /** Answers with {@code progress(-1, …)} if all watchers of the sink are current and there is one; else nothing. */
   public void requestProgress(WatchSink sink) {
-    afterTurn(() -> watcherRegistry.stream(sink).ifPresent(progress::requested));
+    post(() -> watcherRegistry.stream(sink).ifPresent(progress::requested));
   }
 
   /** A sink that had refused events can take more again. */
   public void drained(WatchSink sink) {
-    afterTurn(() -> watcherRegistry.stream(sink).ifPresent(stream -> {
+    post(() -> watcherRegistry.stream(sink).ifPresent(stream -> {
       stream.drained();
       watcherRegistry.places.resume(stream);
     }));
@@ -105,7 +96,7 @@ public final class WatchHub implements CommitListener, AutoCloseable {
 
   /** The stream is gone: forgets the sink and all its watchers without a word. */
   public void closed(WatchSink sink) {
-    afterTurn(() -> watcherRegistry.close(sink));
+    post(() -> watcherRegistry.close(sink));
   }
 
   /**
@@ -113,7 +104,7 @@ public final class WatchHub implements CommitListener, AutoCloseable {
    * hub's. It is given the revision up to which the hub has come.
    */
   public void inOrder(LongConsumer step) {
-    afterTurn(() -> step.accept(position.revision));
+    post(() -> step.accept(position.revision));
   }
 
   public WatchCounters counters() {
@@ -141,17 +132,17 @@ public final class WatchHub implements CommitListener, AutoCloseable {
   }
 
   private void tick(ClientStream stream) {
-    afterTurn(() -> progress.tick(stream, () -> tick(stream)));
+    post(() -> progress.tick(stream, () -> tick(stream)));
   }
 
-  private void turnIf(boolean first) {
+  private void wakeIf(boolean first) {
     if (first) {
-      afterTurn(() -> {});
+      post(() -> {});
     }
   }
 
   /** Every task first takes what was committed before it was posted, and lets late watchers go on afterwards. */
-  private void afterTurn(Runnable task) {
+  private void post(Runnable task) {
     loop.post(() -> {
       loop.assertOwned();
       commitDispatcher.take();
@@ -164,7 +155,7 @@ public final class WatchHub implements CommitListener, AutoCloseable {
   private void goOn() {
     if (catchUp.step() && !goingOn) {
       goingOn = true;
-      afterTurn(() -> goingOn = false);
+      post(() -> goingOn = false);
     }
   }
 }

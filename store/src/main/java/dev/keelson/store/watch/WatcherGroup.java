@@ -17,7 +17,7 @@ final class WatcherGroup {
   /** All of them, whatever their standing. */
   int watchers;
 
-  private final BatchCutter turn = new BatchCutter();
+  private final BatchCutter pending = new BatchCutter();
 
   WatcherGroup(EventSelection want) {
     this.want = want;
@@ -28,14 +28,14 @@ final class WatcherGroup {
     if (current.isEmpty() || !want.accepts(event.kind())) {
       return false;
     }
-    boolean first = turn.isEmpty();
-    turn.add(revision, want.form(event, revision, compactedTo));
+    boolean first = pending.isEmpty();
+    pending.add(revision, want.form(event, revision, compactedTo));
     return first;
   }
 
   /** Offers the collected events to all current watchers. */
   void deliver(long revision, WatcherPlacement watcherPlacement) {
-    for (EventBatch batch : turn.take()) {
+    for (EventBatch batch : pending.take()) {
       for (Watcher watcher : List.copyOf(current)) { // a copy, because a watcher that refuses is removed
         if (!watcher.offer(revision, batch)) {
           watcherPlacement.move(watcher, new WatcherState.Transition.Missed(batch.firstRevision()));

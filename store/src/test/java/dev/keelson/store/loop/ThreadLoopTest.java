@@ -46,7 +46,7 @@ class ThreadLoopTest {
   }
 
   @Test
-  void a_task_that_throws_ends_the_loop_and_is_told() throws Exception {
+  void a_task_that_throws_ends_the_loop_and_is_reported() throws Exception {
     try (var loop = ThreadLoop.start("test", new SystemTime(), fault::complete)) {
       var broken = new IllegalStateException("broken");
       loop.post(() -> {

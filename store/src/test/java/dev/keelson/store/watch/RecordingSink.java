@@ -11,7 +11,7 @@ import java.util.function.LongConsumer;
 /** A stream that writes down what it hears, and has as much space as the test gives it. */
 final class RecordingSink implements WatchSink {
   /** What one watcher heard. */
-  static final class Heard {
+  static final class Received {
     long createdAt = -1;
     final List<Event> events = new ArrayList<>();
     final List<EventBatch> batches = new ArrayList<>();
@@ -24,7 +24,7 @@ final class RecordingSink implements WatchSink {
     }
   }
 
-  final Map<Long, Heard> watchers = new LinkedHashMap<>();
+  final Map<Long, Received> watchers = new LinkedHashMap<>();
   final List<Long> progressOfAll = new ArrayList<>();
   final List<String> lines = new ArrayList<>();
 
@@ -36,19 +36,19 @@ final class RecordingSink implements WatchSink {
   /** Called when progress is told for the whole stream. */
   LongConsumer whenProgressOfAll = _ -> {};
 
-  Heard heard(long watchId) {
-    return watchers.computeIfAbsent(watchId, _ -> new Heard());
+  Received received(long watchId) {
+    return watchers.computeIfAbsent(watchId, _ -> new Received());
   }
 
   @Override
   public void created(long watchId, long revision) {
     lines.add("created " + watchId + " at " + revision);
-    heard(watchId).createdAt = revision;
+    received(watchId).createdAt = revision;
   }
 
   @Override
   public boolean events(long watchId, long revision, EventBatch batch) {
-    Heard heard = live(watchId);
+    Received received = live(watchId);
     if (revision < batch.lastRevision()) {
       throw new AssertionError("header revision " + revision + " below event " + batch.lastRevision());
     }
@@ -58,8 +58,8 @@ final class RecordingSink implements WatchSink {
     }
     capacity--;
     lines.add("events " + watchId + " at " + revision + ": " + text(batch));
-    heard.events.addAll(batch.events());
-    heard.batches.add(batch);
+    received.events.addAll(batch.events());
+    received.batches.add(batch);
     return true;
   }
 
@@ -86,12 +86,12 @@ final class RecordingSink implements WatchSink {
     live(watchId).cancelledAt = revision;
   }
 
-  private Heard live(long watchId) {
-    Heard heard = heard(watchId);
-    if (heard.createdAt < 0 || heard.over()) {
+  private Received live(long watchId) {
+    Received received = received(watchId);
+    if (received.createdAt < 0 || received.over()) {
       throw new AssertionError("watcher " + watchId + " heard something before it was created or after its end");
     }
-    return heard;
+    return received;
   }
 
   private static String text(EventBatch batch) {

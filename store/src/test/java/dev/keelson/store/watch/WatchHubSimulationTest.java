@@ -54,11 +54,12 @@ class WatchHubSimulationTest {
       random = new SplittableRandom(seed);
       // A ring of a few commits, so that all three sources of events are used.
       var settings = new WatchSettings(Duration.ofSeconds(10), random.nextInt(4_000));
-      hub = new WatchHub(loop, readers::add, random.split(), settings);
+      var hubRandom = random.split();
       for (int i = random.nextInt(20); i > 0; i--) {
         commit();
       }
-      hub.start(store, store.revision(), store.compactedTo);
+      var origin = new WatchOrigin(store, store.revision(), store.compactedTo);
+      hub = new WatchHub(loop, origin, readers::add, hubRandom, settings);
       for (int i = 0; i < SINKS; i++) {
         var sink = new RecordingSink();
         int number = i;
@@ -202,14 +203,14 @@ class WatchHubSimulationTest {
 
     private void check(int sink, boolean healed) {
       asked.get(sink).forEach((id, request) -> {
-        RecordingSink.Heard heard = sinks.get(sink).watchers.get(id);
-        if (heard != null) {
-          var due = due(request, heard.createdAt);
-          checkPrefix(id, due, heard);
-          long promised = heard.progress.stream().mapToLong(revision -> revision).max().orElse(-1);
-          assertTrue(heard.over() || count(due, promised) <= heard.events.size(), "progress promised too much");
-          if (healed && !heard.over()) {
-            assertEquals(due.size(), heard.events.size(), "watcher " + id + " lacks events");
+        RecordingSink.Received received = sinks.get(sink).watchers.get(id);
+        if (received != null) {
+          var due = due(request, received.createdAt);
+          checkPrefix(id, due, received);
+          long promised = received.progress.stream().mapToLong(revision -> revision).max().orElse(-1);
+          assertTrue(received.over() || count(due, promised) <= received.events.size(), "progress promised too much");
+          if (healed && !received.over()) {
+            assertEquals(due.size(), received.events.size(), "watcher " + id + " lacks events");
           }
         } else {
           assertTrue(!healed, "watcher " + id + " was never created");
@@ -219,26 +220,26 @@ class WatchHubSimulationTest {
 
     private void checkProgressOfAll(int sink, long revision) {
       asked.get(sink).forEach((id, request) -> {
-        RecordingSink.Heard heard = sinks.get(sink).watchers.get(id);
-        if (heard != null && !heard.over()) {
-          assertTrue(count(due(request, heard.createdAt), revision) <= heard.events.size(), "watcher " + id);
+        RecordingSink.Received received = sinks.get(sink).watchers.get(id);
+        if (received != null && !received.over()) {
+          assertTrue(count(due(request, received.createdAt), revision) <= received.events.size(), "watcher " + id);
           assertTrue(request.startRevision() <= revision, "progress below the start of watcher " + id);
         }
       });
     }
 
-    private void checkPrefix(long id, List<Event> due, RecordingSink.Heard heard) {
-      assertTrue(heard.events.size() <= due.size(), "watcher " + id + " heard too much");
-      for (int i = 0; i < heard.events.size(); i++) {
+    private void checkPrefix(long id, List<Event> due, RecordingSink.Received received) {
+      assertTrue(received.events.size() <= due.size(), "watcher " + id + " heard too much");
+      for (int i = 0; i < received.events.size(); i++) {
         Event should = due.get(i);
-        Event did = heard.events.get(i);
+        Event did = received.events.get(i);
         assertEquals(should.kv(), did.kv(), "event " + i + " of watcher " + id);
         assertEquals(should.kind(), did.kind());
         // A previous version may be missing where compaction took it, never be a wrong one.
         assertTrue(did.previous().isEmpty() || did.previous().equals(should.previous()));
         assertTrue(did.previous().equals(should.previous()) || should.kv().modRevision() - 1 < store.compactedTo);
       }
-      int end = heard.events.size();
+      int end = received.events.size();
       boolean split = end > 0 && end < due.size()
           && due.get(end).kv().modRevision() == due.get(end - 1).kv().modRevision();
       assertTrue(!split, "watcher " + id + " heard half a revision");
@@ -267,13 +268,13 @@ class WatchHubSimulationTest {
       List<Long> live = new ArrayList<>();
       boolean future = false;
       for (var entry : asked.get(sink).entrySet()) {
-        if (!sinks.get(sink).heard(entry.getKey()).over()) {
+        if (!sinks.get(sink).received(entry.getKey()).over()) {
           live.add(entry.getKey());
           future |= entry.getValue().startRevision() > store.revision();
         }
       }
-      boolean told = sinks.get(sink).lines.getLast().equals("progress -1 at " + store.revision());
-      assertEquals(!live.isEmpty() && !future, told, "live watchers " + live);
+      boolean reported = sinks.get(sink).lines.getLast().equals("progress -1 at " + store.revision());
+      assertEquals(!live.isEmpty() && !future, reported, "live watchers " + live);
     }
   }
 }

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.seeds.Seeds;
 import dev.keelson.store.CommitListener;
+import dev.keelson.store.CommitListeners;
 import dev.keelson.store.Store;
 import dev.keelson.store.StoreSettings;
-import dev.keelson.store.View;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.command.Operation;
@@ -51,14 +51,11 @@ class WatchHubStoreTest {
   void watchers_hear_what_happened_whatever_way_it_came_to_the_store(long seed) throws IOException {
     var random = new SplittableRandom(seed);
     var settings = new WatchSettings(WatchSettings.DEFAULT.progressInterval(), 2_000);
-    var hub = new WatchHub(loop, readers::add, random.split(), settings);
+    var listeners = new CommitListeners();
     try (var leader = Store.open(directory.resolve("leader"), StoreSettings.DEFAULT, new Announced());
-        var store = Store.open(directory.resolve("store"), StoreSettings.DEFAULT, hub)) {
-      hub.start((from, wanted, previous, bytesMax) -> {
-        try (View view = store.view()) {
-          return view.history(from, wanted, previous, bytesMax);
-        }
-      }, store.revision(), -1);
+        var store = Store.open(directory.resolve("store"), StoreSettings.DEFAULT, listeners)) {
+      var hub = new WatchHub(loop, WatchOrigin.of(store), readers::add, random.split(), settings);
+      listeners.add(hub);
       var sinks = new ArrayList<RecordingSink>();
       for (int step = 0; step < STEPS; step++) {
         propose(random, leader);
@@ -93,7 +90,7 @@ class WatchHubStoreTest {
     Command command = switch (random.nextInt(12)) {
       case 0 -> new Command.Compact(Math.max(1, leader.revision() - random.nextInt(30)));
       case 1, 2 -> new Command.DeleteRange(new KeyRange(key(random), Optional.of(key(random))), false);
-      case 3 -> new Command.Txn(List.of(), List.of(Operation.put("a", "txn"), Operation.put("b", "txn")), List.of());
+      case 3 -> new Command.Txn(List.of(), List.of(putting("a"), putting("b")), List.of());
       default -> new Command.Put(key(random), Bytes.wrap(new byte[random.nextInt(200)]), 0, false, false, false);
     };
     log.add(command);
@@ -142,18 +139,18 @@ class WatchHubStoreTest {
   }
 
   private void compare(RecordingSink sink, int number) {
-    sink.watchers.forEach((start, heard) -> {
-      long from = start == 0 ? heard.createdAt + 1 : start;
+    sink.watchers.forEach((start, received) -> {
+      long from = start == 0 ? received.createdAt + 1 : start;
       List<Event> due = truth.stream()
           .filter(commit -> commit.revision() >= from)
           .flatMap(commit -> commit.events().stream())
           .toList();
       String who = "watcher " + number + " from " + from;
       assertTrue(
-          heard.over() || due.size() == heard.events.size(), who + " heard " + heard.events.size());
-      for (int i = 0; i < heard.events.size(); i++) {
+          received.over() || due.size() == received.events.size(), who + " heard " + received.events.size());
+      for (int i = 0; i < received.events.size(); i++) {
         Event should = due.get(i);
-        Event did = heard.events.get(i);
+        Event did = received.events.get(i);
         assertEquals(should.kind(), did.kind(), who);
         assertEquals(should.kv(), did.kv(), who);
         Optional<KeyValue> previous = did.previous();
@@ -177,5 +174,9 @@ class WatchHubStoreTest {
 
     @Override
     public void compacted(long revision) {}
+  }
+
+  private static Operation putting(String key) {
+    return new Operation.Put(new Command.Put(Bytes.utf8(key), Bytes.utf8("txn"), 0, false, false, false));
   }
 }

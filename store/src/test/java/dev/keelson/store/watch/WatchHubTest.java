@@ -2,6 +2,7 @@ package dev.keelson.store.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.store.HistoryPage;
@@ -25,10 +26,13 @@ class WatchHubTest {
   private final Queue<Runnable> readers = new ArrayDeque<>();
   private final History store = new History();
   private final RecordingSink sink = new RecordingSink();
-  private final WatchHub hub = new WatchHub(loop, readers::add, new SplittableRandom(1), WatchSettings.DEFAULT);
+  private HistorySource history = store;
+  private WatchHub hub = hub();
 
-  WatchHubTest() {
-    hub.start(store, store.revision(), store.compactedTo);
+  private WatchHub hub() {
+    HistorySource current = (from, wanted, previous, bytesMax) -> history.read(from, wanted, previous, bytesMax);
+    return new WatchHub(loop, new WatchOrigin(current, store.revision(), store.compactedTo), readers::add,
+        new SplittableRandom(1), WatchSettings.DEFAULT);
   }
 
   @Test
@@ -56,7 +60,7 @@ class WatchHubTest {
     watch(2, ALL, 0);
     put("a");
     settle();
-    assertSame(sink.heard(1).batches.getFirst(), sink.heard(2).batches.getFirst());
+    assertSame(sink.received(1).batches.getFirst(), sink.received(2).batches.getFirst());
   }
 
   @Test
@@ -85,7 +89,7 @@ class WatchHubTest {
   @Test
   void a_start_before_the_hub_is_read_from_history() {
     store.change(List.of(Bytes.utf8("old")), _ -> false, Bytes.EMPTY);
-    hub.start(store, store.revision(), -1);
+    hub = hub();
     watch(1, ALL, 2);
     put("a");
     settle();
@@ -217,7 +221,7 @@ class WatchHubTest {
     watch(1, ALL, 0);
     put("a");
     settle();
-    hub.start((from, _, _, _) -> Optional.of(new HistoryPage(List.of(), from + 1, true)), 2, -1);
+    history = (from, _, _, _) -> Optional.of(new HistoryPage(List.of(), from + 1, true));
     Commit large = store.change(List.of(Bytes.utf8("b"), Bytes.utf8("c")), _ -> false, Bytes.EMPTY);
     hub.committed(List.of(new Commit(large.revision(), List.of(), true)));
     settle();
@@ -263,19 +267,27 @@ class WatchHubTest {
     }
     assertTrue(hub.counters().pendingEvents() < 20);
     settle();
-    assertEquals(40, sink.heard(1).events.size());
+    assertEquals(40, sink.received(1).events.size());
     assertTrue(hub.counters().historyReads() > 0);
+  }
+
+  @Test
+  void a_missing_commit_stops_the_hub_also_without_watchers() {
+    hub.committed(List.of(new Commit(store.revision() + 2, List.of(), false)));
+    assertEquals("commit 3 came after 1", assertThrows(AssertionError.class, this::settle).getMessage());
   }
 
   @Test
   void a_read_that_fails_is_tried_again() {
     put("a");
-    hub.start((_, _, _, _) -> {
+    settle();
+    hub = hub();
+    history = (_, _, _, _) -> {
       throw new IllegalStateException("the disk is away");
-    }, 2, -1);
+    };
     watch(1, ALL, 2);
     settle();
-    hub.start(store, 2, -1);
+    history = store;
     settle();
     assertEquals(List.of("created 1 at 2"), sink.lines);
     loop.advance(Limits.HISTORY_RETRY);
@@ -292,13 +304,13 @@ class WatchHubTest {
     settle();
     loop.advance(Duration.ofMinutes(11));
     settle();
-    assertEquals(List.of(), sink.heard(1).progress);
-    assertEquals(List.of(2L), sink.heard(2).progress);
+    assertEquals(List.of(), sink.received(1).progress);
+    assertEquals(List.of(2L), sink.received(2).progress);
     loop.advance(Duration.ofMinutes(11));
     settle();
-    assertEquals(List.of(2L), sink.heard(1).progress);
-    assertEquals(List.of(2L, 2L), sink.heard(2).progress);
-    assertEquals(List.of(), sink.heard(3).progress);
+    assertEquals(List.of(2L), sink.received(1).progress);
+    assertEquals(List.of(2L, 2L), sink.received(2).progress);
+    assertEquals(List.of(), sink.received(3).progress);
   }
 
   @Test

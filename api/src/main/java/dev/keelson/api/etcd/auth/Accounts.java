@@ -8,17 +8,19 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Users and roles as this member has applied them. Any thread may read; the applying thread updates them. */
 public final class Accounts implements CommitListener {
-  private final AtomicReference<AuthState> now = new AtomicReference<>(AuthState.FRESH);
-  private final AtomicReference<Runnable> reload = new AtomicReference<>(() -> {});
+  private final Store store;
+  private final AtomicReference<AuthState> now;
 
-  /** Reads what there is; changes come by themselves. To be called before the log is applied. */
-  public void start(Store store) {
-    reload.set(() -> {
-      try (View view = store.view()) {
-        now.set(view.auth());
-      }
-    });
-    reload.get().run();
+  /** Reads what there is, so nothing may be applied before it listens. */
+  public Accounts(Store store) {
+    this.store = store;
+    this.now = new AtomicReference<>(read(store));
+  }
+
+  private static AuthState read(Store store) {
+    try (View view = store.view()) {
+      return view.auth();
+    }
   }
 
   AuthState now() {
@@ -32,6 +34,6 @@ public final class Accounts implements CommitListener {
 
   @Override
   public void replaced(long revision, long compactedTo) {
-    reload.get().run();
+    now.set(read(store));
   }
 }

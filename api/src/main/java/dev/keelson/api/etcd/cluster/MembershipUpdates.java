@@ -8,16 +8,19 @@ import dev.keelson.store.model.Member;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** Informs the replica about every change of the member list. Called on the applying thread. */
 public final class MembershipUpdates implements CommitListener {
   private final long selfId;
+  private final Store store;
+  private final Replica replica;
   private final AtomicBoolean learner = new AtomicBoolean();
-  private final AtomicReference<Runnable> publish = new AtomicReference<>(() -> {});
+  private final AtomicBoolean started = new AtomicBoolean();
 
-  public MembershipUpdates(long selfId) {
+  public MembershipUpdates(long selfId, Store store, Replica replica) {
     this.selfId = selfId;
+    this.store = store;
+    this.replica = replica;
   }
 
   /** Whether this member gets the log and has no vote. Any thread. */
@@ -25,24 +28,27 @@ public final class MembershipUpdates implements CommitListener {
     return learner.get();
   }
 
-  /** Passes on the current members, and every later change. */
-  public void start(Store store, Replica replica) {
-    publish.set(() -> publish(store, replica));
-    publish(store, replica);
+  /** Passes on the current members, and every later change. A member that starts alone strikes the others first. */
+  public void start() {
+    started.set(true);
+    publish();
   }
 
   @Override
   public void replaced(long revision, long compactedTo) {
-    publish.get().run();
+    publish();
   }
 
   @Override
   public void membersChanged() {
-    publish.get().run();
+    publish();
   }
 
   /** Before the log has brought the first members, the replica knows more than the store. */
-  private void publish(Store store, Replica replica) {
+  private void publish() {
+    if (!started.get()) {
+      return;
+    }
     try (View view = store.view()) {
       List<Member> members = view.members();
       if (!members.isEmpty()) {

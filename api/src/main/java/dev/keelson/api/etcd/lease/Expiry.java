@@ -26,6 +26,7 @@ final class Expiry {
   private final Loop loop;
   private final Time time;
   private final Lessor lessor;
+  private final ReplicatedLeases replicated;
   private final boolean checkpoints;
   private final WorkMetrics work;
   private final LongConsumer keptOn;
@@ -37,11 +38,13 @@ final class Expiry {
   private int inFlight;
   private long term;
 
-  /** @param keptOn hears of leases that are over and could not be revoked, for now */
-  Expiry(Loop loop, Time time, Lessor lessor, boolean checkpoints, WorkMetrics work, LongConsumer keptOn) {
+  /** @param keptOn is notified of leases that are over and could not be revoked, for now */
+  Expiry(Loop loop, Time time, Lessor lessor, ReplicatedLeases replicated, boolean checkpoints, WorkMetrics work,
+      LongConsumer keptOn) {
     this.loop = loop;
     this.time = time;
     this.lessor = lessor;
+    this.replicated = replicated;
     this.checkpoints = checkpoints;
     this.work = work;
     this.keptOn = keptOn;
@@ -54,7 +57,7 @@ final class Expiry {
   }
 
   /** Must be called when the lessor has changed: sets the timer for the first lease that expires. */
-  void setTimer(LeaseDependencies leaseDependencies) {
+  void setTimer() {
     long dueNanos = dueNanos();
     if (dueNanos == NEVER || looking) {
       return;
@@ -63,7 +66,7 @@ final class Expiry {
     if (atNanos < timerNanos) {
       timer.cancel();
       timerNanos = atNanos;
-      timer = loop.after(Duration.ofNanos(Math.max(0, atNanos - time.monotonicNanos())), () -> look(leaseDependencies));
+      timer = loop.after(Duration.ofNanos(Math.max(0, atNanos - time.monotonicNanos())), this::look);
     }
   }
 
@@ -82,55 +85,55 @@ final class Expiry {
     return checkpoints ? Math.min(endNanos, lessor.nextCheckpointNanos().orElse(NEVER)) : endNanos;
   }
 
-  private void look(LeaseDependencies leaseDependencies) {
+  private void look() {
     timerNanos = NEVER;
     long nowNanos = time.monotonicNanos();
     if (dueNanos() > nowNanos) {
-      setTimer(leaseDependencies); // renewed meanwhile
+      setTimer(); // renewed meanwhile
       return;
     }
     lookedNanos = nowNanos;
     looking = true;
-    loop.deliver(leaseDependencies.confirm(), (_, failure) -> looked(leaseDependencies, failure == null));
+    loop.deliver(replicated.confirm(), (_, failure) -> looked(failure == null));
   }
 
-  private void looked(LeaseDependencies leaseDependencies, boolean leads) {
+  private void looked(boolean leads) {
     looking = false;
     if (leads && lessor.primary()) {
       ended.addAll(lessor.expired(time.monotonicNanos(), Limits.EXPIRIES_PER_LOOK_MAX));
-      revoke(leaseDependencies);
-      checkpoint(leaseDependencies);
+      revoke();
+      checkpoint();
     }
-    setTimer(leaseDependencies);
+    setTimer();
   }
 
-  private void revoke(LeaseDependencies leaseDependencies) {
+  private void revoke() {
     while (inFlight < Limits.REVOCATIONS_IN_FLIGHT_MAX && !ended.isEmpty()) {
       long id = ended.remove();
       if (lessor.remainingNanos(id, time.monotonicNanos()).orElse(1) > 0) {
         continue; // the lease was revoked, or granted again since
       }
       inFlight++;
-      loop.deliver(leaseDependencies.propose(term, new Command.RevokeLease(id)), (reply, _) -> {
+      loop.deliver(replicated.propose(term, new Command.RevokeLease(id)), (reply, _) -> {
         inFlight--;
         if (reply instanceof Reply.Done) {
           work.leaseExpired();
         } else {
           keptOn.accept(id); // for as long as an alarm CORRUPT holds, for example
         }
-        revoke(leaseDependencies);
+        revoke();
       });
     }
   }
 
-  private void checkpoint(LeaseDependencies leaseDependencies) {
+  private void checkpoint() {
     if (checkpoints) {
       List<Lease> due = lessor.dueForCheckpoint(time.monotonicNanos(), Limits.CHECKPOINTS_PER_LOOK_MAX);
       if (!due.isEmpty()) {
-        loop.deliver(leaseDependencies.propose(term, new Command.CheckpointLeases(due)), (_, failure) -> {
+        loop.deliver(replicated.propose(term, new Command.CheckpointLeases(due)), (_, failure) -> {
           if (failure != null) {
             lessor.checkpointsLost(due, time.monotonicNanos());
-            setTimer(leaseDependencies);
+            setTimer();
           }
         });
       }

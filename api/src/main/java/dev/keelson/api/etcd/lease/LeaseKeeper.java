@@ -5,15 +5,15 @@ import dev.keelson.raft.LeaderQueries;
 import dev.keelson.raft.LeadershipListener;
 import dev.keelson.raft.Replica;
 import dev.keelson.store.CommitListener;
+import dev.keelson.store.Store;
 import dev.keelson.store.lease.Lessor;
 import dev.keelson.store.loop.Loop;
 import dev.keelson.store.loop.Time;
 import dev.keelson.store.model.Lease;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /**
  * Tracks the expiry times of leases while this member leads: it follows leases in the store and changes of leadership,
@@ -21,36 +21,33 @@ import java.util.function.Supplier;
  * them. State is owned by the loop.
  */
 public final class LeaseKeeper implements CommitListener, LeadershipListener, LeaderQueries {
+  /** Of the questions that it answers. */
+  public static final Set<Byte> KINDS = Set.of(LeaseQuestion.RENEW, LeaseQuestion.REMAINING);
+
   private final Loop loop;
   private final Time time;
   private final LeaseSettings settings;
+  private final ReplicatedLeases replicated;
   private final Lessor lessor = new Lessor();
   private final Expiry expiry;
   private final LeaseQueries leaseQueries;
-  private Optional<LeaseDependencies> ground = Optional.empty();
+  private boolean started;
   private boolean elected;
 
-  /**
-   * A keeper that waits for {@link #start}.
-   *
-   * @param time the clock by which {@code loop} runs
-   */
-  public LeaseKeeper(Loop loop, Time time, LeaseSettings settings, WorkMetrics work) {
+  /** @param time the clock by which {@code loop} runs */
+  public LeaseKeeper(Loop loop, Time time, LeaseSettings settings, Store store, Replica replica, WorkMetrics work) {
     this.loop = loop;
     this.time = time;
     this.settings = settings;
-    this.leaseQueries = new LeaseQueries(loop, time, lessor, work);
-    this.expiry = new Expiry(loop, time, lessor, settings.checkpoints(), work, leaseQueries::keptOn);
+    this.replicated = new ReplicatedLeases(store, replica, settings.requestTimeout());
+    this.leaseQueries = new LeaseQueries(loop, time, lessor, replicated, work);
+    this.expiry = new Expiry(loop, time, lessor, replicated, settings.checkpoints(), work, leaseQueries::keptOn);
   }
 
-  /**
-   * Must be called once, when store and replica run; earlier notifications are then processed.
-   *
-   * @param leases the current replicated leases; may block, called by the loop
-   */
-  public void start(Supplier<List<Lease>> leases, Replica replica) {
+  /** No lease ends before this call, which comes after the data of an etcd is taken over. */
+  public void start() {
     loop.post(() -> {
-      ground = Optional.of(new LeaseDependencies(leases, replica, settings.requestTimeout()));
+      started = true;
       promoteWhenReady();
     });
   }
@@ -78,7 +75,7 @@ public final class LeaseKeeper implements CommitListener, LeadershipListener, Le
   public void leaseGranted(long id, long ttlSeconds) {
     loop.post(() -> {
       lessor.granted(id, ttlSeconds, time.monotonicNanos());
-      ground.ifPresent(expiry::setTimer);
+      expiry.setTimer();
     });
   }
 
@@ -110,23 +107,20 @@ public final class LeaseKeeper implements CommitListener, LeadershipListener, Le
       return CompletableFuture.failedFuture(unknown);
     }
     var answer = new CompletableFuture<byte[]>();
-    loop.post(() -> ground.ifPresentOrElse(known -> ask(asked, known, answer), () -> LeaseQueries.refuse(answer)));
+    loop.post(() -> {
+      leaseQueries.ask(asked, answer);
+      expiry.setTimer(); // a renewal can make a checkpoint due
+    });
     return answer;
   }
 
   @Override
   public void replaced(long revision, long compactedTo) {}
 
-  private void ask(LeaseQuestion question, LeaseDependencies known, CompletableFuture<byte[]> answer) {
-    leaseQueries.ask(question, known, answer);
-    expiry.setTimer(known); // a renewal can make a checkpoint due
-  }
-
   private void promoteWhenReady() {
-    if (elected && ground.isPresent()) {
-      LeaseDependencies known = ground.get();
-      lessor.promote(known.leases().get(), time.monotonicNanos(), settings.electionTimeout().toNanos());
-      expiry.setTimer(known);
+    if (elected && started) {
+      lessor.promote(replicated.all(), time.monotonicNanos(), settings.electionTimeout().toNanos());
+      expiry.setTimer();
     }
   }
 }

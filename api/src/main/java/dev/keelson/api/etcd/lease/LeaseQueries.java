@@ -27,25 +27,27 @@ final class LeaseQueries {
   private final Loop loop;
   private final Time time;
   private final Lessor lessor;
+  private final ReplicatedLeases replicated;
   private final WorkMetrics work;
 
   /** Those that wait for the end of a lease that is over. */
   private final Map<Long, List<CompletableFuture<byte[]>>> untilRevoked = new HashMap<>();
 
-  LeaseQueries(Loop loop, Time time, Lessor lessor, WorkMetrics work) {
+  LeaseQueries(Loop loop, Time time, Lessor lessor, ReplicatedLeases replicated, WorkMetrics work) {
     this.loop = loop;
     this.time = time;
     this.lessor = lessor;
+    this.replicated = replicated;
     this.work = work;
   }
 
-  void ask(LeaseQuestion question, LeaseDependencies leaseDependencies, CompletableFuture<byte[]> answer) {
+  void ask(LeaseQuestion question, CompletableFuture<byte[]> answer) {
     if (!lessor.primary()) {
       refuse(answer);
     } else if (lessor.remainingNanos(question.id(), time.monotonicNanos()).isPresent()) {
       answerKnown(question, answer);
     } else {
-      loop.deliver(leaseDependencies.confirm(), (_, failure) -> answerLater(question, failure == null, answer));
+      loop.deliver(replicated.confirm(), (_, failure) -> answerLater(question, failure == null, answer));
     }
   }
 

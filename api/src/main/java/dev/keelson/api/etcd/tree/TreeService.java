@@ -51,11 +51,6 @@ public final class TreeService {
     return TtlOptions.permanent(nowNanos());
   }
 
-  /** For what a command writes with a TTL, an unsigned number. */
-  public TtlOptions ttl(long ttlSeconds) {
-    return TtlOptions.seconds(nowNanos(), ttlSeconds);
-  }
-
   /** Completes when this member has applied the command. */
   public CompletableFuture<TreeReply> submit(TreeCommand command) {
     return replica.propose(new Command.Tree(command), timeout).thenApply(TreeService::replyOf);

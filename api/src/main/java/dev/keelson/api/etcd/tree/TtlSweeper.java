@@ -11,9 +11,7 @@ import dev.keelson.store.loop.WallTime;
 import dev.keelson.store.v2.TreeCommand;
 import dev.keelson.store.v2.TreeReply;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -32,44 +30,33 @@ public final class TtlSweeper implements LeadershipListener {
   private final Loop loop;
   private final Time time;
   private final WallTime clock;
+  private final Tree tree;
+  private final Replica replica;
+  private final Duration timeout;
   private final AtomicBoolean leads = new AtomicBoolean();
 
   /** The first expiration that the loop knows, while this member leads. */
   private final AtomicLong nextNanos = new AtomicLong(NEVER);
 
-  private Optional<Ground> ground = Optional.empty();
   private Loop.Timer timer = Loop.Timer.NONE;
   private long sweptNanos;
   private boolean sweeping;
 
-  /** What it works on once the member runs. */
-  private record Ground(Tree tree, Replica replica, Duration timeout) {
-    CompletableFuture<Reply> sweep(long cutoffNanos) {
-      var sync = new TreeCommand.Sync(cutoffNanos, Limits.SWEPT_NODES_MAX);
-      return replica.propose(new Command.Tree(sync), timeout);
-    }
-  }
-
-  /** Waits for {@link #start}. {@code time} is the clock by which {@code loop} runs. */
-  public TtlSweeper(Loop loop, Time time, WallTime clock) {
+  /** {@code time} is the clock by which {@code loop} runs. */
+  public TtlSweeper(Loop loop, Time time, WallTime clock, Tree tree, Replica replica, Duration timeout) {
     this.loop = loop;
     this.time = time;
     this.clock = clock;
+    this.tree = tree;
+    this.replica = replica;
+    this.timeout = timeout;
     this.sweptNanos = time.monotonicNanos() - Limits.SWEEP_PAUSE.toNanos();
-  }
-
-  /** Must be called once, when store and replica run; earlier notifications are then processed. */
-  public void start(Tree tree, Replica replica, Duration timeout) {
-    loop.post(() -> {
-      ground = Optional.of(new Ground(tree, replica, timeout));
-      lookWhenReady();
-    });
   }
 
   @Override
   public void elected(long term) {
     leads.set(true); // before the tree is read: of what is applied meanwhile one of the two knows
-    loop.post(this::lookWhenReady);
+    loop.post(() -> expect(tree.firstExpiration().orElse(NEVER)));
   }
 
   @Override
@@ -88,12 +75,6 @@ public final class TtlSweeper implements LeadershipListener {
     }
   }
 
-  private void lookWhenReady() {
-    if (leads.get()) {
-      ground.ifPresent(known -> expect(known.tree().firstExpiration().orElse(NEVER)));
-    }
-  }
-
   private void expect(long expirationNanos) {
     if (leads.get() && expirationNanos < nextNanos.get()) {
       nextNanos.set(expirationNanos);
@@ -103,7 +84,7 @@ public final class TtlSweeper implements LeadershipListener {
 
   private void setTimer() {
     timer.cancel();
-    if (nextNanos.get() == NEVER || sweeping || ground.isEmpty()) {
+    if (nextNanos.get() == NEVER || sweeping) {
       return;
     }
     long untilEndNanos = Math.max(0, nextNanos.get() - clock.unixNanos());
@@ -116,37 +97,38 @@ public final class TtlSweeper implements LeadershipListener {
     if (nextNanos.get() > clock.unixNanos()) {
       setTimer();
     } else {
-      ground.ifPresent(this::sweep);
+      sweep();
     }
   }
 
-  private void sweep(Ground known) {
+  private void sweep() {
     sweeping = true;
     // Expirations that are set after the sweep was applied arrive here; earlier ones are in its reply.
     nextNanos.set(NEVER);
     long cutoffNanos = clock.unixNanos();
-    var _ = known.sweep(cutoffNanos)
-        .whenComplete((reply, _) -> loop.post(() -> swept(known, cutoffNanos, reply)));
+    var sync = new TreeCommand.Sync(cutoffNanos, Limits.SWEPT_NODES_MAX);
+    var _ = replica.propose(new Command.Tree(sync), timeout)
+        .whenComplete((reply, _) -> loop.post(() -> swept(cutoffNanos, reply)));
   }
 
-  private void swept(Ground known, long cutoffNanos, @Nullable Reply reply) {
+  private void swept(long cutoffNanos, @Nullable Reply reply) {
     sweeping = false;
     sweptNanos = time.monotonicNanos();
     if (!leads.get()) {
       return;
     }
-    nextNanos.accumulateAndGet(firstLeft(known, reply), Math::min);
+    nextNanos.accumulateAndGet(firstLeft(reply), Math::min);
     if (reply != null && nextNanos.get() <= cutoffNanos) {
-      sweep(known);
+      sweep();
     } else {
       setTimer();
     }
   }
 
-  private static long firstLeft(Ground known, @Nullable Reply reply) {
+  private long firstLeft(@Nullable Reply reply) {
     var first = reply instanceof Reply.Tree(long _, TreeReply.Swept swept)
         ? swept.nextExpiration()
-        : known.tree().firstExpiration();
+        : tree.firstExpiration();
     return first.orElse(NEVER);
   }
 }

@@ -15,25 +15,25 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class DeferredListenerTest {
-  private final List<String> heard = new ArrayList<>();
+  private final List<String> received = new ArrayList<>();
 
   private ServerCall.Listener<WatchRequest> service(ServerCall<WatchRequest, ?> call) {
-    heard.add("begins");
+    received.add("begins");
     call.request(1);
     return new ServerCall.Listener<>() {
       @Override
       public void onReady() {
-        heard.add("ready");
+        received.add("ready");
       }
 
       @Override
       public void onMessage(WatchRequest request) {
-        heard.add("message");
+        received.add("message");
       }
 
       @Override
       public void onCancel() {
-        heard.add("cancel");
+        received.add("cancel");
       }
     };
   }
@@ -49,10 +49,10 @@ final class DeferredListenerTest {
     var definition = ServerServiceDefinition.builder(WatchGrpc.SERVICE_NAME).addMethod(method).build();
     var call = CapturedCall.start(definition, WatchGrpc.getWatchMethod(), new Metadata());
     call.ready(true);
-    assertEquals(List.of(), heard);
+    assertEquals(List.of(), received);
     permitted.complete(true);
     call.receive(WatchRequest.getDefaultInstance());
     call.cancel();
-    assertEquals(List.of("begins", "ready", "message", "cancel"), heard);
+    assertEquals(List.of("begins", "ready", "message", "cancel"), received);
   }
 }

@@ -16,6 +16,7 @@ import dev.keelson.api.etcd.call.Proposals;
 import dev.keelson.api.etcd.call.Reads;
 import dev.keelson.api.etcd.call.SingleReplica;
 import dev.keelson.api.etcd.call.SlowTasks;
+import dev.keelson.api.etcd.cluster.QueryRouter;
 import dev.keelson.api.etcd.metrics.WorkMetrics;
 import dev.keelson.api.etcd.quota.Quota;
 import dev.keelson.api.etcd.quota.Space;
@@ -32,6 +33,7 @@ import dev.keelson.api.proto.etcd.LeaseStatus;
 import dev.keelson.api.proto.etcd.LeaseTimeToLiveRequest;
 import dev.keelson.api.proto.etcd.LeaseTimeToLiveResponse;
 import dev.keelson.api.proto.etcd.ResponseHeader;
+import dev.keelson.store.CommitListeners;
 import dev.keelson.store.Store;
 import dev.keelson.store.StoreSettings;
 import dev.keelson.store.View;
@@ -60,15 +62,20 @@ class LeaseServiceTest {
 
   private final DirectLoop loop = new DirectLoop();
   private final WorkMetrics work = new WorkMetrics();
-  private final LeaseKeeper keeper = new LeaseKeeper(loop, loop::nowNanos, SETTINGS, work);
+  private final LeaseKeeper keeper;
   private final SlowTasks slowTasks = new SlowTasks();
   private final Store store;
   private final SingleReplica replica;
   private final ServerServiceDefinition service;
 
   LeaseServiceTest(@TempDir Path directory) throws IOException {
-    store = Store.open(directory.resolve("store"), StoreSettings.DEFAULT, keeper);
-    replica = new SingleReplica(store, keeper);
+    var listeners = new CommitListeners();
+    var queries = new QueryRouter();
+    store = Store.open(directory.resolve("store"), StoreSettings.DEFAULT, listeners);
+    replica = new SingleReplica(store, queries);
+    keeper = new LeaseKeeper(loop, loop::nowNanos, SETTINGS, store, replica, work);
+    listeners.add(keeper);
+    queries.add(LeaseKeeper.KINDS, keeper);
     var backend = new Backend(
         store,
         replica,
@@ -86,7 +93,7 @@ class LeaseServiceTest {
   @BeforeEach
   void lead() {
     keeper.elected(1);
-    keeper.start(this::leases, replica);
+    keeper.start();
   }
 
   @AfterEach

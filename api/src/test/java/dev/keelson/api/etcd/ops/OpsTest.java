@@ -16,6 +16,7 @@ import dev.keelson.api.etcd.metrics.WorkMetrics;
 import dev.keelson.api.grpc.Echo;
 import dev.keelson.api.grpc.GrpcTestServer;
 import dev.keelson.api.http.server.HttpServerLimits;
+import dev.keelson.store.CommitListeners;
 import dev.keelson.store.Store;
 import dev.keelson.store.StoreSettings;
 import dev.keelson.store.command.Command;
@@ -24,6 +25,7 @@ import dev.keelson.store.command.Submission;
 import dev.keelson.store.loop.SystemTime;
 import dev.keelson.store.model.Alarm;
 import dev.keelson.store.watch.WatchHub;
+import dev.keelson.store.watch.WatchOrigin;
 import dev.keelson.store.watch.WatchSettings;
 import io.grpc.CallOptions;
 import io.grpc.stub.ClientCalls;
@@ -185,8 +187,9 @@ class OpsTest {
   }
 
   private GrpcTestServer member(FixedLeaderReplica replica, Alarm... alarms) throws Exception {
-    var hub = new WatchHub(new DirectLoop(), Runnable::run, new SplittableRandom(1), WatchSettings.DEFAULT);
-    var store = kept(Store.open(directory, StoreSettings.DEFAULT, hub));
+    var store = kept(Store.open(directory, StoreSettings.DEFAULT, new CommitListeners()));
+    var hub = new WatchHub(
+        new DirectLoop(), WatchOrigin.of(store), Runnable::run, new SplittableRandom(1), WatchSettings.DEFAULT);
     long index = 0;
     for (var alarm : alarms) {
       store.apply(new LogPosition(1, ++index), List.of(new Submission(new Command.RaiseAlarm(alarm), false)));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.api.etcd.call.DirectLoop;
 import dev.keelson.api.etcd.call.SingleReplica;
+import dev.keelson.store.CommitListeners;
 import dev.keelson.store.Store;
 import dev.keelson.store.StoreSettings;
 import dev.keelson.store.command.Command;
@@ -31,17 +32,18 @@ class TtlSweeperTest {
 
   @TempDir Path directory;
   private final DirectLoop loop = new DirectLoop();
-  private final TreeHub hub = new TreeHub(loop);
-  private final TtlSweeper sweeper = new TtlSweeper(loop, loop::nowNanos, this::clock);
+  private TtlSweeper sweeper;
   private long clockAheadNanos;
   private Store store;
   private SingleReplica replica;
 
   @BeforeEach
   void open() throws IOException {
-    store = Store.open(directory.resolve("store"), StoreSettings.DEFAULT, new TreeListeners(hub, sweeper));
+    var listeners = new CommitListeners();
+    store = Store.open(directory.resolve("store"), StoreSettings.DEFAULT, listeners);
     replica = new SingleReplica(store, _ -> CompletableFuture.completedFuture(new byte[0]));
-    sweeper.start(store.tree(), replica, TIMEOUT);
+    sweeper = new TtlSweeper(loop, loop::nowNanos, this::clock, store.tree(), replica, TIMEOUT);
+    listeners.add(new TreeListeners(new TreeHub(loop, store.tree()), sweeper));
     sweeper.elected(1);
   }
 

@@ -25,6 +25,7 @@ import dev.keelson.store.model.Commit;
 import dev.keelson.store.model.Event;
 import dev.keelson.store.model.KeyValue;
 import dev.keelson.store.watch.WatchHub;
+import dev.keelson.store.watch.WatchOrigin;
 import dev.keelson.store.watch.WatchSettings;
 import io.grpc.Metadata;
 import io.grpc.ServerServiceDefinition;
@@ -41,16 +42,14 @@ class WatchServiceTest {
   private static final int MESSAGE_BYTES_MAX = 1_000;
 
   private final DirectLoop loop = new DirectLoop();
-  private final WatchHub hub = new WatchHub(loop, Runnable::run, new SplittableRandom(1), WatchSettings.DEFAULT);
+  private final WatchHub hub = new WatchHub(loop,
+      new WatchOrigin((from, _, _, _) -> Optional.of(new HistoryPage(List.of(), from + 1)), 1, -1),
+      Runnable::run, new SplittableRandom(1), WatchSettings.DEFAULT);
   private final Headers headers = new Headers(7, 8, () -> 3);
   private boolean leaderKnown = true;
   private final ServerServiceDefinition service = WatchService.define(
       hub, headers, new LeaderLoss(loop, () -> leaderKnown, ELECTION_TIMEOUT), MESSAGE_BYTES_MAX, Admission.ALL);
   private long revision = 1;
-
-  WatchServiceTest() {
-    hub.start((from, _, _, _) -> Optional.of(new HistoryPage(List.of(), from + 1)), 1, -1);
-  }
 
   @Test
   void a_watcher_is_created_gets_events_and_is_cancelled() {

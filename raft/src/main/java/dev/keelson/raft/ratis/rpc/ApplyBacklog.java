@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 /**
  * Limits what a follower has received and not yet applied. Ratis keeps all of it in memory, and a leader with much to
  * send, as after a checkpoint, sends faster than a follower applies. So entries are confirmed later while there is too
- * much, and the leader, which sends only so many before it hears of the first, waits.
+ * much, and the leader, which sends only so many before the first is answered, waits.
  *
  * <p>Loop-owned, except for {@link #advanced}.
  */

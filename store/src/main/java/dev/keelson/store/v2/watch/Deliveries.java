@@ -10,17 +10,14 @@ import java.util.List;
 /** Delivers each change, in order and once, to the watchers that match it. Loop-owned. */
 final class Deliveries {
   private final TreeWatchers treeWatchers;
-  private TreeHistory history = (_, _) -> Scan.EMPTY;
+  private final TreeHistory history;
 
   /** The index of the last delivered change. Invariant: no registered watcher needs earlier ones. */
   private long lastIndex;
 
-  Deliveries(TreeWatchers treeWatchers) {
+  Deliveries(TreeWatchers treeWatchers, TreeHistory history) {
+    this.history = history;
     this.treeWatchers = treeWatchers;
-  }
-
-  void start(TreeHistory events) {
-    history = events;
   }
 
   /** A watcher that needs nothing up to {@code index}. */

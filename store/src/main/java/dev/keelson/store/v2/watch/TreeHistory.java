@@ -16,8 +16,5 @@ public interface TreeHistory {
    * @param oldestIndex of the events that are kept; 0 when there are none
    * @param index of the newest event; everything up to it was looked at
    */
-  record Scan(long oldestIndex, long index, Optional<TreeEvent> event) {
-    /** Of a tree that nothing was ever written to. */
-    public static final Scan EMPTY = new Scan(0, 0, Optional.empty());
-  }
+  record Scan(long oldestIndex, long index, Optional<TreeEvent> event) {}
 }

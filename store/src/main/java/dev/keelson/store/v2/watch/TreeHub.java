@@ -24,23 +24,16 @@ public final class TreeHub implements AutoCloseable {
   private final AtomicBoolean jumpWaiting = new AtomicBoolean();
 
   // From here on: owned by the loop.
-  private TreeHistory history = (_, _) -> Scan.EMPTY;
+  private final TreeHistory history;
   private final TreeWatchers treeWatchers;
   private final Deliveries deliveries;
 
   /** For one tree; {@code loop} is for this hub alone, which closes it. */
-  public TreeHub(Loop loop) {
+  public TreeHub(Loop loop, TreeHistory history) {
     this.loop = loop;
+    this.history = history;
     this.treeWatchers = new TreeWatchers(watchers);
-    this.deliveries = new Deliveries(treeWatchers);
-  }
-
-  /** Comes before the first watch. */
-  public void start(TreeHistory events) {
-    loop.post(() -> {
-      history = events;
-      deliveries.start(events);
-    });
+    this.deliveries = new Deliveries(treeWatchers, history);
   }
 
   /** Changes of consecutive indexes, in order, when readers can see them already. The applying thread. */

@@ -29,8 +29,8 @@ public final class AuthTree implements CommitListener {
 
   private static final Bytes TRUE = Bytes.utf8("true");
 
-  private final AtomicReference<Known> known = new AtomicReference<>(Known.nothing());
-  private final AtomicReference<Runnable> reload = new AtomicReference<>(() -> {});
+  private final Tree tree;
+  private final AtomicReference<Known> known;
 
   /** What a file says, and the index of its last change. */
   record Kept<T>(T value, long index) {}
@@ -70,11 +70,14 @@ public final class AuthTree implements CommitListener {
     return new TreePath(Namespace.AUTH, Bytes.utf8(text));
   }
 
-  /** Reads what there is; changes come by themselves. To be called before the log is applied. */
-  public void start(Tree tree) {
-    reload.set(() -> known.set(
-        tree.all(Namespace.AUTH).stream().reduce(Known.nothing(), Known::after, (_, last) -> last)));
-    reload.get().run();
+  /** Reads what there is, so nothing may be applied before it listens. */
+  public AuthTree(Tree tree) {
+    this.tree = tree;
+    this.known = new AtomicReference<>(read(tree));
+  }
+
+  private static Known read(Tree tree) {
+    return tree.all(Namespace.AUTH).stream().reduce(Known.nothing(), Known::after, (_, last) -> last);
   }
 
   /** Whether there is a file that says if users are enabled. */
@@ -127,6 +130,6 @@ public final class AuthTree implements CommitListener {
 
   @Override
   public void replaced(long revision, long compactedTo) {
-    reload.get().run();
+    known.set(read(tree));
   }
 }

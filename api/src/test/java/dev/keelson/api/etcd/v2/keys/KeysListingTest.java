@@ -8,10 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.api.etcd.call.DirectLoop;
 import dev.keelson.api.etcd.call.Reads;
 import dev.keelson.api.etcd.call.SingleReplica;
-import dev.keelson.api.etcd.tree.TreeListeners;
 import dev.keelson.api.etcd.tree.TreeService;
-import dev.keelson.api.etcd.tree.TtlSweeper;
 import dev.keelson.api.http.AnswerStream;
+import dev.keelson.store.CommitListeners;
 import dev.keelson.store.Store;
 import dev.keelson.store.StoreSettings;
 import dev.keelson.store.model.Bytes;
@@ -19,6 +18,7 @@ import dev.keelson.store.v2.TreeCommand;
 import dev.keelson.store.v2.TreeCursor;
 import dev.keelson.store.v2.TreePath;
 import dev.keelson.store.v2.TreeReply;
+import dev.keelson.store.v2.TtlOptions;
 import dev.keelson.store.v2.watch.TreeHub;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,16 +39,15 @@ class KeysListingTest {
 
   @TempDir Path directory;
   private final DirectLoop loop = new DirectLoop();
-  private final TreeHub hub = new TreeHub(loop);
   private Store store;
   private TreeService service;
 
   @BeforeEach
   void open() throws IOException {
-    var news = new TreeListeners(hub, new TtlSweeper(loop, loop::nowNanos, () -> NOW));
-    store = Store.open(directory.resolve("store"), StoreSettings.DEFAULT, news);
+    store = Store.open(directory.resolve("store"), StoreSettings.DEFAULT, new CommitListeners());
     var replica = new SingleReplica(store, _ -> CompletableFuture.completedFuture(new byte[0]));
     var reads = new Reads(replica, Duration.ofSeconds(1), Runnable::run);
+    var hub = new TreeHub(loop, store.tree());
     service = new TreeService(store.tree(), hub, replica, reads, Duration.ofSeconds(1), () -> NOW);
   }
 
@@ -65,10 +64,10 @@ class KeysListingTest {
     set("/a/b/d/e", false, "2");
     set("/z", false, "3");
     for (boolean recursive : List.of(true, false)) {
-      assertEquals(held("/", recursive), new Client().hears("/", recursive));
-      assertEquals(held("/a", recursive), new Client().hears("/a", recursive));
+      assertEquals(held("/", recursive), new Client().receives("/", recursive));
+      assertEquals(held("/a", recursive), new Client().receives("/a", recursive));
     }
-    assertEquals(held("/empty", true), new Client().hears("/empty", true));
+    assertEquals(held("/empty", true), new Client().receives("/empty", true));
   }
 
   @Test
@@ -77,7 +76,7 @@ class KeysListingTest {
       set("/dir" + i % 5 + "/key" + i, false, "v".repeat(9_000));
     }
     var client = new Client();
-    assertEquals(held("/", true), client.hears("/", true));
+    assertEquals(held("/", true), client.receives("/", true));
     assertTrue(client.pieces.size() > 5);
   }
 
@@ -93,7 +92,7 @@ class KeysListingTest {
   }
 
   private void set(String path, boolean dir, String value) {
-    service.submit(new TreeCommand.Set(TreePath.key(path), dir, Bytes.utf8(value), service.ttl(5))).join();
+    service.submit(new TreeCommand.Set(TreePath.key(path), dir, Bytes.utf8(value), TtlOptions.seconds(NOW, 5))).join();
   }
 
   private String held(String path, boolean recursive) {
@@ -115,7 +114,7 @@ class KeysListingTest {
     private Optional<Runnable> gone = Optional.empty();
     private boolean ended;
 
-    String hears(String path, boolean recursive) {
+    String receives(String path, boolean recursive) {
       new KeysListing(service, cursor(path, recursive), this).start();
       assertTrue(ended);
       return pieces.stream().map(piece -> new String(piece, UTF_8)).collect(Collectors.joining());

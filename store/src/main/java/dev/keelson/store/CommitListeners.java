@@ -1,16 +1,19 @@
-package dev.keelson.api.etcd;
+package dev.keelson.store;
 
-import dev.keelson.store.CommitListener;
 import dev.keelson.store.auth.AuthState;
 import dev.keelson.store.model.Commit;
 import dev.keelson.store.v2.TreeChange;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Passes the store's notifications on to several listeners, one after the other. */
-record CommitListeners(List<CommitListener> listeners) implements CommitListener {
-  CommitListeners {
-    listeners = List.copyOf(listeners);
+public final class CommitListeners implements CommitListener {
+  private final List<CommitListener> listeners = new CopyOnWriteArrayList<>();
+
+  /** Before entries are applied. A listener is built from the open store, so the store cannot be opened with it. */
+  public void add(CommitListener listener) {
+    listeners.add(listener);
   }
 
   @Override

@@ -1,0 +1,25 @@
+package dev.keelson.api.etcd.cluster;
+
+import dev.keelson.raft.LeaderQueries;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Passes a question for the leader on to whoever answers its kind, which is its first byte. */
+public final class QueryRouter implements LeaderQueries {
+  private final Map<Byte, LeaderQueries> handlers = new ConcurrentHashMap<>();
+
+  /** Before the replica is started. */
+  public void add(Set<Byte> kinds, LeaderQueries handler) {
+    kinds.forEach(kind -> handlers.put(kind, handler));
+  }
+
+  @Override
+  public CompletableFuture<byte[]> answer(byte[] question) {
+    LeaderQueries handler = question.length == 0 ? null : handlers.get(question[0]);
+    return handler == null
+        ? CompletableFuture.failedFuture(new IllegalArgumentException("a question of a kind that is not known here"))
+        : handler.answer(question);
+  }
+}

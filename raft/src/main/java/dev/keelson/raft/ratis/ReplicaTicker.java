@@ -1,0 +1,137 @@
+package dev.keelson.raft.ratis;
+
+import dev.keelson.raft.ReplicaDependencies;
+import dev.keelson.raft.ReplicaSettings;
+import dev.keelson.raft.disk.LogFiles;
+import dev.keelson.raft.leadership.MemberRole;
+import dev.keelson.raft.leadership.StalledLogCheck;
+import dev.keelson.raft.membership.Configuration;
+import dev.keelson.raft.membership.KnownMembers;
+import dev.keelson.raft.membership.MemberRemoval;
+import dev.keelson.raft.membership.MembershipReconciler;
+import dev.keelson.raft.wire.Method;
+import dev.keelson.raft.wire.Payload;
+import dev.keelson.store.loop.Time;
+import dev.keelson.store.model.Member;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a replica does by the clock: it keeps deadlines, reconciles members, and checks Ratis' log. Loop-owned. */
+final class ReplicaTicker {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaTicker.class);
+
+  /** How exactly deadlines are kept, and how late a leader's silent end is seen. */
+  private static final Duration TICK_PERIOD = Duration.ofMillis(250);
+
+  /** A slow line shows within a minute; among three members this is about one question a second in all. */
+  private static final Duration PROBE_PERIOD = Duration.ofSeconds(5);
+
+  private final ReplicaParts parts;
+  private final Transport transport;
+  private final RatisNode node;
+  private final OwnGroup group;
+  private final KnownMembers knownMembers;
+  private final MemberRemoval removal;
+  private final MembershipReconciler reconciler;
+  private final LivenessCheck livenessCheck;
+  private final StalledLogCheck stalledLogCheck;
+  private List<Member> members = List.of();
+  private Set<Long> removed = Set.of();
+
+  /** @param contents of the log at the start */
+  ReplicaTicker(ReplicaSettings settings, ReplicaDependencies dependencies, Time time, ReplicaParts parts,
+      LogFiles.Contents contents) {
+    this.parts = parts;
+    transport = parts.transport;
+    node = parts.node;
+    group = new OwnGroup(node, transport.appenders, settings.electionTimeout());
+    knownMembers = new KnownMembers(contents.origins(), settings.members());
+    removal = new MemberRemoval(time, parts.selfId, transport.links, transport.listener, dependencies.listener());
+    reconciler = new MembershipReconciler(transport.loop, time, parts.selfId, transport.links, group);
+    livenessCheck = new LivenessCheck(time, transport.links, dependencies.faults());
+    stalledLogCheck = new StalledLogCheck(time, settings.electionTimeout().multipliedBy(2));
+    transport.listener.on(Method.REMEMBER,
+        id -> CompletableFuture.completedFuture(Payload.of(knownMembers.answer(id))));
+    transport.links.whenExpelled(removal::go);
+  }
+
+  /** Once Ratis runs. Any thread. */
+  void start() {
+    transport.loop.post(this::tick);
+    transport.loop.post(this::probe);
+  }
+
+  /** Updates the members of the cluster. Returns whether one was added, or has another address. */
+  boolean members(List<Member> now, Set<Long> left) {
+    boolean news = !Transport.urls(members).entrySet().containsAll(Transport.urls(now).entrySet());
+    members = List.copyOf(now);
+    knownMembers.learn(now);
+    removed = Set.copyOf(left);
+    transport.reach(now);
+    reconcileMembers();
+    return news;
+  }
+
+  /** Any thread. */
+  void stop() {
+    transport.loop.post(() -> {
+      livenessCheck.stop();
+      parts.stop();
+    });
+  }
+
+  private void tick() {
+    parts.sweep();
+    finishInstall();
+    transport.links.sweep();
+    reconcileMembers();
+    livenessCheck.turn(node.isAlive());
+    if (leads()) {
+      handOverIfLogStalls();
+    } else {
+      stalledLogCheck.rest();
+    }
+    transport.loop.after(TICK_PERIOD, this::tick);
+  }
+
+  private void handOverIfLogStalls() {
+    Set<Long> voters = node.configuration().voters();
+    long here = node.flushedIndex();
+    long elsewhere =
+        StalledLogCheck.ofMajority(voters.size(), transport.appenders.reached(voters, group.electionTimeout()));
+    if (stalledLogCheck.isStalled(here, elsewhere)) {
+      LOG.warn("the disk of the log does not answer, and others are ahead: one of them is to lead");
+      var _ = group.handOver(voters).whenComplete((_, refused) -> LOG.info("handed over: {}", refused == null));
+    }
+  }
+
+  private void reconcileMembers() {
+    Configuration now = node.configuration();
+    removal.turn(now, removed);
+    if (leads()) {
+      reconciler.turn(now, members);
+    }
+  }
+
+  private void probe() {
+    transport.links.probe();
+    transport.loop.after(PROBE_PERIOD, this::probe);
+  }
+
+  private void finishInstall() {
+    try {
+      node.finishInstall();
+    } catch (IOException refused) {
+      LOG.info("the checkpoint is not taken up yet: {}", refused.toString()); // the next tick tries again
+    }
+  }
+
+  private boolean leads() {
+    return parts.leadership.memberRole() instanceof MemberRole.Leading;
+  }
+}

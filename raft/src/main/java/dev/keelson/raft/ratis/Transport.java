@@ -1,0 +1,72 @@
+package dev.keelson.raft.ratis;
+
+import dev.keelson.raft.ReplicaDependencies;
+import dev.keelson.raft.ReplicaSettings;
+import dev.keelson.raft.membership.BlankMemberCheck;
+import dev.keelson.raft.ratis.rpc.Appenders;
+import dev.keelson.raft.traffic.AppendTraffic;
+import dev.keelson.raft.wire.Dialer;
+import dev.keelson.raft.wire.Links;
+import dev.keelson.raft.wire.Method;
+import dev.keelson.raft.wire.NettyLoop;
+import dev.keelson.raft.wire.Payload;
+import dev.keelson.raft.wire.PeerListener;
+import dev.keelson.store.loop.Time;
+import dev.keelson.store.model.Member;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/** A replica's loop and its connections to other members. It exists before Ratis' server, which sends through it. */
+final class Transport {
+  final NettyLoop loop;
+  final Links links;
+  final PeerListener listener;
+  final AppendTraffic traffic;
+  final Appenders appenders;
+  final BlankMemberCheck blankMember;
+  private boolean knowsMembers; // the loop's
+
+  /** @param blank whether this member has neither log nor state */
+  Transport(ReplicaSettings settings, ReplicaDependencies dependencies, Time time, PeerListener.Admission admission,
+      BooleanSupplier blank) {
+    long selfId = settings.memberId();
+    loop = NettyLoop.start(
+        "raft-" + Long.toHexString(selfId), broken -> dependencies.faults().fault("the loop broke", broken));
+    links = new Links(loop, time, settings.clusterId(), selfId, urls(settings.members()),
+        new Dialer(loop, RatisProperties.MESSAGE_BYTES_MAX, dependencies.tls()), settings.electionTimeout());
+    listener = new PeerListener(loop, settings.clusterId(), selfId, RatisProperties.MESSAGE_BYTES_MAX,
+        admission(settings.start(), admission), links.traffic());
+    listener.show(dependencies.pages());
+    dependencies.tls().ifPresent(listener::secure);
+    listener.on(Method.PROBE, nothing -> CompletableFuture.completedFuture(Payload.of(nothing)));
+    traffic = new AppendTraffic(time);
+    appenders = new Appenders(traffic, loop, dependencies.faults());
+    blankMember = new BlankMemberCheck(loop, links, selfId, dependencies.faults(), blank);
+  }
+
+  /** On the loop. */
+  void reach(List<Member> members) {
+    knowsMembers = !members.isEmpty();
+    links.reach(urls(members));
+  }
+
+  void close() {
+    links.close();
+    loop.close();
+  }
+
+  static Map<Long, List<String>> urls(List<Member> members) {
+    return members.stream().collect(Collectors.toMap(Member::id, Member::peerUrls));
+  }
+
+  /**
+   * A member that starts alone rejects all others until it has its new list of members, which does not contain them: if
+   * they have a leader after all, this member would follow it.
+   */
+  private PeerListener.Admission admission(ReplicaSettings.Start start, PeerListener.Admission usual) {
+    return start == ReplicaSettings.Start.ALONE ? (from, to) -> knowsMembers && usual.admits(from, to) : usual;
+  }
+}
