@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.proxy;
 
-import dev.keelson.api.etcd.tls.KeyStores;
+import dev.keelson.api.etcd.tls.PemFiles;
 import dev.keelson.discovery.Discovery.Place;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +27,7 @@ record CertificateCheck(String domain, String authorities) {
   List<Place> passing(List<Place> places) throws IOException {
     try {
       var context = SSLContext.getInstance("TLS");
-      context.init(null, KeyStores.trusting(authorities).getTrustManagers(), null);
+      context.init(null, new TrustManager[] {PemFiles.trusting(authorities)}, null);
       return places.stream().filter(place -> passes(place, context)).toList();
     } catch (GeneralSecurityException unusable) {
       throw new IOException(authorities + ": " + unusable.getMessage(), unusable);

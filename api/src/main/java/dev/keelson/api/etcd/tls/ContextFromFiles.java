@@ -2,21 +2,18 @@ package dev.keelson.api.etcd.tls;
 
 import dev.keelson.api.etcd.config.TlsSettings;
 import dev.keelson.api.http.tls.AnyCertificate;
+import dev.keelson.api.http.tls.KeyStores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.Certificate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509ExtendedTrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,13 +80,9 @@ final class ContextFromFiles {
       var key = PemFiles.key(own.key());
       var chain = PemFiles.certificates(own.certificate());
       PemFiles.requirePair(chain.getFirst(), key);
-      var store = KeyStores.empty();
-      store.setKeyEntry("own", key, KeyStores.NO_PASSWORD, chain.toArray(Certificate[]::new));
-      var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      keys.init(store, KeyStores.NO_PASSWORD);
       var context = SSLContext.getInstance("TLS");
-      context.init(keys.getKeyManagers(), new TrustManager[] {believesAll ? new AnyCertificate() : clientVerifier()},
-          null);
+      context.init(KeyStores.presenting(key, chain),
+          new TrustManager[] {believesAll ? new AnyCertificate() : clientVerifier()}, null);
       return context;
     } catch (GeneralSecurityException unfit) {
       throw new IOException(own.certificate() + " and " + own.key() + " cannot be used for TLS: " + unfit.getMessage(),
@@ -98,9 +91,7 @@ final class ContextFromFiles {
   }
 
   private PeerVerifier clientVerifier() throws GeneralSecurityException, IOException {
-    var signatures = Arrays.stream(KeyStores.trusting(rules.authorities()).getTrustManagers())
-        .filter(X509ExtendedTrustManager.class::isInstance).map(X509ExtendedTrustManager.class::cast)
-        .findFirst().orElseThrow(() -> new GeneralSecurityException("this Java judges no certificates"));
+    var signatures = PemFiles.trusting(rules.authorities());
     return new PeerVerifier(
         signatures, rules.revoked().isEmpty() ? Optional.empty() : Optional.of(PemFiles.revocations(rules.revoked())),
         rules);

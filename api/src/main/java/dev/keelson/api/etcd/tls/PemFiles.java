@@ -2,6 +2,7 @@ package dev.keelson.api.etcd.tls;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.keelson.api.http.tls.KeyStores;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -17,6 +18,7 @@ import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509CertificateHolder;
@@ -36,6 +38,11 @@ import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 /** Reads keys and certificates. Error messages name the file, and are etcd's where it has one. */
 public final class PemFiles {
   private PemFiles() {}
+
+  /** Trusts the authorities of a file; without one, those that Java knows. */
+  public static X509ExtendedTrustManager trusting(String file) throws GeneralSecurityException, IOException {
+    return file.isEmpty() ? KeyStores.trustingDefaults() : KeyStores.trusting(certificates(file));
+  }
 
   static List<X509Certificate> certificates(String file) throws IOException {
     try (var in = open(file)) {

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.relay;
 
+import dev.keelson.api.http.tls.KeyStores;
 import dev.keelson.api.http.tls.KnownAuthorities;
 import dev.keelson.orchestrator.pki.Identity;
 import java.io.IOException;
@@ -7,12 +8,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
@@ -29,21 +28,11 @@ final class Sockets {
   }
 
   static KeyManager[] keys(Identity own) throws IOException, GeneralSecurityException {
-    var store = emptyStore();
-    store.setKeyEntry("own", own.key(), new char[0], own.chain().toArray(X509Certificate[]::new));
-    var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(store, new char[0]);
-    return keys.getKeyManagers();
+    return KeyStores.presenting(own.key(), own.chain());
   }
 
   static TrustManager[] trust(List<X509Certificate> authorities) throws IOException, GeneralSecurityException {
     return new TrustManager[] {KnownAuthorities.of(authorities)};
-  }
-
-  private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
-    var store = KeyStore.getInstance("JKS"); // never written; PKCS12 would hash its password 10,000 times
-    store.load(null, null);
-    return store;
   }
 
   /**

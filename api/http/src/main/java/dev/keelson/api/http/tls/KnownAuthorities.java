@@ -3,37 +3,26 @@ package dev.keelson.api.http.tls;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Accepts what the given authorities have signed. Refusals have the messages of Go, because users search for them. */
 public final class KnownAuthorities extends X509ExtendedTrustManager {
   private final X509ExtendedTrustManager verifier;
 
-  private KnownAuthorities(KeyStore authorities) throws GeneralSecurityException {
-    var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    factory.init(authorities);
-    this.verifier = Stream.of(factory.getTrustManagers()).filter(X509ExtendedTrustManager.class::isInstance)
-        .map(X509ExtendedTrustManager.class::cast).findFirst().orElseThrow();
+  private KnownAuthorities(X509ExtendedTrustManager verifier) {
+    this.verifier = verifier;
   }
 
   /** Trusts these authorities only. */
   public static KnownAuthorities of(List<X509Certificate> authorities) throws IOException, GeneralSecurityException {
-    var store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    for (var authority : authorities) {
-      store.setCertificateEntry("authority-" + store.size(), authority);
-    }
-    return new KnownAuthorities(store);
+    return new KnownAuthorities(KeyStores.trusting(authorities));
   }
 
   @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.keelson.api.http.tls.KeyStores;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Keys;
 import java.io.IOException;
@@ -11,14 +12,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 
 /**
  * The server and credentials of the current context of a kubeconfig file.
@@ -27,7 +27,6 @@ import javax.net.ssl.TrustManagerFactory;
  * @param token a bearer token, for users that have no certificate
  */
 public record Kubeconfig(String server, SSLContext tls, Optional<String> token) {
-  private static final char[] NO_PASSWORD = new char[0];
 
   /**
    * Reads a file.
@@ -103,34 +102,14 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
     var chain = Certificates.parse(material(file, user, "client-certificate"), file.toString());
     try {
       var context = SSLContext.getInstance("TLS");
-      var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(authorities.isEmpty() ? null : trusted(authorities));
-      var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      var store = empty();
-      if (!chain.isEmpty()) {
-        var key = Keys.parsePrivate(material(file, user, "client-key"), file.toString());
-        store.setKeyEntry("client", key, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
-      }
-      keys.init(store, NO_PASSWORD);
-      context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+      var trust = authorities.isEmpty() ? KeyStores.trustingDefaults() : KeyStores.trusting(authorities);
+      var keys = chain.isEmpty() ? new KeyManager[0]
+          : KeyStores.presenting(Keys.parsePrivate(material(file, user, "client-key"), file.toString()), chain);
+      context.init(keys, new TrustManager[] {trust}, null);
       return context;
     } catch (GeneralSecurityException broken) {
       throw new IOException(file + ": " + broken.getMessage(), broken);
     }
-  }
-
-  private static KeyStore trusted(List<X509Certificate> authorities) throws GeneralSecurityException, IOException {
-    var store = empty();
-    for (int i = 0; i < authorities.size(); i++) {
-      store.setCertificateEntry("authority-" + i, authorities.get(i));
-    }
-    return store;
-  }
-
-  private static KeyStore empty() throws GeneralSecurityException, IOException {
-    var store = KeyStore.getInstance("JKS"); // never written; PKCS12 would hash its password 10,000 times
-    store.load(null, NO_PASSWORD);
-    return store;
   }
 
   /** PEM text from the file itself or from a file that it refers to; empty if there is none. */
