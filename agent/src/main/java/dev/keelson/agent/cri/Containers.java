@@ -40,12 +40,12 @@ public final class Containers {
   public String create(String sandboxId, ContainerConfig config, PodSandboxConfig sandbox) throws CriFailure {
     var request = CreateContainerRequest.newBuilder()
         .setPodSandboxId(sandboxId).setConfig(config).setSandboxConfig(sandbox).build();
-    return cri.callInTurn(RuntimeServiceGrpc.getCreateContainerMethod(), request, Cri.USUAL).getContainerId();
+    return cri.callThrottled(RuntimeServiceGrpc.getCreateContainerMethod(), request, Cri.USUAL).getContainerId();
   }
 
   public void start(String id) throws CriFailure {
     var request = StartContainerRequest.newBuilder().setContainerId(id).build();
-    cri.callInTurn(RuntimeServiceGrpc.getStartContainerMethod(), request, Cri.USUAL);
+    cri.callThrottled(RuntimeServiceGrpc.getStartContainerMethod(), request, Cri.USUAL);
   }
 
   /** Asks it to stop, kills it after {@code grace}, and returns when it has ended. May be called again. */

@@ -101,8 +101,8 @@ public final class Cri implements AutoCloseable {
     }
   }
 
-  /** For what makes the machine work: it waits for its turn, and only then does its time begin. */
-  <Q, A> A callInTurn(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
+  /** For what makes the machine work: few of these run at once, and waiting does not count as their time. */
+  <Q, A> A callThrottled(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
     making.acquireUninterruptibly();
     try {
       return call(method, request, limit);

@@ -35,7 +35,7 @@ public final class Sandboxes {
    */
   public String run(PodSandboxConfig config, String handler) throws CriFailure {
     var request = RunPodSandboxRequest.newBuilder().setConfig(config).setRuntimeHandler(handler).build();
-    return cri.callInTurn(RuntimeServiceGrpc.getRunPodSandboxMethod(), request, MAKING).getPodSandboxId();
+    return cri.callThrottled(RuntimeServiceGrpc.getRunPodSandboxMethod(), request, MAKING).getPodSandboxId();
   }
 
   public PodSandboxStatus status(String id) throws CriFailure {
@@ -46,13 +46,13 @@ public final class Sandboxes {
   /** Kills what still runs in it, and gives its network back. May be called again. */
   public void stop(String id) throws CriFailure {
     var request = StopPodSandboxRequest.newBuilder().setPodSandboxId(id).build();
-    cri.callInTurn(RuntimeServiceGrpc.getStopPodSandboxMethod(), request, MAKING);
+    cri.callThrottled(RuntimeServiceGrpc.getStopPodSandboxMethod(), request, MAKING);
   }
 
   /** Removes it with all of its containers, also if they run. May be called again. */
   public void remove(String id) throws CriFailure {
     var request = RemovePodSandboxRequest.newBuilder().setPodSandboxId(id).build();
-    cri.callInTurn(RuntimeServiceGrpc.getRemovePodSandboxMethod(), request, MAKING);
+    cri.callThrottled(RuntimeServiceGrpc.getRemovePodSandboxMethod(), request, MAKING);
     removals.accept(id);
   }
 

@@ -63,10 +63,10 @@ public final class Evictor implements AutoCloseable {
 
   private void run() {
     try {
-      for (var turn = due.take(); turn.isPresent(); turn = due.take()) {
+      for (var key = due.take(); key.isPresent(); key = due.take()) {
         look();
-        due.done(turn.get());
-        due.addAfter(turn.get(), PERIOD);
+        due.done(key.get());
+        due.addAfter(key.get(), PERIOD);
       }
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();

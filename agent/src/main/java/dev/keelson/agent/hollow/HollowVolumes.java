@@ -11,7 +11,6 @@ import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.informer.Informer;
 import dev.keelson.orchestrator.client.queue.Backoff;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
-import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import java.time.InstantSource;
 import java.util.List;
@@ -54,7 +53,7 @@ public final class HollowVolumes implements AutoCloseable {
     var classes = client.list(ResourceTypes.STORAGE_CLASSES, Selection.ALL).items();
     if (classes.stream().noneMatch(each -> name(each).equals(CLASS))) {
       boolean first = classes.stream().noneMatch(each -> annotation(each, DEFAULT).equals("true"));
-      unless(Reason.ALREADY_EXISTS, () -> client.create(ResourceTypes.STORAGE_CLASSES, "", storageClass(first)));
+      client.createIfAbsent(ResourceTypes.STORAGE_CLASSES, "", storageClass(first));
     }
     return new HollowVolumes(client, clock, random);
   }
@@ -100,7 +99,7 @@ public final class HollowVolumes implements AutoCloseable {
   private void make(ObjectNode claim) {
     var kind = client.get(ResourceTypes.STORAGE_CLASSES,
         ObjectKey.of(claim.path("spec").path("storageClassName").asText("")));
-    unless(Reason.ALREADY_EXISTS, () -> client.create(ResourceTypes.PERSISTENT_VOLUMES, "", volume(claim, kind)));
+    client.createIfAbsent(ResourceTypes.PERSISTENT_VOLUMES, "", volume(claim, kind));
   }
 
   private static ObjectNode volume(ObjectNode claim, ObjectNode kind) {
@@ -131,17 +130,6 @@ public final class HollowVolumes implements AutoCloseable {
   private void delete(ObjectNode volume) {
     client.deleteIfThere(ResourceTypes.PERSISTENT_VOLUMES, ObjectKey.of(volume),
         Deletion.usual().ifUid(volume.path("metadata").path("uid").asText()));
-  }
-
-  /** That refusal means that it has been done. */
-  private static void unless(Reason done, Runnable request) {
-    try {
-      request.run();
-    } catch (Refusal refusal) {
-      if (refusal.reason() != done) {
-        throw refusal;
-      }
-    }
   }
 
   private static String name(ObjectNode object) {

@@ -7,8 +7,6 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.status.Reason;
-import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Times;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -125,12 +123,6 @@ public final class JoinTokens {
 
   /** Unless it is there: then it may have been changed on purpose. */
   private void make(ResourceType type, String namespace, ObjectNode object) {
-    try {
-      client.create(type, namespace, object);
-    } catch (Refusal refused) {
-      if (refused.reason() != Reason.ALREADY_EXISTS) {
-        throw refused;
-      }
-    }
+    client.createIfAbsent(type, namespace, object);
   }
 }

@@ -14,8 +14,4 @@ public enum Phase {
   public String text() {
     return text;
   }
-
-  public boolean isFinal() {
-    return this == SUCCEEDED || this == FAILED;
-  }
 }

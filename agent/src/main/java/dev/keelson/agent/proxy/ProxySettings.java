@@ -19,9 +19,4 @@ public record ProxySettings(String nodeName, Mode mode, Layout layout, Tools too
     /** Chains under kube-proxy's names. */
     IPTABLES
   }
-
-  /** With the usual layout. */
-  public static ProxySettings of(String nodeName, Mode mode, Tools tools) {
-    return new ProxySettings(nodeName, mode, Layout.USUAL, tools);
-  }
 }

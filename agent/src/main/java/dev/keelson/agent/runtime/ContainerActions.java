@@ -52,7 +52,9 @@ final class ContainerActions {
     runs(pod, container.spec(), id, switch (container.state()) {
       case ContainerState.Live live -> live.startedAt();
       case ContainerState.Halting halting -> halting.was().startedAt();
-      default -> signalSender.now();
+      case ContainerState.Idle _, ContainerState.Fetching _, ContainerState.FetchFailed _,
+          ContainerState.FetchDelayed _, ContainerState.Creating _, ContainerState.CreateFailed _,
+          ContainerState.Crashed _, ContainerState.Done _ -> signalSender.now();
     });
     reportImage(pod, container.name(), id);
   }

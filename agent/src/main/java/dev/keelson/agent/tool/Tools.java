@@ -15,13 +15,9 @@ public final class Tools {
 
   private final List<String> prefix;
 
-  private Tools(List<String> prefix) {
+  /** @param prefix of every command line, such as one that enters another namespace */
+  Tools(List<String> prefix) {
     this.prefix = prefix;
-  }
-
-  /** In another network namespace, as {@code ip netns} names it. */
-  public static Tools inNamespace(String name) {
-    return new Tools(List.of("ip", "netns", "exec", name));
   }
 
   /** What the program printed. */

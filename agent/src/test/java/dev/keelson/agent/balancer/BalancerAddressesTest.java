@@ -11,6 +11,7 @@ import dev.keelson.agent.network.KernelSettings;
 import dev.keelson.agent.proxy.ProxySettings;
 import dev.keelson.agent.proxy.SampleCluster;
 import dev.keelson.agent.proxy.ServiceProxy;
+import dev.keelson.agent.proxy.iptables.Layout;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.service.ServiceBook;
 import dev.keelson.agent.tool.Answerer;
@@ -118,7 +119,8 @@ class BalancerAddressesTest {
       KernelSettings.write(machine.tools());
       start(Answerer.start(network.pod(i, 2), "pod " + i, 8080));
       start(Answerer.start(machine, "node " + i, 9090));
-      start(ServiceProxy.start(ProxySettings.of("m" + i, ProxySettings.Mode.NFTABLES, machine.tools()), services,
+      start(ServiceProxy.start(new ProxySettings("m" + i, ProxySettings.Mode.NFTABLES, Layout.USUAL, machine.tools()),
+          services,
           nodes, () -> Instant.EPOCH, Throwable::printStackTrace)).ready().join();
       start(BalancerAddresses.start(new BalancerSettings("m" + i, "10.99.0." + i, machine.tools()), services, nodes,
           (device, frame) -> machine.inside(() -> {

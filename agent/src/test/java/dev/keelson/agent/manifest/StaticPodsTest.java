@@ -33,7 +33,7 @@ final class StaticPodsTest {
   private static final ObjectKey KEY = new ObjectKey("default", "web-n1");
 
   private final MemoryApi api = new MemoryApi();
-  private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
+  private final BlockingQueue<String> reported = new LinkedBlockingQueue<>();
   private final BlockingQueue<Report> written = new LinkedBlockingQueue<>();
 
   @TempDir
@@ -68,17 +68,17 @@ final class StaticPodsTest {
 
   private void changed(Optional<ObjectNode> before, Optional<ObjectNode> after) {
     after.ifPresent(pod -> newest = pod);
-    told.add(after.map(pod -> (pod.at("/metadata/deletionTimestamp").isMissingNode() ? "run " : "end ")
+    reported.add(after.map(pod -> (pod.at("/metadata/deletionTimestamp").isMissingNode() ? "run " : "end ")
         + pod.at("/spec/containers/0/image").asText()).orElse("forget"));
   }
 
   private String next() throws InterruptedException {
-    return String.valueOf(told.poll(2, TimeUnit.MINUTES));
+    return String.valueOf(reported.poll(2, TimeUnit.MINUTES));
   }
 
   /** As the node says it of the pod that it was told of last. */
   private void report(String phase, boolean remove) {
-    pods.reports((_, report) -> told.add("other " + report.uid())).accept(KEY, new Report(
+    pods.reports((_, report) -> reported.add("other " + report.uid())).accept(KEY, new Report(
         newest.at("/metadata/uid").asText(), JsonNodeFactory.instance.objectNode().put("phase", phase), remove));
   }
 
@@ -91,7 +91,7 @@ final class StaticPodsTest {
     save(POD.formatted("one"));
     Files.writeString(directory.resolve(".web.json.swp"), "not a manifest");
     pods.start(this::changed);
-    assertEquals("run one", told.poll(), "what is there runs before anything else is done");
+    assertEquals("run one", reported.poll(), "what is there runs before anything else is done");
     save("{\"half\": ");
     save(POD.formatted("three")); // Of another length: the clock of the files may not have moved on since the first.
     assertEquals("end one", next());
@@ -136,8 +136,8 @@ final class StaticPodsTest {
       api.put(ResourceTypes.PODS, marked);
       reportedUid(second);
     }
-    assertEquals("run one", told.poll());
-    assertTrue(told.isEmpty(), "the pod itself has heard of none of this: " + told);
+    assertEquals("run one", reported.poll());
+    assertTrue(reported.isEmpty(), "the pod itself has heard of none of this: " + reported);
   }
 
   /** Of the copy that was reported of next, other than the one before. */
@@ -158,6 +158,6 @@ final class StaticPodsTest {
     newest = JsonNodeFactory.instance.objectNode();
     newest.putObject("metadata").put("uid", "u7");
     report("Running", false);
-    assertEquals("other u7", told.poll());
+    assertEquals("other u7", reported.poll());
   }
 }

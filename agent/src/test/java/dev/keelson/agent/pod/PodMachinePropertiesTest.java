@@ -37,7 +37,7 @@ final class PodMachinePropertiesTest {
       var before = story.run();
       disturb(story, open, random);
       if (random.nextInt(200) == 0) {
-        story.hears(new Signal.PodRejected("Evicted", "no room"));
+        story.receives(new Signal.PodRejected("Evicted", "no room"));
       }
       check(before, story.run());
     }
@@ -46,7 +46,7 @@ final class PodMachinePropertiesTest {
       answerAll(story, open);
     }
     assertTrue(story.run().isRemovable(), () -> "never ends: " + story.run());
-    assertTrue(story.run().phase().isFinal());
+    assertTrue(List.of(Phase.SUCCEEDED, Phase.FAILED).contains(story.run().phase()));
     assertEquals(Optional.empty(), story.run().wakeAt());
   }
 
@@ -87,18 +87,18 @@ final class PodMachinePropertiesTest {
     switch (random.nextInt(14)) {
       case 0 -> story.after(random.nextInt(40));
       case 1 -> story.exits(name, random.nextInt(3));
-      case 2 -> story.hears(new Signal.PullFailed(name, "ErrImagePull", "no"));
-      case 3 -> story.hears(new Signal.StartFailed(name, REFUSALS.get(random.nextInt(REFUSALS.size())), "no"));
-      case 4 -> story.hears(new Signal.Probed(name, random.nextBoolean()));
-      case 5 -> story.hears(new Signal.StartupProbePassed(name));
-      case 6 -> story.hears(new Signal.ProbeFailed(name, "liveness", "no", random.nextBoolean()
+      case 2 -> story.receives(new Signal.PullFailed(name, "ErrImagePull", "no"));
+      case 3 -> story.receives(new Signal.StartFailed(name, REFUSALS.get(random.nextInt(REFUSALS.size())), "no"));
+      case 4 -> story.receives(new Signal.Probed(name, random.nextBoolean()));
+      case 5 -> story.receives(new Signal.StartupProbePassed(name));
+      case 6 -> story.receives(new Signal.ProbeFailed(name, "liveness", "no", random.nextBoolean()
           ? Optional.of(Duration.ofSeconds(2)) : Optional.empty()));
       case 7 -> {
         if (random.nextInt(5) == 0) {
-          story.hears(new Signal.SandboxLost());
+          story.receives(new Signal.SandboxLost());
         }
       }
-      case 8 -> story.hears(random.nextBoolean() ? new Signal.ImageFound(name, "other")
+      case 8 -> story.receives(random.nextBoolean() ? new Signal.ImageFound(name, "other")
           : new Signal.PostStartFailed(name, "no", new Instance("id", "image", "digest"), End.of(1)));
       default -> {
         if (!open.isEmpty()) {
@@ -120,7 +120,7 @@ final class PodMachinePropertiesTest {
     var words = asked.split(" ", -1);
     switch (words[0]) {
       case "prepare" -> story.sandboxed();
-      case "fetch" -> story.hears(new Signal.ImagePulled(words[1], Optional.empty()));
+      case "fetch" -> story.receives(new Signal.ImagePulled(words[1], Optional.empty()));
       case "begin" -> begin(story, words[1]);
       case "clear" -> story.cleared();
       case "halt" -> story.exits(words[1], 143);
@@ -129,13 +129,13 @@ final class PodMachinePropertiesTest {
   }
 
   private static void begin(Story story, String name) {
-    story.hears(new Signal.Started(name, new Instance("id", "image", "digest")));
+    story.receives(new Signal.Started(name, new Instance("id", "image", "digest")));
     behave(story, name);
   }
 
   /** It does what is expected of it. */
   private static void behave(Story story, String name) {
-    story.hears(new Signal.StartupProbePassed(name)).hears(new Signal.Probed(name, true));
+    story.receives(new Signal.StartupProbePassed(name)).receives(new Signal.Probed(name, true));
     if (story.run().inits().anyMatch(each -> each.name().equals(name) && each.is(ContainerRole.INIT))) {
       story.exits(name, 0);
     }

@@ -24,11 +24,11 @@ final class PodMachineTest {
     assertEquals("Pending c=ContainerCreating", story.shown());
     story.sandboxed();
     assertEquals("fetch c", story.asked());
-    story.hears(new Signal.PullStarted("c")).hears(new Signal.ImagePulled(
+    story.receives(new Signal.PullStarted("c")).receives(new Signal.ImagePulled(
         "c", Optional.of(new Signal.Pull(Duration.ofMillis(1500), 50_000))));
     assertEquals("begin c 0", story.asked());
     assertEquals("Pending c=ContainerCreating", story.shown());
-    story.hears(new Signal.Started("c", new Instance("hollow://1", "docker.io/library/nginx:latest", "d@sha256:1")));
+    story.receives(new Signal.Started("c", new Instance("hollow://1", "docker.io/library/nginx:latest", "d@sha256:1")));
     assertEquals("Running c=running+", story.shown());
     assertEquals("True", story.condition("Ready"));
     assertEquals(List.of("Pulling: Pulling image \"nginx\"",
@@ -135,7 +135,7 @@ final class PodMachineTest {
 
   @Test
   void an_image_that_cannot_be_had_is_asked_for_again_later() {
-    var story = Story.single("Always").sandboxed().hears(new Signal.PullFailed("c", "ErrImagePull", "no such host"));
+    var story = Story.single("Always").sandboxed().receives(new Signal.PullFailed("c", "ErrImagePull", "no such host"));
     assertEquals("Pending c=ErrImagePull", story.shown());
     assertEquals("Pending c=ImagePullBackOff", story.after(2).shown());
     assertEquals("Back-off pulling image \"nginx\": ErrImagePull: no such host",
@@ -184,10 +184,10 @@ final class PodMachineTest {
 
   @Test
   void what_is_being_started_is_stopped_when_it_runs() {
-    var story = Story.single("Always").sandboxed().hears(new Signal.ImagePulled("c", Optional.empty())).deleted(30);
+    var story = Story.single("Always").sandboxed().receives(new Signal.ImagePulled("c", Optional.empty())).deleted(30);
     assertFalse(story.run().hasEnded());
     story.asked();
-    story.hears(new Signal.Started("c", new Instance("hollow://1", "i", "d")));
+    story.receives(new Signal.Started("c", new Instance("hollow://1", "i", "d")));
     assertEquals("halt c 30", story.asked());
   }
 
@@ -222,7 +222,7 @@ final class PodMachineTest {
     var story = Story.single("Always").sandboxed().starts("c");
     story.asked();
     story.pod.set("spec", Story.json("{'containers': [{'name': 'c', 'image': 'nginx:2'}]}"));
-    assertEquals("halt c 30", story.hears(new Signal.SpecChanged(PodSpec.of(story.pod))).asked());
+    assertEquals("halt c 30", story.receives(new Signal.SpecChanged(PodSpec.of(story.pod))).asked());
     story.exits("c", 0).after(0);
     assertEquals("fetch c", story.asked());
     assertEquals("Running c=running+x1", story.starts("c").shown());
@@ -230,11 +230,11 @@ final class PodMachineTest {
 
   @Test
   void a_new_image_replaces_what_was_just_being_started() {
-    var story = Story.single("Always").sandboxed().hears(new Signal.ImagePulled("c", Optional.empty()));
+    var story = Story.single("Always").sandboxed().receives(new Signal.ImagePulled("c", Optional.empty()));
     story.pod.set("spec", Story.json("{'containers': [{'name': 'c', 'image': 'nginx:2'}]}"));
-    story.hears(new Signal.SpecChanged(PodSpec.of(story.pod)));
+    story.receives(new Signal.SpecChanged(PodSpec.of(story.pod)));
     story.asked();
-    assertEquals("halt c 30", story.hears(new Signal.Started("c", new Instance("id", "nginx", "digest"))).asked());
+    assertEquals("halt c 30", story.receives(new Signal.Started("c", new Instance("id", "nginx", "digest"))).asked());
     story.exits("c", 0).after(0);
     assertEquals("fetch c", story.asked());
     assertEquals("nginx:2", story.run().containers().getFirst().spec().image());
@@ -242,11 +242,11 @@ final class PodMachineTest {
 
   @Test
   void a_new_image_is_fetched_without_delay() {
-    var story = Story.single("Always").sandboxed().hears(new Signal.PullFailed("c", "ErrImagePull", "no such host"));
+    var story = Story.single("Always").sandboxed().receives(new Signal.PullFailed("c", "ErrImagePull", "no such host"));
     story.after(2);
     story.asked();
     story.pod.set("spec", Story.json("{'containers': [{'name': 'c', 'image': 'nginx:2'}]}"));
-    assertEquals("fetch c", story.hears(new Signal.SpecChanged(PodSpec.of(story.pod))).asked());
+    assertEquals("fetch c", story.receives(new Signal.SpecChanged(PodSpec.of(story.pod))).asked());
   }
 
   @Test
@@ -254,15 +254,15 @@ final class PodMachineTest {
     var story = Story.of("{'containers': [{'name': 'c', 'image': 'nginx', 'readinessProbe': {}}]}")
         .sandboxed().starts("c");
     assertEquals("Running c=running", story.shown());
-    assertEquals("Running c=running+", story.hears(new Signal.Probed("c", true)).shown());
+    assertEquals("Running c=running+", story.receives(new Signal.Probed("c", true)).shown());
   }
 
   @Test
   void what_is_told_to_end_may_cease_to_be_ready_before() {
     var story = Story.of("{'containers': [{'name': 'c', 'image': 'nginx', 'readinessProbe': {}}]}")
-        .sandboxed().starts("c").hears(new Signal.Probed("c", true)).deleted(30);
+        .sandboxed().starts("c").receives(new Signal.Probed("c", true)).deleted(30);
     assertEquals("Running c=running+", story.shown());
-    assertEquals("Running c=running", story.hears(new Signal.Probed("c", false)).shown());
+    assertEquals("Running c=running", story.receives(new Signal.Probed("c", false)).shown());
     assertEquals("False ContainersNotReady containers with unready status: [c]", story.condition("Ready"));
   }
 
@@ -279,8 +279,9 @@ final class PodMachineTest {
   void a_late_signal_changes_nothing() {
     var story = Story.single("Never").sandboxed().starts("c").exits("c", 0);
     var before = story.run();
-    story.hears(new Signal.Exited("c", End.of(1))).hears(new Signal.Started("c", new Instance("x", "y", "z")))
-        .hears(new Signal.SandboxCreated(List.of("10.9.9.9"))).hears(new Signal.ImagePulled("gone", Optional.empty()));
+    story.receives(new Signal.Exited("c", End.of(1))).receives(new Signal.Started("c", new Instance("x", "y", "z")))
+        .receives(new Signal.SandboxCreated(List.of("10.9.9.9")))
+        .receives(new Signal.ImagePulled("gone", Optional.empty()));
     assertEquals(before, story.run());
   }
 }

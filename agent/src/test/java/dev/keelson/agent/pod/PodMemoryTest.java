@@ -20,7 +20,7 @@ final class PodMemoryTest {
 
   @Test
   void a_pod_keeps_both_of_its_addresses() {
-    var story = Story.single("Always").hears(new Signal.SandboxCreated(List.of("10.0.0.7", "fd00::7"))).starts("c");
+    var story = Story.single("Always").receives(new Signal.SandboxCreated(List.of("10.0.0.7", "fd00::7"))).starts("c");
     assertEquals("fd00::7", story.status().at("/podIPs/1/ip").asText());
     assertEquals(List.of("10.0.0.7", "fd00::7"), resumed(story).run().addresses());
   }

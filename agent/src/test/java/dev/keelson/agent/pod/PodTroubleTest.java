@@ -21,8 +21,8 @@ final class PodTroubleTest {
   }
 
   private static Story refused(String policy, String reason) {
-    return Story.single(policy).sandboxed().hears(new Signal.ImagePulled("c", Optional.empty()))
-        .hears(new Signal.StartFailed("c", reason, "no such thing"));
+    return Story.single(policy).sandboxed().receives(new Signal.ImagePulled("c", Optional.empty()))
+        .receives(new Signal.StartFailed("c", reason, "no such thing"));
   }
 
   @Test
@@ -34,8 +34,8 @@ final class PodTroubleTest {
         story.asked();
         assertEquals("", story.after(9).asked());
         assertEquals("fetch c", story.after(1).asked());
-        story.hears(new Signal.ImagePulled("c", Optional.empty()))
-            .hears(new Signal.StartFailed("c", reason, "no such thing"));
+        story.receives(new Signal.ImagePulled("c", Optional.empty()))
+            .receives(new Signal.StartFailed("c", reason, "no such thing"));
       }
       assertEquals("no such thing", state(story, "/state/waiting/message"));
       assertTrue(story.events.contains("! Failed: Error: no such thing"));
@@ -47,7 +47,7 @@ final class PodTroubleTest {
   void what_no_registry_was_asked_for_is_looked_for_every_ten_seconds() {
     var story = Story.single("Always").sandboxed();
     for (int i = 0; i < 5; i++) {
-      story.hears(new Signal.PullFailed("c", "ErrImageNeverPull", "no such image"));
+      story.receives(new Signal.PullFailed("c", "ErrImageNeverPull", "no such image"));
       assertEquals("Pending c=ErrImageNeverPull", story.shown());
       story.asked();
       assertEquals("", story.after(9).asked());
@@ -70,8 +70,8 @@ final class PodTroubleTest {
     assertEquals("Running c=RunContainerError", story.shown());
     assertEquals("StartError", state(story, "/lastState/terminated/reason"));
     assertEquals("prepare, fetch c, begin c 0, fetch c", story.after(2).after(0).asked());
-    story.hears(new Signal.ImagePulled("c", Optional.empty()))
-        .hears(new Signal.StartFailed("c", "RunContainerError", "no such thing"));
+    story.receives(new Signal.ImagePulled("c", Optional.empty()))
+        .receives(new Signal.StartFailed("c", "RunContainerError", "no such thing"));
     assertEquals("Running c=RunContainerErrorx1", story.shown());
     assertEquals("Running c=CrashLoopBackOffx1", story.after(2).shown());
     assertEquals("Failed c=StartError128", refused("Never", "RunContainerError").shown());
@@ -79,8 +79,8 @@ final class PodTroubleTest {
 
   @Test
   void a_hook_that_fails_ends_the_container() {
-    var story = Story.single("Always").sandboxed().hears(new Signal.ImagePulled("c", Optional.empty()))
-        .hears(new Signal.PostStartFailed("c", "no", new Instance("hollow://1", "nginx", "id"), End.of(143)));
+    var story = Story.single("Always").sandboxed().receives(new Signal.ImagePulled("c", Optional.empty()))
+        .receives(new Signal.PostStartFailed("c", "no", new Instance("hollow://1", "nginx", "id"), End.of(143)));
     assertEquals("Running c=PostStartHookError", story.shown());
     assertEquals("143", state(story, "/lastState/terminated/exitCode"));
     assertEquals("hollow://1", state(story, "/lastState/terminated/containerID"));
@@ -111,7 +111,7 @@ final class PodTroubleTest {
     assertEquals("Pending s=running c=PodInitializing", story.shown());
     assertEquals("False ContainersNotInitialized containers with incomplete status: [s]",
         story.condition("Initialized"));
-    assertEquals("fetch c", story.hears(new Signal.StartupProbePassed("s")).asked());
+    assertEquals("fetch c", story.receives(new Signal.StartupProbePassed("s")).asked());
     assertEquals("Running s=running+ c=running+", story.starts("c").shown());
     assertEquals("Running s=Error1 c=running+", story.exits("s", 1).shown());
     assertEquals("True", story.condition("Initialized"));
@@ -123,7 +123,7 @@ final class PodTroubleTest {
     var story = Story.of("{'containers': [{'name': 'c', 'startupProbe': {}}]}").sandboxed().starts("c");
     assertEquals("false", state(story, "/started"));
     assertEquals("Running c=running", story.shown());
-    assertEquals("Running c=running+", story.hears(new Signal.StartupProbePassed("c")).shown());
+    assertEquals("Running c=running+", story.receives(new Signal.StartupProbePassed("c")).shown());
     assertEquals("true", state(story, "/started"));
   }
 
@@ -132,7 +132,7 @@ final class PodTroubleTest {
     var story = Story.single("OnFailure").sandboxed().starts("c");
     story.asked();
     var failing = new Signal.ProbeFailed("c", "liveness", "statuscode: 500", Optional.of(Duration.ofSeconds(5)));
-    assertEquals("halt c 5", story.hears(failing).asked());
+    assertEquals("halt c 5", story.receives(failing).asked());
     assertEquals("Killing: Container c failed liveness probe, will be restarted", story.events.getLast());
     assertEquals("fetch c", story.exits("c", 0).asked());
     assertEquals("Running c=running+x1", story.starts("c").shown());
@@ -152,7 +152,7 @@ final class PodTroubleTest {
   }
 
   private static void fail(Story story) {
-    story.hears(new Signal.ProbeFailed("c", "liveness", "", Optional.empty())).exits("c", 137);
+    story.receives(new Signal.ProbeFailed("c", "liveness", "", Optional.empty())).exits("c", 137);
   }
 
   @Test
@@ -166,7 +166,7 @@ final class PodTroubleTest {
   @Test
   void a_deletion_hastens_what_was_told_to_end_before() {
     var story = Story.single("Always").sandboxed().starts("c")
-        .hears(new Signal.ProbeFailed("c", "liveness", "", Optional.empty()));
+        .receives(new Signal.ProbeFailed("c", "liveness", "", Optional.empty()));
     story.asked();
     assertEquals("halt c 3", story.deleted(3).asked());
     assertEquals("clear", story.exits("c", 137).asked());
@@ -176,7 +176,7 @@ final class PodTroubleTest {
   void the_runtime_knows_best_how_a_container_ended() {
     var story = Story.single("Never").sandboxed().starts("c");
     var begun = Instant.parse("2026-11-21T21:00:00Z");
-    story.hears(new Signal.Exited("c", new End(137, "OOMKilled", "too much", begun, begun.plusSeconds(7))));
+    story.receives(new Signal.Exited("c", new End(137, "OOMKilled", "too much", begun, begun.plusSeconds(7))));
     assertEquals("Failed c=OOMKilled137", story.shown());
     assertEquals("{\"exitCode\":137,\"reason\":\"OOMKilled\",\"message\":\"too much\",\"startedAt\":"
         + "\"2026-11-21T21:00:00Z\",\"finishedAt\":\"2026-11-21T21:00:07Z\",\"containerID\":\"hollow://c\"}",
@@ -188,11 +188,11 @@ final class PodTroubleTest {
     var story = Story.of("{'initContainers': [{'name': 'i'}], 'containers': [{'name': 'c'}, {'name': 'd'}]}")
         .sandboxed().starts("i").exits("i", 0).starts("c").starts("d").exits("d", 1);
     story.asked();
-    assertEquals("halt c 30", story.hears(new Signal.SandboxLost()).asked());
+    assertEquals("halt c 30", story.receives(new Signal.SandboxLost()).asked());
     assertEquals("prepare", story.exits("c", 137).asked());
     assertEquals("", story.status().path("podIP").asText());
     assertEquals("False", story.condition("PodReadyToStartContainers"));
-    assertEquals("fetch i", story.hears(new Signal.SandboxCreated(List.of("10.0.0.8"))).asked());
+    assertEquals("fetch i", story.receives(new Signal.SandboxCreated(List.of("10.0.0.8"))).asked());
     assertEquals("begin i 1, fetch c, fetch d", story.starts("i").exits("i", 0).asked());
     assertEquals("Running i=Completed0+x1 c=running+x1 d=running+x1", story.starts("c").starts("d").shown());
     assertTrue(story.events.contains("SandboxChanged: Pod sandbox changed, it will be killed and re-created."));
@@ -200,14 +200,14 @@ final class PodTroubleTest {
 
   @Test
   void without_its_sandbox_a_pod_that_never_restarts_ends() {
-    var story = Story.single("Never").sandboxed().starts("c").hears(new Signal.SandboxLost()).exits("c", 137);
+    var story = Story.single("Never").sandboxed().starts("c").receives(new Signal.SandboxLost()).exits("c", 137);
     assertEquals("Failed c=Error137", story.shown());
     assertTrue(story.asked().endsWith("halt c 30, clear"));
   }
 
   @Test
   void what_the_node_does_not_take_has_failed_before_it_ran() {
-    var story = Story.single("Always").hears(new Signal.PodRejected("OutOfcpu", "too much"));
+    var story = Story.single("Always").receives(new Signal.PodRejected("OutOfcpu", "too much"));
     assertEquals("{\"phase\":\"Failed\",\"reason\":\"OutOfcpu\",\"message\":\"Pod was rejected: too much\","
         + "\"startTime\":\"2026-11-21T22:00:00Z\"}",
         story.status().toString());
@@ -222,7 +222,7 @@ final class PodTroubleTest {
   void what_is_evicted_has_a_second_to_end() {
     var story = Story.single("Always").sandboxed().starts("c");
     story.asked();
-    assertEquals("halt c 1", story.hears(new Signal.PodRejected("Evicted", "low on memory")).asked());
+    assertEquals("halt c 1", story.receives(new Signal.PodRejected("Evicted", "low on memory")).asked());
     assertEquals("True TerminationByKubelet low on memory", story.condition("DisruptionTarget"));
     assertEquals("Failed c=Error137", story.exits("c", 137).shown());
     assertEquals("Evicted low on memory",
@@ -235,7 +235,7 @@ final class PodTroubleTest {
     var story = Story.single("Always").sandboxed().starts("c");
     story.asked();
     story.pod.withObjectProperty("spec").set("ephemeralContainers", Story.json("[{'name': 'e', 'image': 'busybox'}]"));
-    assertEquals("fetch e", story.hears(new Signal.SpecChanged(PodSpec.of(story.pod))).asked());
+    assertEquals("fetch e", story.receives(new Signal.SpecChanged(PodSpec.of(story.pod))).asked());
     assertEquals("running", story.starts("e").ephemeral());
     assertEquals("True", story.condition("Ready"));
     assertEquals("Completed0", story.exits("e", 0).ephemeral());

@@ -53,7 +53,7 @@ final class Story {
     }
   }
 
-  Story hears(Signal signal) {
+  Story receives(Signal signal) {
     var step = PodMachine.on(run, signal, now);
     run = step.run();
     note(step);
@@ -77,31 +77,32 @@ final class Story {
 
   /** What was asked to be cleared away is gone. */
   Story cleared() {
-    return hears(new Signal.SandboxRemoved());
+    return receives(new Signal.SandboxRemoved());
   }
 
   Story sandboxed() {
-    return hears(new Signal.SandboxCreated(List.of("10.0.0.7")));
+    return receives(new Signal.SandboxCreated(List.of("10.0.0.7")));
   }
 
   Story starts(String container) {
-    hears(new Signal.ImagePulled(container, Optional.empty()));
-    return hears(new Signal.Started(container, new Instance("hollow://" + container, "docker.io/" + container, "id")));
+    receives(new Signal.ImagePulled(container, Optional.empty()));
+    return receives(
+        new Signal.Started(container, new Instance("hollow://" + container, "docker.io/" + container, "id")));
   }
 
   Story exits(String container, int code) {
-    return hears(new Signal.Exited(container, End.of(code)));
+    return receives(new Signal.Exited(container, End.of(code)));
   }
 
   Story after(long seconds) {
     now = now.plusSeconds(seconds);
-    return hears(new Signal.Tick());
+    return receives(new Signal.Tick());
   }
 
   Story deleted(long graceSeconds) {
     pod.withObjectProperty("metadata").put("deletionTimestamp", now.toString())
         .put("deletionGracePeriodSeconds", graceSeconds);
-    return hears(new Signal.SpecChanged(PodSpec.of(pod)));
+    return receives(new Signal.SpecChanged(PodSpec.of(pod)));
   }
 
   PodRun run() {

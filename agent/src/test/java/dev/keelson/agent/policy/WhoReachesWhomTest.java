@@ -13,6 +13,7 @@ import dev.keelson.agent.network.KernelSettings;
 import dev.keelson.agent.proxy.ProxySettings;
 import dev.keelson.agent.proxy.SampleCluster;
 import dev.keelson.agent.proxy.ServiceProxy;
+import dev.keelson.agent.proxy.iptables.Layout;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.service.ServiceBook;
 import dev.keelson.agent.tool.Answerer;
@@ -118,7 +119,8 @@ class WhoReachesWhomTest {
     for (int machine = 1; machine <= 2; machine++) {
       var tools = network.machine(machine).tools();
       KernelSettings.write(tools);
-      start(ServiceProxy.start(ProxySettings.of("m" + machine, ProxySettings.Mode.NFTABLES, tools), services, nodes,
+      start(ServiceProxy.start(new ProxySettings("m" + machine, ProxySettings.Mode.NFTABLES, Layout.USUAL, tools),
+          services, nodes,
           () -> Instant.EPOCH, Throwable::printStackTrace)).ready().join();
       start(NetworkPolicies.start(new PolicySettings("m" + machine, tools), api, nodes, () -> Instant.EPOCH,
           new Random(1), Throwable::printStackTrace)).ready().join();
@@ -223,7 +225,7 @@ class WhoReachesWhomTest {
       accepted.setSoTimeout(300);
       SamplePolicies.parse(List.of(
           "policy shop/late {podSelector: {matchLabels: {app: 'db'}}, policyTypes: ['Egress']}")).put(api);
-      while (hears(client, accepted)) {
+      while (receives(client, accepted)) {
         Thread.onSpinWait();
       }
     } finally {
@@ -238,7 +240,7 @@ class WhoReachesWhomTest {
     return socket;
   }
 
-  private static boolean hears(Socket client, Socket accepted) throws IOException {
+  private static boolean receives(Socket client, Socket accepted) throws IOException {
     client.getOutputStream().write(2);
     try {
       return accepted.getInputStream().read() == 2;

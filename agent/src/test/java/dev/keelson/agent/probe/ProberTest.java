@@ -57,11 +57,11 @@ final class ProberTest {
   }
 
   private void begin(Prober prober, ObjectNode pod, Instant since) {
-    prober.begin(pod, PodSpec.of(pod).containers().getFirst(), "id", "10.0.0.7", since, this::hear,
+    prober.begin(pod, PodSpec.of(pod).containers().getFirst(), "id", "10.0.0.7", since, this::receive,
         (reason, message) -> said.add(reason + ": " + message));
   }
 
-  private void hear(Signal signal) {
+  private void receive(Signal signal) {
     said.add(switch (signal) {
       case Signal.StartupProbePassed _ -> "started";
       case Signal.Probed probed -> "ready " + probed.ready();
@@ -70,7 +70,7 @@ final class ProberTest {
     });
   }
 
-  private String heard(int seconds) {
+  private String received(int seconds) {
     said.clear();
     drive.advance(Duration.ofSeconds(seconds));
     return String.join(", ", said);
@@ -79,29 +79,29 @@ final class ProberTest {
   @Test
   void readiness_is_said_when_it_changes() {
     begin(prober(), pod(probe("readiness", ", 'periodSeconds': 5, 'failureThreshold': 2")), drive.now());
-    assertEquals("0 readiness, ready true, 5 readiness", heard(5));
+    assertEquals("0 readiness, ready true, 5 readiness", received(5));
     exitCodes.put("readiness", 1);
     assertEquals("10 readiness, Unhealthy: Readiness probe failed: exit 1, 15 readiness, "
-        + "Unhealthy: Readiness probe failed: exit 1, ready false", heard(10));
+        + "Unhealthy: Readiness probe failed: exit 1, ready false", received(10));
     exitCodes.clear();
-    assertEquals("20 readiness, ready true", heard(5));
+    assertEquals("20 readiness, ready true", received(5));
   }
 
   @Test
   void answers_count_from_a_number_in_a_row() {
     begin(prober(), pod(probe("readiness", ", 'successThreshold': 3, 'initialDelaySeconds': 7")), drive.now());
-    assertEquals("", heard(6));
-    assertEquals("7 readiness, 17 readiness, 27 readiness, ready true", heard(21));
+    assertEquals("", received(6));
+    assertEquals("7 readiness, 17 readiness, 27 readiness, ready true", received(21));
   }
 
   @Test
   void liveness_gives_up_once() {
     begin(prober(), pod(probe("liveness", ", 'failureThreshold': 2, 'terminationGracePeriodSeconds': 4")),
         drive.now());
-    assertEquals("0 liveness", heard(5));
+    assertEquals("0 liveness", received(5));
     exitCodes.put("liveness", 2);
-    assertEquals("10 liveness, Unhealthy: Liveness probe failed: exit 2", heard(10));
-    assertEquals("20 liveness, Unhealthy: Liveness probe failed: exit 2, failing liveness PT4S", heard(100));
+    assertEquals("10 liveness, Unhealthy: Liveness probe failed: exit 2", received(10));
+    assertEquals("20 liveness, Unhealthy: Liveness probe failed: exit 2, failing liveness PT4S", received(100));
     assertTrue(drive.isIdle());
   }
 
@@ -110,17 +110,17 @@ final class ProberTest {
     exitCodes.put("startup", 1);
     begin(prober(), pod(probe("startup", ", 'periodSeconds': 1") + "," + probe("liveness", "") + ","
         + probe("readiness", ", 'initialDelaySeconds': 5")), drive.now());
-    assertEquals("0 startup, Unhealthy: Startup probe failed: exit 1", heard(0));
+    assertEquals("0 startup, Unhealthy: Startup probe failed: exit 1", received(0));
     exitCodes.clear();
-    assertEquals("1 startup, started, 1 liveness", heard(2));
-    assertEquals("5 readiness, ready true", heard(5));
+    assertEquals("1 startup, started, 1 liveness", received(2));
+    assertEquals("5 readiness, ready true", received(5));
   }
 
   @Test
   void a_startup_probe_gives_up_too() {
     exitCodes.put("startup", 1);
     begin(prober(), pod(probe("startup", ", 'failureThreshold': 1") + "," + probe("liveness", "")), drive.now());
-    assertEquals("0 startup, Unhealthy: Startup probe failed: exit 1, failing startup", heard(60));
+    assertEquals("0 startup, Unhealthy: Startup probe failed: exit 1, failing startup", received(60));
   }
 
   @Test
@@ -128,16 +128,16 @@ final class ProberTest {
     exitCodes.put("liveness", -1);
     begin(prober(), pod(probe("liveness", ", 'failureThreshold': 1")), drive.now());
     assertEquals("0 liveness, Unhealthy: Liveness probe errored and resulted in unknown state: no such runtime",
-        heard(1));
+        received(1));
     exitCodes.clear();
-    assertEquals("10 liveness", heard(10));
+    assertEquals("10 liveness", received(10));
   }
 
   @Test
   void a_slow_answer_puts_off_the_next_question() {
     drive.answerTime = Duration.ofSeconds(15);
     begin(prober(), pod(probe("readiness", "")), drive.now());
-    assertEquals("15 readiness, ready true, 30 readiness", heard(30));
+    assertEquals("15 readiness, ready true, 30 readiness", received(30));
   }
 
   @Test
@@ -145,10 +145,10 @@ final class ProberTest {
     var prober = prober();
     begin(prober, pod(probe("liveness", ", 'failureThreshold': 1") + ","
         + probe("readiness", ", 'failureThreshold': 1")), drive.now());
-    heard(5);
+    received(5);
     exitCodes.putAll(Map.of("liveness", 1, "readiness", 1));
     prober.ending("id");
-    assertEquals("10 readiness, Unhealthy: Readiness probe failed: exit 1, ready false", heard(10));
+    assertEquals("10 readiness, Unhealthy: Readiness probe failed: exit 1, ready false", received(10));
   }
 
   @Test
@@ -156,9 +156,9 @@ final class ProberTest {
     drive.answerTime = Duration.ofSeconds(1);
     var prober = prober();
     begin(prober, pod(probe("readiness", "")), drive.now());
-    heard(0);
+    received(0);
     prober.end("id");
-    assertEquals("", heard(60));
+    assertEquals("", received(60));
     assertTrue(drive.isIdle());
   }
 
@@ -168,23 +168,23 @@ final class ProberTest {
     pod.putObject("status").putArray("containerStatuses").addObject().put("containerID", "containerd://id")
         .put("started", true);
     begin(prober(), pod, FakeProbeLoop.START.minusSeconds(600));
-    assertEquals("", heard(0));
-    assertTrue(heard(10).endsWith("readiness, ready true"), said::toString);
+    assertEquals("", received(0));
+    assertTrue(received(10).endsWith("readiness, ready true"), said::toString);
   }
 
   @Test
-  void a_port_that_nobody_named_is_told() {
+  void a_port_that_nobody_named_is_reported() {
     begin(prober(), pod("'readinessProbe': {'tcpSocket': {'port': 'http'}}"), drive.now());
     assertEquals("Unhealthy: Readiness probe errored and resulted in unknown state: "
-        + "strconv.Atoi: parsing \"http\": invalid syntax", heard(0));
+        + "strconv.Atoi: parsing \"http\": invalid syntax", received(0));
   }
 
   @Test
   void a_clock_that_is_set_back_silences_nobody() {
     begin(prober(), pod(probe("liveness", "")), drive.now());
-    assertEquals("0 liveness", heard(5));
+    assertEquals("0 liveness", received(5));
     drive.setBack(Duration.ofHours(1));
-    assertEquals("-3590 liveness, -3580 liveness", heard(15));
+    assertEquals("-3590 liveness, -3580 liveness", received(15));
   }
 
   @Test
@@ -197,6 +197,6 @@ final class ProberTest {
   void a_command_has_the_values_that_the_container_writes_down() {
     begin(prober(), pod("'env': [{'name': 'A', 'value': 'a'}, {'name': 'S', 'valueFrom': {'secretKeyRef': {}}}],"
         + " 'livenessProbe': {'exec': {'command': ['$(A) [$(S)] $$(A) $(hostname)']}}"), drive.now());
-    assertEquals("0 a [] $(A) $(hostname)", heard(0));
+    assertEquals("0 a [] $(A) $(hostname)", received(0));
   }
 }

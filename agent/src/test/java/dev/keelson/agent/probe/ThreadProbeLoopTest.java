@@ -25,21 +25,21 @@ final class ThreadProbeLoopTest {
   @Test
   void answers_are_heard_on_the_owners_thread() throws Exception {
     try (var drive = new ThreadProbeLoop(() -> Instant.EPOCH)) {
-      var heard = new CompletableFuture<String>();
+      var received = new CompletableFuture<String>();
       drive.ask(() -> ProbeResult.WELL,
-          answer -> heard.complete(answer.verdict() + " " + Thread.currentThread().getName()));
-      assertEquals("WELL probes", await(heard));
+          answer -> received.complete(answer.verdict() + " " + Thread.currentThread().getName()));
+      assertEquals("WELL probes", await(received));
     }
   }
 
   @Test
   void a_question_that_breaks_is_answered_all_the_same() throws Exception {
     try (var drive = new ThreadProbeLoop(() -> Instant.EPOCH)) {
-      var heard = new CompletableFuture<ProbeResult>();
+      var received = new CompletableFuture<ProbeResult>();
       drive.ask(() -> {
         throw new IllegalStateException("broken");
-      }, heard::complete);
-      assertEquals(new ProbeResult(Verdict.UNKNOWN, "java.lang.IllegalStateException: broken"), await(heard));
+      }, received::complete);
+      assertEquals(new ProbeResult(Verdict.UNKNOWN, "java.lang.IllegalStateException: broken"), await(received));
     }
   }
 
@@ -73,13 +73,13 @@ final class ThreadProbeLoopTest {
       return new Commands.Result(0, "");
     };
     try (var prober = Prober.start(commands, () -> Instant.EPOCH, new Random(1))) {
-      var heard = new CompletableFuture<Signal>();
+      var received = new CompletableFuture<Signal>();
       var pod = (ObjectNode) TestServers.json(
           "{'spec': {'containers': [{'name': 'c', 'readinessProbe': {'exec': {'command': ['x']}}}]}}");
       var container = PodSpec.of(pod).containers().getFirst();
       prober.begin(pod, container, "hangs", TestServers.HOST, Instant.EPOCH, _ -> { }, (_, _) -> { });
-      prober.begin(pod, container, "answers", TestServers.HOST, Instant.EPOCH, heard::complete, (_, _) -> { });
-      assertEquals(new Signal.Probed("c", true), await(heard));
+      prober.begin(pod, container, "answers", TestServers.HOST, Instant.EPOCH, received::complete, (_, _) -> { });
+      assertEquals(new Signal.Probed("c", true), await(received));
     } finally {
       hanging.countDown();
     }

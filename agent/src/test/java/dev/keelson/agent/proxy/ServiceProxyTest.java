@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.network.KernelSettings;
+import dev.keelson.agent.proxy.iptables.Layout;
 import dev.keelson.agent.proxy.plan.NodeLocation;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.service.ServiceBook;
@@ -74,7 +75,7 @@ class ServiceProxyTest {
 
   /** Does the work while a proxy runs. */
   private void run(Work work) throws Exception {
-    var settings = ProxySettings.of("m1", ProxySettings.Mode.NFTABLES, network.machine(1).tools());
+    var settings = new ProxySettings("m1", ProxySettings.Mode.NFTABLES, Layout.USUAL, network.machine(1).tools());
     try (var services = ServiceBook.start(api, new Random(1));
         var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
         var proxy = ServiceProxy.start(settings, services, nodes, () -> Instant.EPOCH, Throwable::printStackTrace)) {

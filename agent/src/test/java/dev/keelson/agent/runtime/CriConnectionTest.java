@@ -26,17 +26,18 @@ final class CriConnectionTest {
   @Test
   void connecting_is_nothing_to_complain_of(@TempDir Path directory) throws Exception {
     var netty = (Logger) LoggerFactory.getLogger("io.netty");
-    var told = new ListAppender<ILoggingEvent>();
-    told.start();
-    netty.addAppender(told);
+    var reported = new ListAppender<ILoggingEvent>();
+    reported.start();
+    netty.addAppender(reported);
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock"))) {
       assertEquals(List.of(), cri.sandboxes().list());
       assertEquals(0, runtime.size());
     } finally {
-      netty.detachAppender(told);
+      netty.detachAppender(reported);
     }
-    assertEquals(List.of(), List.copyOf(told.list).stream().filter(each -> each.getLevel().isGreaterOrEqual(Level.WARN))
+    assertEquals(List.of(),
+        List.copyOf(reported.list).stream().filter(each -> each.getLevel().isGreaterOrEqual(Level.WARN))
         .map(ILoggingEvent::getFormattedMessage).toList());
   }
 

@@ -6,6 +6,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -32,7 +33,7 @@ public record Space(String name) {
 
   /** Programs that run here. */
   public Tools tools() {
-    return Tools.inNamespace(name);
+    return new Tools(List.of("ip", "netns", "exec", name));
   }
 
   /** What the work returns, done by a thread that stands here and ends afterwards. */

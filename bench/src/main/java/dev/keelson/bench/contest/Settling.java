@@ -14,14 +14,14 @@ import java.util.function.Consumer;
 
 /**
  * Keeps members busy until Java's compilers have nothing more to do, which is how servers are for all but the first
- * minutes of their lives. Programs that are not Java's are settled after one turn.
+ * minutes of their lives. Programs that are not Java's are settled after one pass.
  */
 public final class Settling {
   /** Of the members' processor time. */
   private static final double IDLE = 0.02;
 
   /** For all workloads together, unless there are so many that each would get less than {@link #LEAST}. */
-  private static final Duration TURN = Duration.ofSeconds(12);
+  private static final Duration PASS = Duration.ofSeconds(12);
 
   private static final Duration LEAST = Duration.ofSeconds(2);
 
@@ -32,7 +32,7 @@ public final class Settling {
   private final Time time;
   private final Consumer<String> progress;
 
-  /** @param progress told a line after every turn */
+  /** @param progress gets a line after every pass */
   public Settling(List<Workload> workloads, Time time, Consumer<String> progress) {
     this.workloads = workloads;
     this.time = time;
@@ -41,9 +41,9 @@ public final class Settling {
 
   public void run(String peer, Target target) throws InterruptedException {
     var began = time.nanos();
-    var busiest = turn(target);
+    var busiest = pass(target);
     while (busiest.compilersShare() > IDLE && time.nanos() - began < LONGEST.toNanos()) {
-      busiest = turn(target);
+      busiest = pass(target);
       progress.accept("%-8s    settling for %3d s: %,.0f/s, cpu %.1f us/op, compilers take %.0f %% of it"
           .formatted(peer,
           Duration.ofNanos(time.nanos() - began).toSeconds(), busiest.operationsPerSecond(),
@@ -52,8 +52,8 @@ public final class Settling {
   }
 
   /** Runs every workload; gives what was measured where the compilers took most. */
-  private Outcome turn(Target target) throws InterruptedException {
-    var each = TURN.dividedBy(workloads.size());
+  private Outcome pass(Target target) throws InterruptedException {
+    var each = PASS.dividedBy(workloads.size());
     var window = new Window(Duration.ZERO, each.compareTo(LEAST) < 0 ? LEAST : each);
     var outcomes = new ArrayList<Outcome>();
     for (var workload : workloads) {

@@ -13,12 +13,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class WatchReaderTest {
-  private final List<String> heard = new ArrayList<>();
+  private final List<String> received = new ArrayList<>();
 
   @Test
   void a_creation_is_told_with_its_id() throws Exception {
     read(WatchResponse.newBuilder().setWatchId(7).setCreated(true).build());
-    assertEquals(List.of("created 7"), heard);
+    assertEquals(List.of("created 7"), received);
   }
 
   @Test
@@ -29,13 +29,13 @@ final class WatchReaderTest {
         .addEvents(event(5, 8))
         .addEvents(event(6, 9))
         .build());
-    assertEquals(List.of("3: key 5 at 8", "3: key 6 at 9"), heard);
+    assertEquals(List.of("3: key 5 at 8", "3: key 6 at 9"), received);
   }
 
   @Test
-  void a_cancellation_is_told() throws Exception {
+  void a_cancellation_is_reported() throws Exception {
     read(WatchResponse.newBuilder().setWatchId(1).setCanceled(true).setCancelReason("because").build());
-    assertEquals(List.of("canceled 1"), heard);
+    assertEquals(List.of("canceled 1"), received);
   }
 
   @Test
@@ -65,17 +65,17 @@ final class WatchReaderTest {
     WatchReader.read(response.toByteArray(), new WatchReader.Listener() {
       @Override
       public void created(long watchId) {
-        heard.add("created " + watchId);
+        received.add("created " + watchId);
       }
 
       @Override
       public void event(long watchId, long modRevision, int keyNumber) {
-        heard.add(watchId + ": key " + keyNumber + " at " + modRevision);
+        received.add(watchId + ": key " + keyNumber + " at " + modRevision);
       }
 
       @Override
       public void canceled(long watchId) {
-        heard.add("canceled " + watchId);
+        received.add("canceled " + watchId);
       }
     });
   }

@@ -22,7 +22,7 @@ final class KubeletFlagsIT {
   private Path home = Path.of(".");
 
   @Test
-  void each_side_wants_a_certificate_of_the_authority_it_was_told() throws Exception {
+  void each_side_wants_a_certificate_of_the_authority_it_was_reported() throws Exception {
     var ours = TestAuthority.create(home, "ours");
     var theirs = TestAuthority.create(home, "theirs");
     var here = "subjectAltName=IP:127.0.0.1";

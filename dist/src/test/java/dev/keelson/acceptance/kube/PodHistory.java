@@ -55,8 +55,8 @@ final class PodHistory implements AutoCloseable {
 
   private void run(String start) {
     var version = start;
-    for (int turn = 0; !Thread.currentThread().isInterrupted(); turn++) {
-      version = follow(servers.get(turn % servers.size()), version);
+    for (int attempt = 0; !Thread.currentThread().isInterrupted(); attempt++) {
+      version = follow(servers.get(attempt % servers.size()), version);
     }
   }
 

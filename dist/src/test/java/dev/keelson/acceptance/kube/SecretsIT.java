@@ -28,7 +28,7 @@ final class SecretsIT {
   /** Each is sent to one place only, so that a failure names the leak. */
   private final Set<String> marks = new LinkedHashSet<>();
   /** What was answered to those who said too much. */
-  private final List<String> told = new ArrayList<>();
+  private final List<String> output = new ArrayList<>();
 
   private String mark(String place) {
     var mark = "sesame4711" + place;
@@ -47,18 +47,18 @@ final class SecretsIT {
       objects(curl);
       tokens(curl);
       passwords(server);
-      told.add(curl.master("GET", "/metrics", ""));
-      told.add(store(server, "/metrics"));
-      told.add(curl.master("GET", "/api/v1/events", ""));
-      told.add(curl.master("GET", "/apis/events.k8s.io/v1/events", ""));
+      output.add(curl.master("GET", "/metrics", ""));
+      output.add(store(server, "/metrics"));
+      output.add(curl.master("GET", "/api/v1/events", ""));
+      output.add(curl.master("GET", "/apis/events.k8s.io/v1/events", ""));
       var own = ProcessHandle.of(server.pid()).orElseThrow();
       Stream.concat(Stream.of(own), own.descendants())
-          .forEach(process -> told.add(process.info().commandLine().orElse("")));
-      told.add(server.wholeLog());
+          .forEach(process -> output.add(process.info().commandLine().orElse("")));
+      output.add(server.wholeLog());
       assertTrue(server.wholeLog().contains("ready to serve"), "the log is looked at");
       for (var mark : marks) {
         var encoded = Base64.getEncoder().withoutPadding().encodeToString(mark.getBytes(StandardCharsets.UTF_8));
-        for (var text : told) {
+        for (var text : output) {
           assertTrue(!text.contains(mark) && !text.contains(encoded), () -> mark + " is in\n" + text);
         }
       }
@@ -87,16 +87,17 @@ final class SecretsIT {
   private void objects(Curl curl) {
     var data = ",\"immutable\":true,\"stringData\":{\"a\":\"" + mark("object") + "\"}";
     Curl.expect("201", "\"uid\"", curl.master("POST", SECRETS, object("Secret", "s", data)));
-    told.add(curl.master("POST", SECRETS, object("Secret", "t", ",\"data\":{\"a\":\"" + mark("nobase64!") + "\"}")));
-    told.add(curl.as("master", "PATCH", SECRETS + "/s", "{\"stringData\":{\"a\":\"" + mark("change") + "\"}}",
+    output.add(curl.master("POST", SECRETS, object("Secret", "t", ",\"data\":{\"a\":\"" + mark("nobase64!") + "\"}")));
+    output.add(curl.as("master", "PATCH", SECRETS + "/s", "{\"stringData\":{\"a\":\"" + mark("change") + "\"}}",
         "-H", "Content-Type: application/merge-patch+json"));
-    told.add(curl.as("guest", "POST", SECRETS, object("Secret", "u", ",\"stringData\":{\"a\":\"" + mark("refused")
+    output.add(curl.as("guest", "POST", SECRETS, object("Secret", "u", ",\"stringData\":{\"a\":\"" + mark("refused")
         + "\"}"), "-H", "Content-Type: application/json"));
   }
 
   private void tokens(Curl curl) {
-    told.add(curl.as(mark("bearer"), "GET", SECRETS, ""));
-    told.add(curl.as("", "GET", "/api/v1/namespaces/default/pods/p/exec?command=x", "", "-H", "Sec-WebSocket-Protocol:"
+    output.add(curl.as(mark("bearer"), "GET", SECRETS, ""));
+    output.add(
+        curl.as("", "GET", "/api/v1/namespaces/default/pods/p/exec?command=x", "", "-H", "Sec-WebSocket-Protocol:"
         + " base64url.bearer.authorization.k8s.io." + Base64.getUrlEncoder().withoutPadding()
         .encodeToString(mark("socket").getBytes(StandardCharsets.UTF_8)) + ", v4.channel.k8s.io"));
     var bootstrap = mark("boot00");
@@ -106,25 +107,26 @@ final class SecretsIT {
             + "\"true\",\"usage-bootstrap-signing\":\"true\"}")));
     var known = curl.as("abcdef." + bootstrap, "GET", SECRETS, "");
     Curl.expect("403", "system:bootstrap:abcdef", known);
-    told.add(known);
+    output.add(known);
     Curl.expect("201", "\"uid\"", curl.master("POST", ACCOUNTS, object("ServiceAccount", "robot", "")));
     var token = curl.master("POST", ACCOUNTS + "/robot/token", "{\"apiVersion\":\"authentication.k8s.io/v1\",\"kind\":"
         + "\"TokenRequest\",\"spec\":{}}").replaceFirst("(?s).*\"token\":\"([^\"]+)\".*", "$1");
     marks.add(token);
     var robot = curl.as(token, "GET", SECRETS, "");
     Curl.expect("403", "system:serviceaccount:default:robot", robot);
-    told.add(robot);
+    output.add(robot);
   }
 
   /** Of users of the store, right and wrong ones. */
   private void passwords(ApiProcess server) {
     var right = mark("password");
-    told.add(store(server, "/v3/auth/user/add", "-d", "{\"name\":\"ann\",\"password\":\"" + right + "\"}"));
-    told.add(store(server, "/v3/auth/authenticate", "-d", "{\"name\":\"ann\",\"password\":\"" + right + "\"}"));
-    told.add(store(server, "/v3/auth/user/changepw", "-d", "{\"name\":\"bob\",\"password\":\"" + mark("new") + "\"}"));
-    told.add(store(server, "/v2/members", "-u", "root:" + mark("basic")));
-    told.add(store(server, "/v3/kv/range", "-H", "Authorization: " + mark("token"), "-d", "{\"key\":\"YQ==\"}"));
-    told.add(store(server, "/v2/keys/a?ttl=x&value=" + mark("value"), "-X", "PUT"));
+    output.add(store(server, "/v3/auth/user/add", "-d", "{\"name\":\"ann\",\"password\":\"" + right + "\"}"));
+    output.add(store(server, "/v3/auth/authenticate", "-d", "{\"name\":\"ann\",\"password\":\"" + right + "\"}"));
+    output.add(
+        store(server, "/v3/auth/user/changepw", "-d", "{\"name\":\"bob\",\"password\":\"" + mark("new") + "\"}"));
+    output.add(store(server, "/v2/members", "-u", "root:" + mark("basic")));
+    output.add(store(server, "/v3/kv/range", "-H", "Authorization: " + mark("token"), "-d", "{\"key\":\"YQ==\"}"));
+    output.add(store(server, "/v2/keys/a?ttl=x&value=" + mark("value"), "-X", "PUT"));
   }
 
   private static String store(ApiProcess server, String path, String... more) {

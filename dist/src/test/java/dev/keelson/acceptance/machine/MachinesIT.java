@@ -53,15 +53,15 @@ final class MachinesIT {
       return;
     }
     try (var machines = Machines.start(3)) {
-      assertEquals(List.of(true, true, true), heard(machines));
+      assertEquals(List.of(true, true, true), received(machines));
       machines.cut(List.of(new Link(0, 1)));
-      assertEquals(List.of(false, true, true), heard(machines));
+      assertEquals(List.of(false, true, true), received(machines));
       machines.lose(100);
-      assertEquals(List.of(false, false, false), heard(machines));
+      assertEquals(List.of(false, false, false), received(machines));
       machines.heal();
       machines.narrow(64);
       machines.heal();
-      assertEquals(List.of(true, true, true), heard(machines));
+      assertEquals(List.of(true, true, true), received(machines));
     }
   }
 
@@ -91,12 +91,12 @@ final class MachinesIT {
   }
 
   /** Whether each hears the next one. */
-  private static List<Boolean> heard(Machines machines) {
-    return List.of(isHeard(machines, 0, 1), isHeard(machines, 1, 2), isHeard(machines, 2, 0));
+  private static List<Boolean> received(Machines machines) {
+    return List.of(isReceived(machines, 0, 1), isReceived(machines, 1, 2), isReceived(machines, 2, 0));
   }
 
   /** The kernel counts what arrives, and then, behind the filter, what nobody waits for. */
-  private static boolean isHeard(Machines machines, int listener, int speaker) {
+  private static boolean isReceived(Machines machines, int listener, int speaker) {
     var hearing = machines.machine(listener);
     long arrived = count(hearing, "Ip:", 3);
     long taken = count(hearing, "Udp:", 2);

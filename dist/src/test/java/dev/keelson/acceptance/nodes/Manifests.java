@@ -36,7 +36,7 @@ record Manifests(ThreeNodes nodes) {
 
   private void check(Path file) throws IOException {
     if (!nodes.areReal()) {
-      assertTrue(nodes.told().contains("hollow"), nodes.told());
+      assertTrue(nodes.upOutput().contains("hollow"), nodes.upOutput());
       return;
     }
     var lines = Files.readAllLines(file).stream().filter(line -> line.startsWith("# $ ") || line.startsWith("# > "))

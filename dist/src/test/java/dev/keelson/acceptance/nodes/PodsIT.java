@@ -86,7 +86,7 @@ final class PodsIT {
     if (nodes.areReal()) {
       return false;
     }
-    assertTrue(nodes.told().contains("hollow"), nodes.told());
+    assertTrue(nodes.upOutput().contains("hollow"), nodes.upOutput());
     nodes.succeeds(deployment);
     return true;
   }

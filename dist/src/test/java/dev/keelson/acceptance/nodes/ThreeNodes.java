@@ -40,7 +40,7 @@ final class ThreeNodes implements AutoCloseable {
   private final Path checkout;
   private final String run;
   private final Map<String, String> environment;
-  private final String told;
+  private final String upOutput;
   private final boolean real;
 
   /** How a command ended. */
@@ -61,9 +61,9 @@ final class ThreeNodes implements AutoCloseable {
       if (!real) {
         System.out.println("not run here: containers, which need root and namespaces");
       }
-      this.told = succeeds("./dev up", UP_MAX);
+      this.upOutput = succeeds("./dev up", UP_MAX);
       if (real && run("./dev node 1 true").exit() != 0) {
-        throw new AssertionError("this machine can have nodes, but ./dev up has made none:\n" + told);
+        throw new AssertionError("this machine can have nodes, but ./dev up has made none:\n" + upOutput);
       }
     } catch (RuntimeException | AssertionError failed) {
       close();
@@ -93,13 +93,13 @@ final class ThreeNodes implements AutoCloseable {
     }
   }
 
-  /** Whether the nodes run containers; else what was told says why not. */
+  /** Whether the nodes run containers; else {@link #upOutput} says why not. */
   boolean areReal() {
     return real;
   }
 
-  String told() {
-    return told;
+  String upOutput() {
+    return upOutput;
   }
 
   /** In bash, in the checkout, with kubectl as administrator. */

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class LogLinesIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration SIGNALS_HEEDED_AFTER = Duration.ofSeconds(1);
+  private static final int LIVES_MAX = 20;
 
   /** In the order in which etcd 3.4 writes them; later versions write the same. */
   private static final List<String> MESSAGES = List.of(
@@ -39,6 +39,10 @@ final class LogLinesIT {
   @Test
   void are_those_of_etcd(@TempDir Path home) throws Exception {
     var expected = lines(Program.reference(), home);
+    // Nothing shows when etcd begins to wait for signals, and one that comes earlier ends it without a word.
+    for (int life = 1; life < LIVES_MAX && !expected.containsKey(MESSAGES.getLast()); life++) {
+      expected = lines(Program.reference(), home);
+    }
     var ours = lines(Program.underTest(), home);
     for (var message : MESSAGES) {
       var fields = expected.getOrDefault(message, Map.of());
@@ -61,7 +65,6 @@ final class LogLinesIT {
     try {
       Await.until(program.name() + " is ready", LIMIT, member::tail,
           () -> member.log().contains("serving client traffic"));
-      Thread.sleep(SIGNALS_HEEDED_AFTER); // nothing tells when etcd begins to wait for them
       member.signal("TERM"); // Java's own way to end a process closes its output first
       member.awaitExit(LIMIT);
     } finally {

@@ -18,21 +18,21 @@ import java.util.concurrent.TimeUnit;
 /** The socket that systemd names in {@code NOTIFY_SOCKET}. */
 final class NotifySocket implements AutoCloseable {
   private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
-  private final CompletableFuture<String> heard = new CompletableFuture<>();
+  private final CompletableFuture<String> received = new CompletableFuture<>();
 
   NotifySocket(Path file) throws InterruptedException {
     new Bootstrap().group(group).channel(EpollDomainDatagramChannel.class)
         .handler(new SimpleChannelInboundHandler<DomainDatagramPacket>() {
           @Override
           protected void channelRead0(ChannelHandlerContext context, DomainDatagramPacket packet) {
-            heard.complete(packet.content().toString(StandardCharsets.UTF_8));
+            received.complete(packet.content().toString(StandardCharsets.UTF_8));
           }
         }).bind(new DomainSocketAddress(file.toFile())).sync();
   }
 
   /** The first message. */
   String await(Duration limit) throws Exception {
-    return heard.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+    return received.get(limit.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   @Override

@@ -36,9 +36,9 @@ final class TranscriptIT {
   @TestFactory
   Stream<DynamicTest> members_answer_as_recorded() throws IOException {
     var transcripts = transcripts();
-    return IntStream.range(0, transcripts.size()).mapToObj(turn -> REWRITE
-        ? DynamicTest.dynamicTest("record " + transcripts.get(turn).file(), () -> record(transcripts.get(turn)))
-        : test(transcripts.get(turn), cluster.member(turn % cluster.members().size())));
+    return IntStream.range(0, transcripts.size()).mapToObj(number -> REWRITE
+        ? DynamicTest.dynamicTest("record " + transcripts.get(number).file(), () -> record(transcripts.get(number)))
+        : test(transcripts.get(number), cluster.member(number % cluster.members().size())));
   }
 
   @Tag("soak")

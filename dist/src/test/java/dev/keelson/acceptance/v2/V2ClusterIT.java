@@ -83,7 +83,7 @@ final class V2ClusterIT {
           () -> new Client(member).get("/v2/members").body().contains("\"peerURLs\":[\"http://127.0.0.1:1\"]"));
     }
     assertEquals("404 {\"message\":\"No such member: 123\"}",
-        told(client.json("PUT", "/v2/members/123", "{\"peerURLs\":[\"http://127.0.0.1:2\"]}")));
+        reported(client.json("PUT", "/v2/members/123", "{\"peerURLs\":[\"http://127.0.0.1:2\"]}")));
   }
 
   @Test
@@ -93,7 +93,7 @@ final class V2ClusterIT {
       assertEquals(415, client.post("/v2/members", "x=1").status());
       var existing = "{\"peerURLs\":[\"" + cluster.member(0).peerUrl() + "\"]}";
       assertEquals("409 {\"message\":\"membership: peerURL exists\"}",
-          told(client.json("POST", "/v2/members", existing)));
+          reported(client.json("POST", "/v2/members", existing)));
       assertBad(client, "no valid URLs given", "{}");
       assertBad(client, "unexpected end of JSON input", "{\"peerURLs\":");
       assertBad(client, "invalid character 'j' looking for beginning of value", "junk");
@@ -105,22 +105,23 @@ final class V2ClusterIT {
       assertBad(client, "URL scheme must be http, https, unix, or unixs: ftp://h:99", url("ftp://h:99"));
       for (var method : List.of("PUT", "DELETE")) {
         assertEquals("404 {\"message\":\"No such member: 123\"}",
-            told(client.json(method, "/v2/members/0123", url("http://h:1"))));
-        assertEquals("404 {\"message\":\"No such member: xyz\"}", told(client.json(method, "/v2/members/xyz", "x")));
-        assertEquals("405 Method Not Allowed\n", told(client.json(method, "/v2/members", "x")));
+            reported(client.json(method, "/v2/members/0123", url("http://h:1"))));
+        assertEquals("404 {\"message\":\"No such member: xyz\"}",
+            reported(client.json(method, "/v2/members/xyz", "x")));
+        assertEquals("405 Method Not Allowed\n", reported(client.json(method, "/v2/members", "x")));
       }
     }
   }
 
   private static void assertBad(Client client, String message, String body) {
-    assertEquals("400 {\"message\":\"" + message + "\"}", told(client.json("POST", "/v2/members", body)));
+    assertEquals("400 {\"message\":\"" + message + "\"}", reported(client.json("POST", "/v2/members", body)));
   }
 
   private static String url(String url) {
     return "{\"peerURLs\":[\"" + url + "\"]}";
   }
 
-  private static String told(Answer answer) {
+  private static String reported(Answer answer) {
     return answer.status() + " " + answer.body();
   }
 

@@ -133,7 +133,7 @@ final class V2ProgramTest {
 
   @Test
   void no_connection_ends_with_2_and_without_looking_for_members_with_4() {
-    var told = """
+    var reported = """
         Error:  client: etcd cluster is unavailable or misconfigured; error #0: dial tcp 127.0.0.1:1: connect: \
         connection refused
 
@@ -141,9 +141,9 @@ final class V2ProgramTest {
 
         """;
     assertEquals(2, run("--endpoints", nobody(), "ls"));
-    assertEquals(told, complained());
+    assertEquals(reported, complained());
     assertEquals(4, run("--no-sync", "--endpoints", nobody(), "ls"));
-    assertEquals(told.repeat(2), complained());
+    assertEquals(reported.repeat(2), complained());
   }
 
   @Test

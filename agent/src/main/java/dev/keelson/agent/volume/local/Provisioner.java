@@ -10,8 +10,6 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.status.Reason;
-import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,8 +29,7 @@ record Provisioner(ApiClient client, String node, Path directory, Mounting mount
     var classes = client.list(ResourceTypes.STORAGE_CLASSES, Selection.ALL).items();
     if (classes.stream().noneMatch(LocalVolume::isOwnClass)) {
       boolean usual = classes.stream().noneMatch(LocalVolume::isUsualClass);
-      unless(Reason.ALREADY_EXISTS,
-          () -> client.create(ResourceTypes.STORAGE_CLASSES, "", LocalVolume.storageClass(usual)));
+      client.createIfAbsent(ResourceTypes.STORAGE_CLASSES, "", LocalVolume.storageClass(usual));
     }
   }
 
@@ -52,11 +49,10 @@ record Provisioner(ApiClient client, String node, Path directory, Mounting mount
     }
     var reclaim = client.get(ResourceTypes.STORAGE_CLASSES,
         ObjectKey.of(claim.path("spec").path("storageClassName").asText())).path("reclaimPolicy").asText("Delete");
-    unless(Reason.ALREADY_EXISTS, () -> {
-      client.create(ResourceTypes.PERSISTENT_VOLUMES, "", LocalVolume.of(claim, reclaim, node, place));
+    if (client.createIfAbsent(ResourceTypes.PERSISTENT_VOLUMES, "", LocalVolume.of(claim, reclaim, node, place))) {
       events.record(claim, EventType.NORMAL, "ProvisioningSucceeded",
           "Successfully provisioned volume " + LocalVolume.name(claim));
-    });
+    }
   }
 
   /**
@@ -68,17 +64,6 @@ record Provisioner(ApiClient client, String node, Path directory, Mounting mount
       mounting.delete(directory.resolve(key.name()));
       client.deleteIfThere(ResourceTypes.PERSISTENT_VOLUMES, key,
           Deletion.usual().ifUid(volume.path("metadata").path("uid").asText()));
-    }
-  }
-
-  /** That refusal means that it has been done. */
-  private static void unless(Reason done, Runnable request) {
-    try {
-      request.run();
-    } catch (Refusal refusal) {
-      if (refusal.reason() != done) {
-        throw refusal;
-      }
     }
   }
 }

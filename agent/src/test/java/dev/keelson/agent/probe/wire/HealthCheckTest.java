@@ -53,13 +53,13 @@ final class HealthCheckTest {
   }
 
   @Test
-  void a_server_without_the_protocol_is_told() throws Exception {
+  void a_server_without_the_protocol_is_reported() throws Exception {
     assertEquals(Optional.of("error: this server does not implement the grpc health protocol (grpc.health.v1.Health): "
         + "Method not found: grpc.health.v1.Health/Check"), problem(List.of(), ""));
   }
 
   @Test
-  void nobody_there_is_told() throws Exception {
+  void nobody_there_is_reported() throws Exception {
     try (var deaf = TestServers.deaf()) {
       int port = deaf.getLocalPort();
       assertEquals(Optional.of("timeout: failed to connect service \"127.0.0.1:" + port + "\" within 1m0s"),

@@ -114,9 +114,9 @@ final class HttpGetTest {
   private static String raw(String answer, String fields) throws Exception {
     try (var server = new ServerSocket(0, 1, TestServers.any().getAddress())) {
       var serving = Thread.ofVirtual().start(() -> serve(server, answer));
-      var told = failure(get(server.getLocalPort(), fields), LONG);
+      var reported = failure(get(server.getLocalPort(), fields), LONG);
       serving.join();
-      return told.substring(told.indexOf("\": ") + 3);
+      return reported.substring(reported.indexOf("\": ") + 3);
     }
   }
 
@@ -132,7 +132,7 @@ final class HttpGetTest {
   }
 
   @Test
-  void what_is_no_http_is_told() throws Exception {
+  void what_is_no_http_is_reported() throws Exception {
     assertEquals("EOF", raw("", ""));
     assertEquals("net/http: HTTP/1.x transport connection broken: malformed HTTP response \"hello\"",
         raw("hello\r\n\r\n", ""));
@@ -179,7 +179,7 @@ final class HttpGetTest {
   }
 
   @Test
-  void a_server_without_tls_is_told() throws Exception {
+  void a_server_without_tls_is_reported() throws Exception {
     assertEquals("http: server gave HTTP response to HTTPS client",
         raw("HTTP/1.1 400 Bad Request\r\n\r\n", ", 'scheme': 'HTTPS'"));
   }

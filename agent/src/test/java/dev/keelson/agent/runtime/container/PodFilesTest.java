@@ -21,7 +21,7 @@ final class PodFilesTest {
 
   /** The file has a hole, and is larger than any array. */
   @Test
-  void of_a_message_without_measure_the_end_is_told() throws IOException {
+  void of_a_message_without_measure_the_end_is_reported() throws IOException {
     var message = Files.createDirectories(directory.resolve("u1/containers/c")).resolve("0");
     try (var file = new RandomAccessFile(message.toFile(), "rw")) {
       file.seek(3L << 30);

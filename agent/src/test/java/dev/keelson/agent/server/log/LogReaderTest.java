@@ -40,7 +40,7 @@ final class LogReaderTest {
   /** Hears a log; whenever the reader waits, the next of these happens. When there is none, the listener leaves. */
   private static final class Story implements LogReader.Listener {
     private final Deque<Event> events = new ArrayDeque<>();
-    private final ByteArrayOutputStream heard = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream received = new ByteArrayOutputStream();
     private boolean running = true;
 
     interface Event {
@@ -54,7 +54,7 @@ final class LogReaderTest {
 
     @Override
     public void take(byte[] piece) {
-      heard.writeBytes(piece);
+      received.writeBytes(piece);
     }
 
     @Override
@@ -70,8 +70,8 @@ final class LogReaderTest {
       }
     }
 
-    String heard() {
-      return heard.toString(StandardCharsets.UTF_8);
+    String received() {
+      return received.toString(StandardCharsets.UTF_8);
     }
   }
 
@@ -94,7 +94,7 @@ final class LogReaderTest {
     try (var reader = LogReader.open(path, options(namesAndValues))) {
       reader.read(story, () -> false);
     }
-    return story.heard();
+    return story.received();
   }
 
   @Test
@@ -123,7 +123,7 @@ final class LogReaderTest {
     try (var reader = LogReader.open(path, options("tailLines", "150"))) {
       reader.read(story, () -> false);
     }
-    var lines = story.heard().lines().toList();
+    var lines = story.received().lines().toList();
     assertEquals(150, lines.size());
     assertEquals("x".repeat(700) + "250", lines.getFirst().substring(0, 703));
   }
@@ -170,7 +170,7 @@ final class LogReaderTest {
     try (var reader = LogReader.open(path, options("follow", "true"))) {
       reader.read(story, () -> story.running);
     }
-    assertEquals("a\nb\nc\nd\n", story.heard());
+    assertEquals("a\nb\nc\nd\n", story.received());
   }
 
   @Test
@@ -188,7 +188,7 @@ final class LogReaderTest {
     try (var reader = LogReader.open(path, options("follow", "true"))) {
       reader.read(story, () -> story.running);
     }
-    assertEquals("a\nb\nc\nd\ne\n", story.heard());
+    assertEquals("a\nb\nc\nd\ne\n", story.received());
   }
 
   @Test
@@ -198,7 +198,7 @@ final class LogReaderTest {
     try (var reader = LogReader.open(path, options("follow", "1", "tailLines", "1"))) {
       reader.read(story, () -> true);
     }
-    assertEquals("last\n", story.heard());
+    assertEquals("last\n", story.received());
   }
 
   @Test

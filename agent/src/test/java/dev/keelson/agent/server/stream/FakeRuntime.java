@@ -93,7 +93,7 @@ final class FakeRuntime implements AutoCloseable {
         for (var frame = codec.readInbound(); frame != null; frame = codec.readInbound()) {
           if (frame instanceof SpdySynStreamFrame begun) {
             streams.put(String.valueOf(begun.headers().get("streamtype")), begun.streamId());
-          } else if (frame instanceof SpdyDataFrame data && hear(codec, out, streams, data)) {
+          } else if (frame instanceof SpdyDataFrame data && receive(codec, out, streams, data)) {
             return;
           }
         }
@@ -104,7 +104,8 @@ final class FakeRuntime implements AutoCloseable {
   }
 
   /** Whether that was all. */
-  private static boolean hear(EmbeddedChannel codec, OutputStream out, Map<String, Integer> streams, SpdyDataFrame data)
+  private static boolean receive(EmbeddedChannel codec, OutputStream out, Map<String, Integer> streams,
+      SpdyDataFrame data)
       throws IOException {
     var text = data.content().toString(UTF_8);
     boolean last = data.isLast();

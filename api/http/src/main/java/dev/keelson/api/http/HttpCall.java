@@ -110,8 +110,4 @@ public interface HttpCall {
   default void respond(int status, String contentType, byte[] body, Map<String, String> headers) {
     respond(status, contentType, body, Header.all(headers));
   }
-
-  default AnswerStream begin(int status, String contentType, Map<String, String> headers) {
-    return begin(status, contentType, Header.all(headers));
-  }
 }

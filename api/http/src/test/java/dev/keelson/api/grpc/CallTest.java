@@ -79,13 +79,13 @@ class CallTest {
   void both_sides_talk_at_the_same_time() throws Exception {
     var service = Echo.talk(to -> new Forward(to));
     try (var server = new GrpcTestServer(service)) {
-      var heard = new LinkedBlockingQueue<BytesValue>();
+      var received = new LinkedBlockingQueue<BytesValue>();
       var done = new CompletableFuture<Void>();
       var out = ClientCalls.asyncBidiStreamingCall(
-          server.channel().newCall(Echo.TALK, CallOptions.DEFAULT), new Collect(heard, done));
+          server.channel().newCall(Echo.TALK, CallOptions.DEFAULT), new Collect(received, done));
       for (int i = 0; i < 200; i++) {
         out.onNext(bytes(i * 100));
-        assertEquals(bytes(i * 100), heard.take());
+        assertEquals(bytes(i * 100), received.take());
       }
       out.onCompleted();
       done.get();
@@ -243,11 +243,11 @@ class CallTest {
     }
   }
 
-  private record Collect(LinkedBlockingQueue<BytesValue> heard, CompletableFuture<Void> done)
+  private record Collect(LinkedBlockingQueue<BytesValue> received, CompletableFuture<Void> done)
       implements StreamObserver<BytesValue> {
     @Override
     public void onNext(BytesValue value) {
-      heard.add(value);
+      received.add(value);
     }
 
     @Override

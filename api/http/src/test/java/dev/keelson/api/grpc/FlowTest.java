@@ -54,7 +54,7 @@ class FlowTest {
       assertTrue(before < 2 * OUTBOX_PIECES_MAX + 1_000, "far from all: " + before);
       call.request(before + 10);
       for (int i = 0; i < before + 10; i++) {
-        client.heard.take();
+        client.received.take();
       }
       assertTrue(sent.get() > before, "went on after onReady");
       call.cancel("enough", null);
@@ -82,7 +82,7 @@ class FlowTest {
       call.halfClose();
       call.request(10 * OUTBOX_PIECES_MAX);
       for (int i = 0; i < OUTBOX_PIECES_MAX; i++) {
-        client.heard.take();
+        client.received.take();
       }
       server.channel().shutdownNow();
       cancelled.await();
@@ -92,13 +92,13 @@ class FlowTest {
 
   @Test
   void a_client_stops_when_the_application_does_not_ask_for_more() throws Exception {
-    var heard = new AtomicInteger();
+    var received = new AtomicInteger();
     var tap = new CompletableFuture<ServerCallStreamObserver<BytesValue>>();
     var service = Echo.talk(to -> {
       var server = (ServerCallStreamObserver<BytesValue>) to;
       server.disableAutoRequest();
       tap.complete(server);
-      return new Count(heard, server);
+      return new Count(received, server);
     });
     try (var server = new GrpcTestServer(service)) {
       var call = server.channel().newCall(Echo.TALK, CallOptions.DEFAULT);
@@ -112,12 +112,12 @@ class FlowTest {
         }
         assertTrue(sent < 1_000, "the client could send for ever");
       }
-      assertEquals(0, heard.get());
+      assertEquals(0, received.get());
       call.halfClose();
       tap.get().request(sent);
       call.request(1);
       assertEquals(Status.Code.OK, client.closed.get().getCode());
-      assertEquals(sent, heard.get());
+      assertEquals(sent, received.get());
     }
   }
 
@@ -220,13 +220,13 @@ class FlowTest {
 
   /** Reads only what the test asks for. */
   private static final class SlowClient extends ClientCall.Listener<BytesValue> {
-    final LinkedBlockingQueue<BytesValue> heard = new LinkedBlockingQueue<>();
+    final LinkedBlockingQueue<BytesValue> received = new LinkedBlockingQueue<>();
     final Semaphore ready = new Semaphore(0);
     final CompletableFuture<Status> closed = new CompletableFuture<>();
 
     @Override
     public void onMessage(BytesValue message) {
-      heard.add(message);
+      received.add(message);
     }
 
     @Override
@@ -240,10 +240,10 @@ class FlowTest {
     }
   }
 
-  private record Count(AtomicInteger heard, StreamObserver<BytesValue> to) implements StreamObserver<BytesValue> {
+  private record Count(AtomicInteger received, StreamObserver<BytesValue> to) implements StreamObserver<BytesValue> {
     @Override
     public void onNext(BytesValue value) {
-      heard.incrementAndGet();
+      received.incrementAndGet();
     }
 
     @Override

@@ -19,7 +19,7 @@ class FormPairsTest {
   }
 
   @Test
-  void a_malformed_escape_leaves_its_pair_out_and_is_told() {
+  void a_malformed_escape_leaves_its_pair_out_and_is_reported() {
     assertEquals("[b=2]", pairs("a=%zz&b=2"));
     assertFault("invalid URL escape \"%zz\"", "a=%zz&b=%4");
     assertFault("invalid URL escape \"%4\"", "a=%4");

@@ -34,9 +34,9 @@ public record Keys(String name, KeyStore store) {
         "-keystore", file.toString(), "-storepass", new String(PASSWORD), "-keypass", new String(PASSWORD)));
     command.addAll(List.of(size));
     var made = new ProcessBuilder(command).redirectErrorStream(true).start();
-    var told = new String(made.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    var output = new String(made.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (made.waitFor() != 0) {
-      throw new IOException(told);
+      throw new IOException(output);
     }
     var store = KeyStore.getInstance("JKS"); // PKCS12 would hash the password 10,000 times at each use
     try (var in = Files.newInputStream(file)) {

@@ -24,7 +24,7 @@ class StreamTest {
     if (call.path().equals("/whole")) {
       call.respond(200, "text/plain", bytes("whole"));
     } else {
-      streams.add(call.begin(200, "text/plain", Map.of("X-A", "b")));
+      streams.add(call.begin(200, "text/plain", Header.all(Map.of("X-A", "b"))));
     }
   };
 

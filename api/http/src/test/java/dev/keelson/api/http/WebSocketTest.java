@@ -63,38 +63,38 @@ class WebSocketTest {
   @Test
   void messages_go_both_ways_in_order_until_the_server_ends() throws Exception {
     try (var server = open(HttpServerLimits.DEFAULT); var http = HttpClient.newHttpClient()) {
-      var heard = new Receiver();
-      var client = http.newWebSocketBuilder().buildAsync(uri(server), heard).get();
+      var received = new Receiver();
+      var client = http.newWebSocketBuilder().buildAsync(uri(server), received).get();
       client.sendText("one", true).get();
       client.sendPing(ByteBuffer.wrap(new byte[] {1})).get();
-      assertEquals(Set.of("one!", "pong"), Set.copyOf(heard.next(2))); // the server may answer a ping first
+      assertEquals(Set.of("one!", "pong"), Set.copyOf(received.next(2))); // the server may answer a ping first
       client.sendText("t", false).get();
       client.sendPing(ByteBuffer.wrap(new byte[] {1})).get();
-      assertEquals(List.of("pong"), heard.next(1));
+      assertEquals(List.of("pong"), received.next(1));
       client.sendText("wo", true).get();
       client.sendText("bye", true).get();
-      assertEquals(List.of("two!", "bye", "closed 1000"), heard.next(3));
+      assertEquals(List.of("two!", "bye", "closed 1000"), received.next(3));
     }
   }
 
   @Test
   void a_message_that_is_too_long_ends_it() throws Exception {
     try (var server = open(HttpServerLimits.DEFAULT.withBodies(10)); var http = HttpClient.newHttpClient()) {
-      var heard = new Receiver();
-      var client = http.newWebSocketBuilder().buildAsync(uri(server), heard).get();
+      var received = new Receiver();
+      var client = http.newWebSocketBuilder().buildAsync(uri(server), received).get();
       client.sendText("123456", false).get();
       client.sendText("78901", true).get();
-      assertEquals(List.of("closed 1009"), heard.next(1));
+      assertEquals(List.of("closed 1009"), received.next(1));
     }
   }
 
   @Test
   void a_frame_that_is_too_long_ends_it_with_the_same_word() throws Exception {
     try (var server = open(HttpServerLimits.DEFAULT.withBodies(10)); var http = HttpClient.newHttpClient()) {
-      var heard = new Receiver();
-      var client = http.newWebSocketBuilder().buildAsync(uri(server), heard).get();
+      var received = new Receiver();
+      var client = http.newWebSocketBuilder().buildAsync(uri(server), received).get();
       client.sendText("12345678901", true).get();
-      assertEquals(List.of("closed 1009"), heard.next(1));
+      assertEquals(List.of("closed 1009"), received.next(1));
     }
   }
 
@@ -153,13 +153,13 @@ class WebSocketTest {
 
   /** What a client hears, whole messages only. */
   private static final class Receiver implements java.net.http.WebSocket.Listener {
-    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
     private String begun = "";
 
     List<String> next(int count) throws InterruptedException {
       var all = new ArrayList<String>();
       while (all.size() < count) {
-        all.add(String.valueOf(heard.poll(20, TimeUnit.SECONDS)));
+        all.add(String.valueOf(received.poll(20, TimeUnit.SECONDS)));
       }
       return all;
     }
@@ -168,7 +168,7 @@ class WebSocketTest {
     public @Nullable CompletionStage<?> onText(java.net.http.WebSocket socket, CharSequence text, boolean last) {
       begun += text;
       if (last) {
-        heard.add(begun);
+        received.add(begun);
         begun = "";
       }
       socket.request(1);
@@ -177,20 +177,20 @@ class WebSocketTest {
 
     @Override
     public @Nullable CompletionStage<?> onPong(java.net.http.WebSocket socket, ByteBuffer message) {
-      heard.add("pong");
+      received.add("pong");
       socket.request(1);
       return null;
     }
 
     @Override
     public @Nullable CompletionStage<?> onClose(java.net.http.WebSocket socket, int status, String reason) {
-      heard.add("closed " + status);
+      received.add("closed " + status);
       return null;
     }
 
     @Override
     public void onError(java.net.http.WebSocket socket, Throwable error) {
-      heard.add(error.toString());
+      received.add(error.toString());
     }
   }
 }

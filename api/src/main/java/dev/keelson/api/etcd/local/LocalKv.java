@@ -124,10 +124,9 @@ public final class LocalKv {
   }
 
   private static LocalSwap swapped(Reply.Txn txn) {
-    Optional<LocalRow> current = switch (txn.replies().getFirst()) {
-      case Reply.Range(var result) -> result.kvs().stream().findFirst().map(LocalRow::new);
-      default -> Optional.empty();
-    };
+    Optional<LocalRow> current = txn.replies().getFirst() instanceof Reply.Range(var result)
+        ? result.kvs().stream().findFirst().map(LocalRow::new)
+        : Optional.empty();
     return new LocalSwap(txn.succeeded(), txn.revision(), current);
   }
 

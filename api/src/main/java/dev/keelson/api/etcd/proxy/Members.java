@@ -54,7 +54,7 @@ final class Members {
 
   /** Connects to the first one that accepts; empty if none does. Blocks. */
   Optional<Socket> connect() {
-    for (Place place : inTurn()) {
+    for (Place place : roundRobin()) {
       var socket = new Socket();
       try {
         socket.setTcpNoDelay(true);
@@ -70,7 +70,7 @@ final class Members {
   }
 
   /** Those that rest come last. */
-  private synchronized List<Place> inTurn() {
+  private synchronized List<Place> roundRobin() {
     List<Place> ready = new ArrayList<>();
     List<Place> resting = new ArrayList<>();
     for (int i = 0; i < places.size(); i++) {

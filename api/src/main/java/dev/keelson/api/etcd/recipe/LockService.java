@@ -50,12 +50,12 @@ public final class LockService {
     var first = entered.getResponses(1).getResponseRange().getKvs(0);
     ResponseHeader header = first.getCreateRevision() == since
         ? entered.getHeader()
-        : waitForTurn(client, line, key, since);
+        : waitUntilFirst(client, line, key, since);
     answers.accept(LockResponse.newBuilder().setHeader(header).setKey(key).build());
   }
 
   /** A client that leaves does not stay in line. */
-  private static ResponseHeader waitForTurn(Client client, WaitingLine line, ByteString key, long since)
+  private static ResponseHeader waitUntilFirst(Client client, WaitingLine line, ByteString key, long since)
       throws InterruptedException {
     try {
       line.waitFor(client, since);

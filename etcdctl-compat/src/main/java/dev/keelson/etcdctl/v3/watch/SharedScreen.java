@@ -4,7 +4,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Lets one watch at a time print, so that their output is not mixed. */
 final class SharedScreen {
-  private final ReentrantLock turn = new ReentrantLock();
+  private final ReentrantLock lock = new ReentrantLock();
 
   /** What is printed in one go. */
   interface Saying {
@@ -12,11 +12,11 @@ final class SharedScreen {
   }
 
   void print(Saying saying) throws InterruptedException {
-    turn.lock();
+    lock.lock();
     try {
       saying.say();
     } finally {
-      turn.unlock();
+      lock.unlock();
     }
   }
 }

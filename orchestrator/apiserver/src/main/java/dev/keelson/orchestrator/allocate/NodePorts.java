@@ -130,7 +130,7 @@ final class NodePorts {
   }
 
   private void change(Function<PortBitmap, PortBitmap> change) {
-    gate.inTurn(() -> {
+    gate.exclusively(() -> {
       for (int attempt = 0; attempt < Limits.RECORD_ATTEMPTS_MAX; attempt++) {
         if (attempt(change)) {
           return;

@@ -9,7 +9,7 @@ import java.util.concurrent.locks.ReentrantLock;
 final class RangeGate {
   private final ReentrantLock lock = new ReentrantLock(true);
 
-  void inTurn(Runnable change) {
+  void exclusively(Runnable change) {
     lock.lock();
     try {
       change.run();

@@ -33,7 +33,7 @@ final class EventRing {
   /** Owned by the feed. */
   private long bytes;
 
-  /** @param forgotten hears of each event that goes, on the feed's thread */
+  /** @param forgotten is notified of each event that goes, on the feed's thread */
   EventRing(Consumer<CacheEvent> forgotten) {
     this.forgotten = forgotten;
     bounds = new AtomicReference<>(new Bounds(new AtomicReferenceArray<>(Limits.RING_EVENTS_MIN), 0, 0, 0));

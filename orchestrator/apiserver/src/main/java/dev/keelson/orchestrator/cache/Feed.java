@@ -166,7 +166,7 @@ final class Feed implements AutoCloseable {
     return true;
   }
 
-  /** Whoever wants to hear of it now lists the object. */
+  /** Whoever wants to know of it now lists the object. */
   private void forgotten(CacheEvent event) {
     present.now().ifPresent(now -> event.cool(now.entries()));
   }

@@ -42,15 +42,9 @@ public final class Dialer implements Connector {
   private record Known(SSLContext tls, Instant until) {}
 
   /**
-   * With a client certificate for agents.
-   *
-   * @param identities creates it; empty if the CA's key is not available
+   * @param identities creates the client certificate for agents; empty if the CA's key is not available
+   * @param authorities the CAs of agents' certificates; empty to accept any certificate
    */
-  public Dialer(Supplier<Optional<Identity>> identities, AddressPolicy addressPolicy, InstantSource clock) {
-    this(identities, List.of(), addressPolicy, clock);
-  }
-
-  /** @param authorities the CAs of agents' certificates; empty to accept any certificate */
   public Dialer(Supplier<Optional<Identity>> identities, List<X509Certificate> authorities, AddressPolicy addressPolicy,
       InstantSource clock) {
     this.identities = identities;

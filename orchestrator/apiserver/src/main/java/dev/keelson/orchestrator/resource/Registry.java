@@ -50,10 +50,6 @@ public final class Registry {
     byVersion.computeIfAbsent(resource.version(), _ -> new LinkedHashMap<>()).putIfAbsent(resource.plural(), resource);
   }
 
-  public static Registry builtIn(Schema schema) {
-    return builtIn(schema, RuntimeConfig.USUAL);
-  }
-
   /** Those that an operator has chosen; what is not served is stored all the same. */
   public static Registry builtIn(Schema schema, RuntimeConfig config) {
     return new Registry(new ResourceTable(schema).read(), config, List.of());

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.admission;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
+import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.user.User;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.Optional;
 public final class Reviews {
   public static final User ADMIN = new User("admin", "", List.of("system:masters"), Map.of());
 
-  private static final Registry REGISTRY = Registry.builtIn(Schema.load());
+  private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
 
   private final String version;
   private final String plural;

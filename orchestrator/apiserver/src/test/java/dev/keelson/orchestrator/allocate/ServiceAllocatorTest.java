@@ -247,7 +247,7 @@ class ServiceAllocatorTest {
   }
 
   @Test
-  void a_full_range_is_told() {
+  void a_full_range_is_reported() {
     var small = allocator("10.0.0.0/28", "30000-30001");
     var addresses = new HashSet<String>();
     for (int i = 0; i < 14; i++) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class TextSocketTest {
   private final CompletableFuture<TextSocket> opened = new CompletableFuture<>();
-  private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+  private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
   private final HttpServer server;
   private final WebSocket client;
 
@@ -45,7 +45,7 @@ class TextSocketTest {
   }
 
   private void serve(HttpCall call) {
-    opened.complete(TextSocket.open(call, List.of(), () -> heard.add("the client has left")));
+    opened.complete(TextSocket.open(call, List.of(), () -> received.add("the client has left")));
   }
 
   @AfterEach
@@ -69,22 +69,22 @@ class TextSocketTest {
     client.sendPing(ByteBuffer.wrap("hi".getBytes(StandardCharsets.US_ASCII))).get();
     assertEquals("pong hi", next());
     client.sendClose(WebSocket.NORMAL_CLOSURE, "").get();
-    bothSidesHearOfTheEnd();
+    bothSidesSeeTheEnd();
   }
 
   @Test
   void the_server_says_farewell() throws Exception {
     opened.get().close();
-    bothSidesHearOfTheEnd();
+    bothSidesSeeTheEnd();
   }
 
   /** Each in its own time. */
-  private void bothSidesHearOfTheEnd() throws InterruptedException {
+  private void bothSidesSeeTheEnd() throws InterruptedException {
     assertEquals(Set.of("the client has left", "closed"), new HashSet<>(List.of(next(), next())));
   }
 
   private String next() throws InterruptedException {
-    return String.valueOf(heard.poll(20, TimeUnit.SECONDS));
+    return String.valueOf(received.poll(20, TimeUnit.SECONDS));
   }
 
   private final class Receiver implements WebSocket.Listener {
@@ -94,7 +94,7 @@ class TextSocketTest {
     public CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
       text.append(part);
       if (last) {
-        heard.add(text.toString());
+        received.add(text.toString());
         text.setLength(0);
       }
       return goOn(socket);
@@ -102,13 +102,13 @@ class TextSocketTest {
 
     @Override
     public CompletionStage<?> onPong(WebSocket socket, ByteBuffer message) {
-      heard.add("pong " + StandardCharsets.US_ASCII.decode(message));
+      received.add("pong " + StandardCharsets.US_ASCII.decode(message));
       return goOn(socket);
     }
 
     @Override
     public CompletionStage<?> onClose(WebSocket socket, int code, String reason) {
-      heard.add("closed");
+      received.add("closed");
       return CompletableFuture.completedStage("heard");
     }
 

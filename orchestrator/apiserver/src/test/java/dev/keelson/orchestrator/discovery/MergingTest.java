@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
+import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.schema.Schema;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +23,7 @@ final class MergingTest {
 
   @Test
   void priorities_decide_the_order_and_what_is_preferred() {
-    var registry = Registry.builtIn(Schema.load());
+    var registry = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
     var others = List.of(silent("a.io/v1", 100, 5), silent("a.io/v2", 100, 5), silent("a.io/v1alpha1", 100, 20),
         silent("b.io/v1", 2_000, 1), silent("c.io/v1", 20_000, 1));
     var pages = DiscoveryDocuments.of(registry, others, "localhost:6443").legacy();

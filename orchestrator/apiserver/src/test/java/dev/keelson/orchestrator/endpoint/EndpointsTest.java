@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.keelson.orchestrator.request.RequestInfo.Target;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
+import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.schema.Schema;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which paths lead to a resource (as kube-apiserver installs them). */
 final class EndpointsTest {
-  private static final Registry REGISTRY = Registry.builtIn(Schema.load());
+  private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
 
   @ParameterizedTest
   @CsvSource({

@@ -45,7 +45,7 @@ final class KindRulesTest {
       ns autoscaling/HorizontalPodAutoscaler | {spec: {minReplicas: 3, maxReplicas: 2, scaleTargetRef: {kind: \
       Deployment, name: d}}} | spec.maxReplicas: Invalid value: 2: must be greater than or equal to `minReplicas`
       """)
-  void a_mistake_in_what_runs_is_told(String key, String object, String wrong) {
+  void a_mistake_in_what_runs_is_reported(String key, String object, String wrong) {
     assertEquals(wrong.replaceAll(";(?! )", "\n"), kind(key).created(object));
   }
 
@@ -105,7 +105,7 @@ final class KindRulesTest {
       groupPriorityMinimum: 1, versionPriority: 1}} | metadata.name: Invalid value: "v1.a": must be \
       `spec.version+"."+spec.group`: "v1.a.b"
       """)
-  void a_mistake_in_what_surrounds_it_is_told(String key, String object, String wrong) {
+  void a_mistake_in_what_surrounds_it_is_reported(String key, String object, String wrong) {
     assertEquals(wrong.replaceAll(";(?! )", "\n"), kind(key).created(object));
   }
 
@@ -140,7 +140,7 @@ final class KindRulesTest {
       creation except resources.requests and volumeAttributesClassName for bound claims;-  resources.requests.storage: \
       "1Gi";+  resources.requests.storage: "2Gi";
       """)
-  void a_change_that_is_none_of_the_users_is_told(String key, String old, String object, String wrong) {
+  void a_change_that_is_none_of_the_users_is_reported(String key, String old, String object, String wrong) {
     assertEquals(wrong.replaceAll(";(?! )", "\n"), kind(key).updated(old, object));
   }
 

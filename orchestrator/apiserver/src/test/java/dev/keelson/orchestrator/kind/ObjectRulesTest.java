@@ -101,7 +101,7 @@ final class ObjectRulesTest {
       {ports: [{port: 1}], sessionAffinity: ClientIP, sessionAffinityConfig: {clientIP: {timeoutSeconds: 0}}} \
       | spec.sessionAffinityConfig.clientIP.timeoutSeconds: Invalid value: 0: must be greater than 0 and less than 86400
       """)
-  void a_wrong_service_is_told(String spec, String wrong) {
+  void a_wrong_service_is_reported(String spec, String wrong) {
     assertEquals(wrong.replace(';', '\n'), SERVICES.created("{spec: " + spec + "}"));
   }
 

@@ -23,7 +23,7 @@ final class PodRulesTest {
   }
 
   @Test
-  void what_was_recorded_of_a_wrong_pod_is_told() {
+  void what_was_recorded_of_a_wrong_pod_is_reported() {
     assertEquals("""
         spec.containers[0].ports[0].containerPort: Invalid value: 70000: must be between 1 and 65535, inclusive
         spec.containers[0].resources.requests: Invalid value: "2": must be less than or equal to cpu limit of 1
@@ -85,7 +85,7 @@ final class PodRulesTest {
       {name: c, image: i, resources: {requests: {a.b/gpu: 1}}} | .resources.limits: Required value: Limit must be set \
       for non overcommitable resources
       """)
-  void a_wrong_container_is_told(String container, String wrong) {
+  void a_wrong_container_is_reported(String container, String wrong) {
     assertEquals(wrong.replace(";", "\n").replaceAll("(?m)^\\.", "spec.containers[0]."),
         PODS.created("{spec: {containers: [" + container + "]}}"));
   }
@@ -119,7 +119,7 @@ final class PodRulesTest {
       requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms: Required value: must have at least one node \
       selector term
       """)
-  void a_wrong_spec_is_told(String spec, String wrong) {
+  void a_wrong_spec_is_reported(String spec, String wrong) {
     assertEquals(wrong, PODS.created("{spec: {containers: [{name: c, image: i}], " + spec + "}}"));
   }
 

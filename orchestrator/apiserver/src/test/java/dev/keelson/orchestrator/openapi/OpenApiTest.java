@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.UnknownFieldSet;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
+import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.schema.Schema;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class OpenApiTest {
   private static final Schema SCHEMA = Schema.load();
-  private static final Registry REGISTRY = Registry.builtIn(SCHEMA);
+  private static final Registry REGISTRY = Registry.builtIn(SCHEMA, RuntimeConfig.USUAL);
   private static final OpenApi OPEN_API = OpenApi.of(() -> REGISTRY, List::of, SCHEMA);
   private static final ObjectMapper MAPPER = new ObjectMapper();
 

@@ -37,7 +37,7 @@ final class DialerTest {
     return new Dialer(() -> {
       var form = CertificateForm.client("server-" + made.incrementAndGet(), List.of(), PkiLimits.LIFETIME);
       return Optional.of(ISSUER.identity(keys.signer().orElseThrow(), form));
-    }, new AddressPolicy(List.of(), loopback), clock);
+    }, List.of(), new AddressPolicy(List.of(), loopback), clock);
   }
 
   private ClusterKeys keys() throws IOException {

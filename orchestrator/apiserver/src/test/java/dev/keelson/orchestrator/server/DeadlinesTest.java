@@ -32,7 +32,7 @@ final class DeadlinesTest {
   }
 
   @Test
-  void a_request_without_end_is_interrupted_and_its_client_told() {
+  void a_request_without_end_is_interrupted_and_its_client_reported() {
     var http = FakeCall.get("/api/v1/pods?timeout=1ms");
     var call = call(http);
     deadlines.run(call, () -> {

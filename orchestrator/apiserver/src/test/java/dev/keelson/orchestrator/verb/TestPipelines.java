@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.allocate.Allocation;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.user.User;
@@ -27,7 +28,7 @@ final class TestPipelines {
   static final String NOW = "2026-11-21T12:00:00Z";
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Registry REGISTRY = Registry.builtIn(Schema.load());
+  private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
 
   final MemoryObjects objects = new MemoryObjects();
   private final InstantSource clock = InstantSource.fixed(Instant.parse(NOW));

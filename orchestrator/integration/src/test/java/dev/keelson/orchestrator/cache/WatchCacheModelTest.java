@@ -149,7 +149,7 @@ class WatchCacheModelTest {
       private final Watch watch;
       private final Selection selection;
       private final Map<String, Entry> state;
-      private final List<String> told = new ArrayList<>();
+      private final List<String> reported = new ArrayList<>();
       private long began;
       private long seen;
 
@@ -178,7 +178,7 @@ class WatchCacheModelTest {
         state.forEach((key, entry) -> got.put(key, entry.tree().path("metadata").path("name").asText()));
         assertEquals(expected, got);
         if (!compacts) {
-          assertEquals(history(), told);
+          assertEquals(history(), reported);
         }
       }
 
@@ -189,7 +189,7 @@ class WatchCacheModelTest {
             seen = bookmark.revision();
             if (bookmark.endOfState()) {
               began = seen;
-              told.clear();
+              reported.clear();
             }
           }
           case Change change -> take(change);
@@ -203,7 +203,7 @@ class WatchCacheModelTest {
           assertTrue(change.revision() >= seen, () -> change + " after " + seen);
           seen = change.revision();
         }
-        told.add(change.type() + " " + object.key() + " " + object.revision());
+        reported.add(change.type() + " " + object.key() + " " + object.revision());
         switch (change.type()) {
           case ADDED -> assertTrue(!known, change::toString);
           case MODIFIED, DELETED -> assertTrue(known, change::toString);

@@ -90,7 +90,7 @@ class WatchCacheTest {
     for (int i = 0; i < 5; i++) {
       put(kind, "/b/x/" + i);
     }
-    Listing first = cache.list(ListQuery.first(LATEST, 2), Selection.all("/b/x/"));
+    Listing first = cache.list(new ListQuery(LATEST, 2, ""), Selection.all("/b/x/"));
     assertEquals(List.of("/b/x/0", "/b/x/1"), keys(first));
     assertEquals(OptionalLong.of(3), first.remaining());
     put(kind, "/b/x/9");
@@ -101,7 +101,7 @@ class WatchCacheTest {
     Listing third = cache.list(ListQuery.next(second.continueToken(), 2), Selection.all("/b/x/"));
     assertEquals(List.of("/b/x/4"), keys(third));
     assertEquals("", third.continueToken());
-    assertEquals(6, keys(cache.list(ListQuery.first(new ReadPoint.NotBefore(first.revision() + 1), 10),
+    assertEquals(6, keys(cache.list(new ListQuery(new ReadPoint.NotBefore(first.revision() + 1), 10, ""),
         Selection.all("/b/x/"))).size());
   }
 
@@ -118,7 +118,7 @@ class WatchCacheTest {
     var exactly = new ReadPoint.Exactly(revision);
     assertEquals(7, keys(cache.list(ListQuery.whole(exactly), Selection.all("/c/"))).size());
     Selection odd = Selection.of("/c/", entry -> Integer.parseInt(entry.name()) % 2 == 1);
-    Listing first = cache.list(ListQuery.first(exactly, 2), odd);
+    Listing first = cache.list(new ListQuery(exactly, 2, ""), odd);
     assertEquals(List.of("/c/x/1", "/c/x/3"), keys(first));
     assertEquals(List.of("/c/x/5"), keys(cache.list(ListQuery.next(first.continueToken(), 2), odd)));
   }
@@ -131,7 +131,7 @@ class WatchCacheTest {
       put(kind, "/d/" + i);
     }
     long old = store(kind).currentRevision();
-    Listing first = cache(kind, "/d/").list(ListQuery.first(LATEST, 2), Selection.all("/d/"));
+    Listing first = cache(kind, "/d/").list(new ListQuery(LATEST, 2, ""), Selection.all("/d/"));
     put(kind, "/d/7");
     store(kind).compact(store(kind).currentRevision());
 
@@ -179,12 +179,12 @@ class WatchCacheTest {
     Watch watch = watch(cache, new WatchQuery(new WatchQuery.Start.State(LATEST, true), LONG, true),
         Selection.all("/g/"));
     List<WatchItem> items = take(watch, 3);
-    assertEquals(List.of("ADDED /g/1", "ADDED /g/2"), items.stream().limit(2).map(WatchCacheTest::told).toList());
+    assertEquals(List.of("ADDED /g/1", "ADDED /g/2"), items.stream().limit(2).map(WatchCacheTest::reported).toList());
     var bookmark = (WatchItem.Bookmark) items.getLast();
     assertTrue(bookmark.endOfState());
     assertTrue(bookmark.revision() >= second);
     replace(kind, "/g/1", "{\"metadata\":{\"name\":\"1\"},\"data\":{}}");
-    assertEquals("MODIFIED /g/1", told(take(watch, 1).getFirst()));
+    assertEquals("MODIFIED /g/1", reported(take(watch, 1).getFirst()));
   }
 
   @ParameterizedTest
@@ -202,7 +202,7 @@ class WatchCacheTest {
 
     List<WatchItem> items = take(watch, 5);
     assertEquals(List.of("ADDED /h/1", "MODIFIED /h/1", "DELETED /h/1", "ADDED /h/2", "DELETED /h/2"),
-        items.stream().map(WatchCacheTest::told).toList());
+        items.stream().map(WatchCacheTest::reported).toList());
     var leaving = (Change) items.get(2);
     assertEquals(left, leaving.revision());
     assertEquals("{\"type\":\"DELETED\",\"object\":{\"metadata\":{\"name\":\"x\",\"resourceVersion\":\"" + left
@@ -242,7 +242,7 @@ class WatchCacheTest {
     Watch watch = watch(cache, after(first + 1), Selection.all("/k/"));
     put(kind, "/k/2");
     put(kind, "/k/3");
-    assertEquals("ADDED /k/3", told(take(watch, 1).getFirst()));
+    assertEquals("ADDED /k/3", reported(take(watch, 1).getFirst()));
   }
 
   @ParameterizedTest
@@ -275,8 +275,8 @@ class WatchCacheTest {
     Watch deleter = watch(cache, after(last), Selection.all("/m/"));
     Watch lister = watch(cache, after(listed), Selection.all("/m/"));
     put(kind, "/m/3");
-    assertEquals("ADDED /m/3", told(take(deleter, 1).getFirst()));
-    assertEquals("ADDED /m/3", told(take(lister, 1).getFirst()));
+    assertEquals("ADDED /m/3", reported(take(deleter, 1).getFirst()));
+    assertEquals("ADDED /m/3", reported(take(lister, 1).getFirst()));
   }
 
   @ParameterizedTest
@@ -289,7 +289,7 @@ class WatchCacheTest {
     put(kind, "/elsewhere/n2");
     Watch watch = watch(cache(kind, "/n/"), after(compacted), Selection.all("/n/"));
     put(kind, "/n/2");
-    assertEquals("ADDED /n/2", told(take(watch, 1).getFirst()));
+    assertEquals("ADDED /n/2", reported(take(watch, 1).getFirst()));
   }
 
   private static WatchQuery after(long revision) {
@@ -327,7 +327,7 @@ class WatchCacheTest {
     return items;
   }
 
-  private static String told(WatchItem item) {
+  private static String reported(WatchItem item) {
     return switch (item) {
       case Change change -> change.type() + " " + change.object().key();
       case WatchItem.Bookmark _ -> "BOOKMARK";

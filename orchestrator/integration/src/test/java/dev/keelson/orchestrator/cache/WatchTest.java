@@ -113,10 +113,10 @@ class WatchTest {
     Watch broken = watch(false);
     assertEquals(2, broken.next().size());
     store.deleteTogether(List.of(PREFIX + "a", PREFIX + "b"));
-    long heard = broken.next().getFirst().revision();
+    long received = broken.next().getFirst().revision();
     put("c", "");
     var names = new ArrayList<String>();
-    Watch next = watch(new WatchQuery.Start.After(heard), false);
+    Watch next = watch(new WatchQuery.Start.After(received), false);
     while (!names.contains("c")) {
       List<WatchItem> batch = next.next();
       assertFalse(batch.isEmpty(), "the watch has ended");
@@ -133,8 +133,8 @@ class WatchTest {
     assertEquals(2, broken.next().size());
     store.compact(store.currentRevision() + 2); // what comes next cannot be followed, only be seen by a list
     store.deleteTogether(List.of(PREFIX + "a", PREFIX + "b"));
-    long heard = broken.next().getFirst().revision();
-    var refusal = assertThrows(Refusal.class, () -> watch(new WatchQuery.Start.After(heard), false));
+    long received = broken.next().getFirst().revision();
+    var refusal = assertThrows(Refusal.class, () -> watch(new WatchQuery.Start.After(received), false));
     assertEquals(Reason.EXPIRED, refusal.reason());
   }
 
@@ -142,10 +142,10 @@ class WatchTest {
   void a_new_cache_does_not_take_a_forgotten_deletion_for_quiet() {
     put("a", "");
     put("b", "");
-    long heard = store.currentRevision();
+    long received = store.currentRevision();
     store.deleteAndForget(PREFIX + "a");
     store.put("/registry/others/x", new byte[0]);
-    var refusal = assertThrows(Refusal.class, () -> watch(new WatchQuery.Start.After(heard), false));
+    var refusal = assertThrows(Refusal.class, () -> watch(new WatchQuery.Start.After(received), false));
     assertEquals(Reason.EXPIRED, refusal.reason());
   }
 
@@ -160,11 +160,11 @@ class WatchTest {
   @Test
   void whoever_may_know_objects_by_another_schema_lists_them_anew() {
     put("a", "");
-    long heard = store.currentRevision();
+    long received = store.currentRevision();
     store.put("/registry/others/x", new byte[0]);
-    watch(new WatchQuery.Start.After(heard), false).close();
+    watch(new WatchQuery.Start.After(received), false).close();
     try (var filledIn = WatchCache.ofFilledIn(store, PREFIX, new EntryDecoder(FieldReader.NONE), clock)) {
-      var query = new WatchQuery(new WatchQuery.Start.After(heard), MINUTES, false);
+      var query = new WatchQuery(new WatchQuery.Start.After(received), MINUTES, false);
       var refusal = assertThrows(Refusal.class, () -> filledIn.watch(query, Selection.all(PREFIX)));
       assertEquals(Reason.EXPIRED, refusal.reason());
     }

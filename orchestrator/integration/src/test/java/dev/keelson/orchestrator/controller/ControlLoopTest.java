@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Informers;
+import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ final class ControlLoopTest {
   @Test
   void who_need_not_know_everything_begins_though_something_cannot_be_listed() throws InterruptedException {
     try (var api = LiveApi.start(directory);
-        var informers = new Informers(api.user("who may list nothing"), new SplittableRandom(1))) {
+        var informers = new InformerPool(api.user("who may list nothing"), new SplittableRandom(1)).open()) {
       var begun = new CountDownLatch(1);
       var loop = ControlLoop.start(new Hasty(begun), informers, Clock.systemUTC(), new WorkMetrics());
       try {

@@ -60,10 +60,13 @@ final class IndirectAccessTest {
     var lease = object("{metadata: {name: new, namespace: default}, spec: {holderIdentity: ann}}");
     assertEquals("configmaps \"new\" is forbidden: User \"ann\" cannot create resource \"configmaps\" in API group \"\""
         + " in the namespace \"default\"",
-        refused(() -> ann.patch(ResourceTypes.CONFIG_MAPS, key, Patch.apply(map, "ann"))));
+        refused(() -> ann.patch(ResourceTypes.CONFIG_MAPS, key, new Patch("application/apply-patch+yaml", map, "",
+        "fieldManager=ann&force=true"))));
     assertTrue(refused(() -> ann.update(ResourceTypes.LEASES, lease)).contains("cannot create resource \"leases\""));
-    api.admin().patch(ResourceTypes.CONFIG_MAPS, key, Patch.apply(map, "admin"));
-    ann.patch(ResourceTypes.CONFIG_MAPS, key, Patch.apply(map, "ann"));
+    api.admin().patch(ResourceTypes.CONFIG_MAPS, key, new Patch("application/apply-patch+yaml", map, "",
+        "fieldManager=admin&force=true"));
+    ann.patch(ResourceTypes.CONFIG_MAPS, key, new Patch("application/apply-patch+yaml", map, "",
+        "fieldManager=ann&force=true"));
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventSource;
 import dev.keelson.orchestrator.client.event.EventWriter;
+import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.controller.ControlLoop;
 import dev.keelson.orchestrator.controller.Controller;
@@ -69,7 +70,7 @@ public final class LiveApi implements AutoCloseable {
     } catch (IOException broken) {
       throw new UncheckedIOException(broken);
     }
-    informers = parts.add(new Informers(server.client(MANAGER), new SplittableRandom(1)));
+    informers = parts.add(new InformerPool(server.client(MANAGER), new SplittableRandom(1)).open());
     events = parts.add(EventWriter.start(server.client(MANAGER), clock));
   }
 

@@ -170,7 +170,9 @@ final class VersionsLiveTest {
   void unknown_fields_stay_that_were_applied() {
     var desired = Yaml.object("{apiVersion: example.com/v1, kind: Thing, metadata: {name: open},"
         + " spec: {open: {known: a, other: {b: [1]}}}}");
-    var applied = api.admin().patch(V1, new ObjectKey("default", "open"), Patch.apply(desired, "me"));
+    var applied = api.admin()
+        .patch(V1, new ObjectKey("default", "open"), new Patch("application/apply-patch+yaml", desired, "",
+        "fieldManager=me&force=true"));
     assertEquals(desired.path("spec"), applied.path("spec"));
   }
 

@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventSource;
 import dev.keelson.orchestrator.client.event.EventWriter;
+import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.controller.binding.BinderController;
 import dev.keelson.orchestrator.fixture.Patience;
@@ -47,7 +48,7 @@ final class SmallCluster implements AutoCloseable {
   SmallCluster(Path directory) {
     api = parts.add(LiveApi.start(directory));
     admin = api.admin();
-    seen = parts.add(new Informers(admin, new SplittableRandom(1)));
+    seen = parts.add(new InformerPool(admin, new SplittableRandom(1)).open());
     seen.listen(ResourceTypes.PODS, (_, _) -> changes.release());
     seen.listen(ResourceTypes.EVENTS, (_, _) -> changes.release());
   }
@@ -69,7 +70,7 @@ final class SmallCluster implements AutoCloseable {
   /** @param first hears of each event before it is written */
   LiveScheduler startScheduler(long seed, EventRecorder first) {
     var client = api.user("system:kube-scheduler");
-    var informers = parts.add(new Informers(client, new SplittableRandom(seed)));
+    var informers = parts.add(new InformerPool(client, new SplittableRandom(seed)).open());
     var events = parts.add(EventWriter.start(client, Clock.systemUTC()));
     var recorder = events.recorder(new EventSource("default-scheduler", ""));
     EventRecorder both = (about, type, reason, message) -> {

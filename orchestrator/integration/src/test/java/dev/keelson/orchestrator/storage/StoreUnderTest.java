@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A fresh store of each kind, for tests. Closing it ends what was started for it. */
@@ -52,7 +53,8 @@ public final class StoreUnderTest implements AutoCloseable {
   }
 
   public static ObjectStore overGrpc(String url) throws Exception {
-    return EtcdStore.open(EtcdEndpoints.of(List.of(URI.create(url).toString())), InstantSource.system());
+    return EtcdStore.open(EtcdEndpoints.of(List.of(URI.create(url).toString()), Optional.empty(), Optional.empty()),
+        InstantSource.system());
   }
 
   public static RunningMember member(Path directory) throws Exception {

@@ -8,7 +8,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventRecorder;
-import dev.keelson.orchestrator.client.informer.Informers;
+import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.cron.CronJobController;
@@ -121,7 +121,7 @@ final class JobStormTest {
     var watches = new Watches(Set.of(ResourceTypes.JOBS, ResourceTypes.PODS));
     var calm = new UnreliableApi(client, watches, 0);
     calm.calm();
-    try (var informers = new Informers(calm, new SplittableRandom(0))) {
+    try (var informers = new InformerPool(calm, new SplittableRandom(0)).open()) {
       var controller = new JobController(new ControllerContext(
           calm, informers, EventRecorder.NONE, Clock.systemUTC(), new SplittableRandom(0)));
       var pods = informers.of(ResourceTypes.PODS);

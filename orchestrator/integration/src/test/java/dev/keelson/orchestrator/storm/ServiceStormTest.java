@@ -122,7 +122,7 @@ final class ServiceStormTest {
         disturb(key.namespace(), random);
         assertTrue(world.active(key.namespace()).size() <= 2, "more pods than the quota lets be");
         if (random.nextInt(50) == 0) {
-          storm.hearAll();
+          storm.deliverAll();
           storm.outage(Duration.ofMinutes(10));
         }
       }

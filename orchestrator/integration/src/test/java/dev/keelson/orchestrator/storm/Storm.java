@@ -78,7 +78,7 @@ final class Storm implements AutoCloseable {
   }
 
   /** Whatever was held back is heard. */
-  void hearAll() throws InterruptedException {
+  void deliverAll() throws InterruptedException {
     for (var type : held) {
       bring(type);
     }
@@ -115,7 +115,7 @@ final class Storm implements AutoCloseable {
     client.calm();
     watches.release();
     for (int round = 0; round < ROUNDS_MAX; round++) {
-      hearAll();
+      deliverAll();
       boolean idle = true;
       for (var loop : loops) {
         idle &= !loop.serveAll();

@@ -58,6 +58,19 @@ public interface ApiClient {
 
   void delete(ResourceType type, ObjectKey key, Deletion deletion);
 
+  /** False if there is one of that name already. */
+  default boolean createIfAbsent(ResourceType type, String namespace, ObjectNode object) {
+    try {
+      create(type, namespace, object);
+      return true;
+    } catch (Refusal refusal) {
+      if (refusal.reason() == Reason.ALREADY_EXISTS) {
+        return false;
+      }
+      throw refusal;
+    }
+  }
+
   /** False if the object has gone already, or if another one has its name now and the deletion names a uid. */
   default boolean deleteIfThere(ResourceType type, ObjectKey key, Deletion deletion) {
     try {

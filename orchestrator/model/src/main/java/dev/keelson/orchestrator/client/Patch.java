@@ -15,19 +15,9 @@ public record Patch(String contentType, JsonNode body, String subresource, Strin
     return new Patch("application/merge-patch+json", body, "", "");
   }
 
-  /** RFC 6902. */
-  public static Patch json(JsonNode body) {
-    return new Patch("application/json-patch+json", body, "", "");
-  }
-
   /** Lists are merged by the keys of their schema. */
   public static Patch strategic(JsonNode body) {
     return new Patch("application/strategic-merge-patch+json", body, "", "");
-  }
-
-  /** Server-side apply of what {@code manager} wants; conflicts are taken over. */
-  public static Patch apply(JsonNode body, String manager) {
-    return new Patch("application/apply-patch+yaml", body, "", "fieldManager=" + manager + "&force=true");
   }
 
   /** The same on the subresource {@code status}. */

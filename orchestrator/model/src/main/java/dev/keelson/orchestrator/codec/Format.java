@@ -1,7 +1,5 @@
 package dev.keelson.orchestrator.codec;
 
-import java.util.List;
-
 /** The encodings of objects. */
 public enum Format {
   JSON("application/json"),
@@ -16,10 +14,5 @@ public enum Format {
 
   public String mediaType() {
     return mediaType;
-  }
-
-  /** As errors list them. */
-  public static List<String> mediaTypes() {
-    return List.of(JSON.mediaType, YAML.mediaType, PROTOBUF.mediaType);
   }
 }

@@ -71,7 +71,7 @@ final class SelectorsTest {
   }
 
   @Test
-  void a_wrong_key_or_value_is_told() {
+  void a_wrong_key_or_value_is_reported() {
     assertEquals("unable to parse requirement: <nil>: Invalid value: \"a/b/c\": a valid label key must consist of"
         + " alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g."
         + " 'MyName',  or 'my.name',  or '123-abc', regex used for validation is"

@@ -32,7 +32,7 @@ final class CronScheduleTest {
       1-2-3 * * * * | too many hyphens: 1-2-3
       @often        | unrecognized descriptor: @often
       """)
-  void what_is_no_schedule_is_told(String text, String message) {
+  void what_is_no_schedule_is_reported(String text, String message) {
     assertEquals(message, assertThrows(InvalidValue.class, () -> CronSchedule.parse(text)).text());
   }
 }

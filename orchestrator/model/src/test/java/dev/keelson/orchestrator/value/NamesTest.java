@@ -125,7 +125,7 @@ final class NamesTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "10.1", "1.2.3.4.5", "256.1.1.1", "01.2.3.4", "a.b.c.d", "fe80::1%eth0", "[::1]", "::g",
       "localhost", "1.2.3.-4", "10.0.0.1 "})
-  void what_is_no_address_is_told(String text) {
+  void what_is_no_address_is_reported(String text) {
     assertEquals(List.of("must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)"), IpSyntax.address(text));
   }
 

@@ -12,7 +12,10 @@ import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 import dev.keelson.orchestrator.scheduler.snapshot.read.NodeReader;
 import dev.keelson.orchestrator.scheduler.snapshot.read.PodReader;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /** Pods and nodes as tests write them: YAML in few words. */
@@ -57,7 +60,7 @@ public final class Given {
   }
 
   public static Snapshot cluster(NodeInfo... nodes) {
-    return Snapshot.of(List.of(nodes), ClusterObjects.NOTHING);
+    return snapshot(List.of(nodes), ClusterObjects.NOTHING);
   }
 
   /** As the usual profile does it, from the first node on. */
@@ -71,5 +74,13 @@ public final class Given {
       case Placement.On(var node, var _, var _) -> node.name();
       case Placement.Nowhere(var diagnosis) -> diagnosis.text();
     };
+  }
+
+  /** Of these nodes, in this order. */
+  public static Snapshot snapshot(List<NodeInfo> nodes, ClusterObjects cluster) {
+    var ordinals = new HashMap<String, Integer>();
+    nodes.forEach(node -> ordinals.put(node.name(), ordinals.size()));
+    var opinionated = nodes.stream().mapToInt(node -> node.opinionated().size()).sum();
+    return new Snapshot(List.copyOf(nodes), Collections.unmodifiableMap(ordinals), Map.of(), opinionated, cluster);
   }
 }

@@ -52,7 +52,7 @@ final class ObservationTest {
   }
 
   /** A pod that waits for room which is made for it on a node; on none when empty. */
-  private void hearOfVip(String nominatedNode) {
+  private void seeVip(String nominatedNode) {
     pods.put(VIP, Yaml.object("""
         {metadata: {name: vip, namespace: default, uid: uid-vip}, status: {nominatedNodeName: '%s'},
          spec: {priority: 9, containers: [{name: c, image: i}]}}""".formatted(nominatedNode)));
@@ -64,7 +64,7 @@ final class ObservationTest {
     queue.put(Given.pod("p", "cpu: 1", ""), NOW);
     queue.poll(NOW);
     queue.refuse("uid-p", Set.of(), NOW);
-    hearOfVip("n1");
+    seeVip("n1");
     pods.remove(VIP);
     observation.pod(VIP, NOW);
     assertEquals(Optional.of("uid-p"), queue.poll(NOW.plusSeconds(2)).map(queued -> queued.pod().uid()));
@@ -72,9 +72,9 @@ final class ObservationTest {
 
   @Test
   void a_nomination_ends_when_it_is_taken_back() {
-    hearOfVip("n1");
+    seeVip("n1");
     assertEquals(Optional.of("n1"), state.nominatedNode("uid-vip"));
-    hearOfVip("");
+    seeVip("");
     assertEquals(Optional.empty(), state.nominatedNode("uid-vip"));
   }
 }

@@ -14,10 +14,10 @@ class ReservationQueueTest {
   private final ReservationQueue queue = new ReservationQueue(100);
   private final Share one = new Share();
   private final Share other = new Share();
-  private final List<String> told = new ArrayList<>();
+  private final List<String> reported = new ArrayList<>();
 
   private Reservation ask(Share share, long size, String name) {
-    return queue.reserve(share, size, () -> told.add(name));
+    return queue.reserve(share, size, () -> reported.add(name));
   }
 
   @Test
@@ -29,7 +29,7 @@ class ReservationQueueTest {
     assertTrue(ask(other, 50, "other").isGranted());
     assertFalse(queue.isFull(), "the second waits for its own connection");
     first.release();
-    assertEquals(List.of("second"), told);
+    assertEquals(List.of("second"), reported);
     assertTrue(second.isGranted());
   }
 
@@ -42,7 +42,7 @@ class ReservationQueueTest {
     assertTrue(queue.isFull());
     assertFalse(fourth.isGranted());
     second.release();
-    assertEquals(List.of("third", "fourth"), told);
+    assertEquals(List.of("third", "fourth"), reported);
     assertTrue(third.isGranted());
     first.release();
     assertFalse(queue.isFull());
@@ -57,9 +57,9 @@ class ReservationQueueTest {
     assertFalse(small.isGranted());
     assertTrue(ask(other, 5, "other").isGranted());
     first.release();
-    assertEquals(List.of(), told);
+    assertEquals(List.of(), reported);
     second.release();
-    assertEquals(List.of("large", "small"), told);
+    assertEquals(List.of("large", "small"), reported);
     large.release();
     small.release();
     assertTrue(ask(one, 50, "next").isGranted());
@@ -74,16 +74,16 @@ class ReservationQueueTest {
     assertTrue(huge.isGranted());
     assertFalse(ask(one, 1, "later").isGranted());
     huge.release();
-    assertEquals(List.of("huge", "later"), told);
+    assertEquals(List.of("huge", "later"), reported);
   }
 
   @Test
   void who_leaves_while_it_waits_takes_nothing_along() {
     var first = ask(one, 50, "first");
     ask(one, 50, "second").release();
-    assertEquals(List.of(), told);
+    assertEquals(List.of(), reported);
     first.release();
     assertFalse(queue.isUsedBy(one));
-    assertEquals(List.of(), told);
+    assertEquals(List.of(), reported);
   }
 }

@@ -13,10 +13,6 @@ public record ListQuery(ReadPoint at, int limit, String continueToken) {
     return new ListQuery(at, 0, "");
   }
 
-  public static ListQuery first(ReadPoint at, int limit) {
-    return new ListQuery(at, limit, "");
-  }
-
   public static ListQuery next(String continueToken, int limit) {
     return new ListQuery(new ReadPoint.Latest(), limit, continueToken);
   }

@@ -33,11 +33,6 @@ public record EtcdEndpoints(List<URI> urls, Optional<File> authority, Optional<C
     }
   }
 
-  /** From URLs, or from plain {@code host:port}; without certificates. */
-  public static EtcdEndpoints of(List<String> urls) {
-    return of(urls, Optional.empty(), Optional.empty());
-  }
-
   /** From URLs, or from plain {@code host:port}. */
   public static EtcdEndpoints of(List<String> urls, Optional<File> authority, Optional<ClientCertificate> client) {
     return new EtcdEndpoints(urls.stream().map(EtcdEndpoints::url).toList(), authority, client);

@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.admission.Reviews;
 import dev.keelson.orchestrator.authz.Decision;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.resource.Registry;
+import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -38,7 +39,7 @@ final class PoliciesTest {
         - {expression: "'y' in object.data ? variables.broken : true"}
       """;
 
-  private static final Registry REGISTRY = Registry.builtIn(Schema.load());
+  private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
 
   private final FakeLookup lookup = new FakeLookup()
       .with("", "namespaces", "{'metadata':{'name':'n','labels':{'checked':'yes'}}}")

@@ -52,7 +52,7 @@ class EntryDecoderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "[]", "{}", "{'metadata':[]}", "{'metadata':{}", "k8s\0garbage"})
-  void what_is_not_an_object_is_told(String stored) {
+  void what_is_not_an_object_is_reported(String stored) {
     assertThrows(UnreadableObjectException.class, () -> decode(stored));
   }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.cache.entry.Entry;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
+import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.Test;
 final class ListMessageTest {
   @Test
   void a_store_that_gives_no_objects_is_heard_of_before_anything_is_written() {
-    var maps = Registry.builtIn(Schema.load()).find(GroupVersion.of("v1"), "configmaps").orElseThrow();
+    var maps = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL).find(GroupVersion.of("v1"), "configmaps")
+        .orElseThrow();
     var metadata = JsonNodeFactory.instance.objectNode().put("resourceVersion", "7");
     Iterable<Entry> given = () -> {
       throw Refusals.expired("The resourceVersion for the provided list is too old.");

@@ -23,8 +23,8 @@ final class ProxyEndpointsTest {
       .with("", "pods", "{'metadata':{'namespace':'ns','name':'a'},'status':{'podIP':'10.0.0.1'}}")
       .with("", "pods", "{'metadata':{'namespace':'other','name':'b'},'status':{'podIP':'10.0.0.2'}}");
   private final ProxyEndpoints proxies =
-      new ProxyEndpoints(lookup, new Relay(new Dialer(
-          Optional::empty, new AddressPolicy(List.of(), false), InstantSource.system())));
+      new ProxyEndpoints(lookup, new Relay(
+          new Dialer(Optional::empty, List.of(), new AddressPolicy(List.of(), false), InstantSource.system())));
 
   private Optional<String> first(String... addresses) {
     var all = Trees.json("{'addresses':[" + String.join(",", addresses) + "]}");

@@ -12,7 +12,6 @@ import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.account.TokenSecretPlan.Step;
 import dev.keelson.orchestrator.object.Metadata;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -75,13 +74,9 @@ public final class TokenSecretController implements Controller {
 
   private Step step(ObjectNode secret) {
     var key = new ObjectKey(Metadata.namespace(secret), TokenSecretPlan.accountName(secret));
-    var account = accounts.get(key).or(() -> live(key));
+    // Only the server can confirm that an account is gone: the informer may have received the secret first.
+    var account = accounts.get(key).or(() -> client.find(ResourceTypes.SERVICE_ACCOUNTS, key));
     return TokenSecretPlan.step(secret, account, authority, () -> signer.sign(key.namespace(), key.name(),
         account.map(Metadata::uid).orElse(""), Metadata.name(secret)));
-  }
-
-  /** Only the server can confirm that an account is gone: the informer may have received the secret first. */
-  private Optional<ObjectNode> live(ObjectKey key) {
-    return client.find(ResourceTypes.SERVICE_ACCOUNTS, key);
   }
 }

@@ -47,7 +47,7 @@ public final class TokenCleanerController implements Controller {
     if (left.isPositive()) {
       return Outcome.checkAgainAfter(left);
     }
-    // Somebody may have prolonged it, of which this has not heard yet.
+    // Somebody may have prolonged it, which the informer has not received yet.
     client.delete(ResourceTypes.SECRETS, key, Deletion.usual().ifUid(Metadata.uid(secret.get()))
         .ifVersion(Metadata.resourceVersion(secret.get())));
     return Outcome.SETTLED;

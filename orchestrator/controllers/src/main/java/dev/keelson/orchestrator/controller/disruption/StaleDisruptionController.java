@@ -79,7 +79,7 @@ public final class StaleDisruptionController implements Controller {
       return Outcome.checkAgainAfter(left);
     }
     var body = JsonNodeFactory.instance.objectNode();
-    // Somebody may have said it again, of which this has not heard yet.
+    // Somebody may have said it again, which the informer has not received yet.
     body.putObject("metadata").put("uid", Metadata.uid(pod.get()))
         .put("resourceVersion", Metadata.resourceVersion(pod.get()));
     body.putObject("status").putArray("conditions").addObject().put("type", CONDITION).put("status", "False")

@@ -159,17 +159,13 @@ public final class GarbageController implements Controller {
     var type = graph.type(item.resource());
     var cached = type.flatMap(known -> graph.find(known, item.object()));
     if (type.isPresent() && cached.filter(this::isOfInterest).isPresent()) {
-      live(type.get(), item.object()).ifPresent(object -> look(new Member(type.get(), object)));
+      client.find(type.get(), item.object()).ifPresent(object -> look(new Member(type.get(), object)));
     }
     return Outcome.SETTLED;
   }
 
   private boolean isOfInterest(ObjectNode object) {
     return Metadata.isDeleting(object) ? Finalizers.isWaiting(object) : !owners.allSeemWell(object);
-  }
-
-  private Optional<ObjectNode> live(ResourceType type, ObjectKey key) {
-    return client.find(type, key);
   }
 
   private void look(Member item) {

@@ -40,7 +40,7 @@ public final class NodeAddressesController implements Controller {
   private final Indexer nodes;
   private final List<CidrSet> sets;
 
-  /** What each node has, as this has heard or decided. There is one worker. */
+  /** What each node has, as this has seen or decided. There is one worker. */
   private final Map<ObjectKey, List<String>> given = new HashMap<>();
 
   /**

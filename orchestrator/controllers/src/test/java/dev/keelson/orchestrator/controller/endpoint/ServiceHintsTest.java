@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 class ServiceHintsTest {
   private static final String AUTO = "{metadata: {annotations: {service.kubernetes.io/topology-mode: Auto}}}";
 
-  private final List<String> told = new ArrayList<>();
-  private final EventRecorder events = (_, type, reason, message) -> told.add(type + " " + reason + ": " + message);
+  private final List<String> reported = new ArrayList<>();
+  private final EventRecorder events = (_, type, reason, message) -> reported.add(type + " " + reason + ": " + message);
 
   /** A node for each word, in a zone of that name; a number before it is how many processors it has. */
   private static List<ObjectNode> nodes(String... zones) {
@@ -50,7 +50,7 @@ class ServiceHintsTest {
     assertEquals("- - -", hints("{spec: {}}", nodes("a", "b"), "ab-"));
     assertEquals("a b -", hints("{spec: {trafficDistribution: PreferClose}}", nodes("a", "b"), "ab-"));
     assertEquals("a+in-a b+in-b", hints("{spec: {trafficDistribution: PreferSameNode}}", nodes("a", "b"), "ab"));
-    assertEquals(List.of(), told);
+    assertEquals(List.of(), reported);
   }
 
   @Test
@@ -60,7 +60,7 @@ class ServiceHintsTest {
     assertEquals("b b b b b b a a a", hints(AUTO, nodes("1a", "2b"), "bbbbbbaaa"));
     assertEquals("b b b b a a", hints(AUTO, nodes("1a", "2b"), "bbaaaa"));
     assertEquals("NORMAL TopologyAwareHintsEnabled: Topology Aware Hints has been enabled, addressType: IPv4",
-        told.getFirst());
+        reported.getFirst());
   }
 
   @Test
@@ -74,6 +74,6 @@ class ServiceHintsTest {
         "WARNING TopologyAwareHintsDisabled: Unable to allocate minimum required endpoints to each zone without"
             + " exceeding overload threshold (3 endpoints, 2 zones), addressType: IPv4",
         "WARNING TopologyAwareHintsDisabled: Insufficient Node information: allocatable CPU or zone not specified on"
-            + " one or more nodes, addressType: IPv4"), told);
+            + " one or more nodes, addressType: IPv4"), reported);
   }
 }

@@ -86,8 +86,8 @@ class NodePlansTest {
 
   @Test
   void a_node_that_never_reported_has_its_time_since_it_was_made() {
-    var heard = Heartbeat.observe(Optional.empty(), node("", ""), Optional.empty(), NOW);
-    assertTrue(heard.isSilent(NOW));
+    var received = Heartbeat.observe(Optional.empty(), node("", ""), Optional.empty(), NOW);
+    assertTrue(received.isSilent(NOW));
   }
 
   @Test

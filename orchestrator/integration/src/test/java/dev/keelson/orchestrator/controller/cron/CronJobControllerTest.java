@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informers;
+import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.ttl.ExpiryController;
 import dev.keelson.orchestrator.fixture.Patience;
@@ -132,7 +132,7 @@ final class CronJobControllerTest {
       var client = api.admin();
       var stored = client.create(ResourceTypes.CRON_JOBS, "default", cronJob("concurrencyPolicy: 'Forbid'"));
       var usual = api.context("cronjob-controller", 1);
-      var informers = new Informers(client, new SplittableRandom(1));
+      var informers = new InformerPool(client, new SplittableRandom(1)).open();
       var controller = new CronJobController(
           new ControllerContext(usual.client(), informers, usual.events(), now::get, usual.random()));
       informers.synced().join();

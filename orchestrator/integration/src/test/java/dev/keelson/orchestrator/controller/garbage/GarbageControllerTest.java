@@ -116,8 +116,8 @@ class GarbageControllerTest {
     collect();
     delete("owner", Deletion.foreground());
     await(Set.of("owner", "child"));
-    client.patch(MAPS, new ObjectKey("default", "child"), Patch.json(Yaml.node(
-        "[{op: remove, path: /metadata/finalizers/0}]")));
+    client.patch(MAPS, new ObjectKey("default", "child"), new Patch("application/json-patch+json", Yaml.node(
+        "[{op: remove, path: /metadata/finalizers/0}]"), "", ""));
     await(Set.of());
   }
 
@@ -262,7 +262,7 @@ class GarbageControllerTest {
   }
 
   @Test
-  void an_owner_in_another_namespace_is_none_and_it_is_told() {
+  void an_owner_in_another_namespace_is_none_and_it_is_reported() {
     client.create(ResourceTypes.NAMESPACES, "", Yaml.object("metadata: {name: elsewhere}"));
     var owner = client.create(ResourceTypes.SECRETS, "elsewhere",
         Yaml.object("metadata: {name: owner, namespace: elsewhere}"));

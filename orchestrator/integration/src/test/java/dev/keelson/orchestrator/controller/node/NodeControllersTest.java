@@ -77,7 +77,7 @@ class NodeControllersTest {
   }
 
   /** Waits until the informer knows what the server has. */
-  private void hear(ResourceType... types) {
+  private void receive(ResourceType... types) {
     for (var type : types) {
       var indexer = api.informers().of(type);
       new Eventually(api, type).that(() -> "not heard: " + type,
@@ -104,7 +104,7 @@ class NodeControllersTest {
         "status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}")).status());
     var lifecycle = new NodeLifecycleController(context);
     var eviction = new TaintEvictionController(context);
-    hear(ResourceTypes.NODES, ResourceTypes.PODS, ResourceTypes.LEASES);
+    receive(ResourceTypes.NODES, ResourceTypes.PODS, ResourceTypes.LEASES);
     lifecycle.reconcile(SICK);
     lifecycle.reconcile(ObjectKey.of("well"));
     assertEquals("", taints(SICK), "the taint of a new node goes when it is ready");
@@ -115,7 +115,7 @@ class NodeControllersTest {
     assertEquals("unreachable:NoSchedule unreachable:NoExecute", taints(SICK));
     assertTrue(!Conditions.isTrue(client.get(ResourceTypes.PODS, POD), "Ready"));
 
-    hear(ResourceTypes.NODES, ResourceTypes.PODS);
+    receive(ResourceTypes.NODES, ResourceTypes.PODS);
     assertInstanceOf(Outcome.CheckAgainAfter.class, eviction.reconcile(POD));
     now = now.plusSeconds(301);
     eviction.reconcile(POD);
@@ -129,13 +129,13 @@ class NodeControllersTest {
   void each_node_is_welcomed() {
     node("one");
     node("other");
-    hear(ResourceTypes.NODES);
-    var told = new ArrayList<String>();
+    receive(ResourceTypes.NODES);
+    var reported = new ArrayList<String>();
     var lifecycle = new NodeLifecycleController(new ControllerContext(context.client(), context.informers(),
-        (about, _, reason, _) -> told.add(reason + " " + Metadata.name(about)), () -> now, context.random()));
+        (about, _, reason, _) -> reported.add(reason + " " + Metadata.name(about)), () -> now, context.random()));
     lifecycle.reconcile(ObjectKey.of("one"));
     lifecycle.reconcile(ObjectKey.of("other"));
-    assertEquals(List.of("RegisteredNode one", "RegisteredNode other"), told);
+    assertEquals(List.of("RegisteredNode one", "RegisteredNode other"), reported);
   }
 
   /** Time passes, in which one node reports and the other does not. */
@@ -144,7 +144,7 @@ class NodeControllersTest {
       var next = now.plusSeconds(17);
       now = next.isBefore(end) ? next : end;
       report("well");
-      hear(ResourceTypes.NODES);
+      receive(ResourceTypes.NODES);
       lifecycle.reconcile(ObjectKey.of("well"));
       lifecycle.reconcile(SICK);
     }
@@ -157,7 +157,7 @@ class NodeControllersTest {
         spec: {taints: [{key: node.kubernetes.io/unreachable, effect: NoExecute, timeAdded: '2020-01-01T00:00:00Z'}]}
         """)));
     pod("back");
-    hear(ResourceTypes.NODES, ResourceTypes.PODS);
+    receive(ResourceTypes.NODES, ResourceTypes.PODS);
     var eviction = new TaintEvictionController(context);
     eviction.reconcile(POD);
     assertFalse(Metadata.isDeleting(client.get(ResourceTypes.PODS, POD)), "the taint is older than the news");
@@ -170,7 +170,7 @@ class NodeControllersTest {
         spec: {taints: [{key: node.kubernetes.io/unreachable, effect: NoExecute, timeAdded: '2020-01-01T00:00:00Z'}]}
         """)));
     pod("sick");
-    hear(ResourceTypes.NODES, ResourceTypes.PODS);
+    receive(ResourceTypes.NODES, ResourceTypes.PODS);
     var eviction = new TaintEvictionController(context);
     now = now.plusSeconds(3_600);
     assertInstanceOf(Outcome.CheckAgainAfter.class, eviction.reconcile(POD));
@@ -187,7 +187,7 @@ class NodeControllersTest {
     for (int i = 0; i < 5; i++) {
       node("n" + i);
     }
-    hear(ResourceTypes.NODES);
+    receive(ResourceTypes.NODES);
     var addresses = new NodeAddressesController(context, "10.244.0.0/16,fd00:244::/48", "");
     api.informers().of(ResourceTypes.NODES).all().forEach(node -> addresses.reconcile(ObjectKey.of(node)));
     var nodes = client.list(ResourceTypes.NODES, Selection.ALL).items();

@@ -100,23 +100,23 @@ class QuotaControllerTest {
       var now = new AtomicReference<>(usual.clock().instant());
       var controller = new QuotaController(
           new ControllerContext(usual.client(), usual.informers(), usual.events(), now::get, usual.random()));
-      hear(api, ResourceTypes.RESOURCE_QUOTAS);
+      receive(api, ResourceTypes.RESOURCE_QUOTAS);
       controller.reconcile(QUOTA);
       pod(client, "lost");
       new TestKubelet(client).bind(client.get(ResourceTypes.PODS, new ObjectKey("default", "lost")), "lost");
       client.delete(ResourceTypes.PODS, new ObjectKey("default", "lost"), Deletion.usual());
-      hear(api, ResourceTypes.RESOURCE_QUOTAS, ResourceTypes.PODS);
+      receive(api, ResourceTypes.RESOURCE_QUOTAS, ResourceTypes.PODS);
       now.set(now.get().plusSeconds(5));
       assertInstanceOf(Outcome.CheckAgainAfter.class, controller.reconcile(QUOTA));
       assertEquals("{\"count/pods\":\"1\",\"pods\":\"1\"}", used(client.get(ResourceTypes.RESOURCE_QUOTAS, QUOTA)));
-      hear(api, ResourceTypes.RESOURCE_QUOTAS);
+      receive(api, ResourceTypes.RESOURCE_QUOTAS);
       now.set(now.get().plusSeconds(3_600));
       controller.reconcile(QUOTA);
       assertEquals("{\"count/pods\":\"1\",\"pods\":\"0\"}", used(client.get(ResourceTypes.RESOURCE_QUOTAS, QUOTA)));
     }
   }
 
-  private static void hear(LiveApi api, ResourceType... types) {
+  private static void receive(LiveApi api, ResourceType... types) {
     for (var type : types) {
       new Eventually(api, type).that(() -> "not heard: " + type, () ->
           versions(api.admin().list(type, Selection.ALL).items()).equals(versions(api.informers().of(type).all())));

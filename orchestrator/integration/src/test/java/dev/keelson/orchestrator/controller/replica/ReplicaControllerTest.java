@@ -92,7 +92,7 @@ final class ReplicaControllerTest {
   }
 
   @Test
-  void a_quota_that_is_exceeded_is_told() throws InterruptedException {
+  void a_quota_that_is_exceeded_is_reported() throws InterruptedException {
     client.create(ResourceTypes.RESOURCE_QUOTAS, "default",
         Yaml.object("{metadata: {name: few}, spec: {hard: {pods: 0}}, status: {hard: {pods: 0}, used: {pods: 0}}}"));
     var quota = client.get(ResourceTypes.RESOURCE_QUOTAS, new ObjectKey("default", "few"));

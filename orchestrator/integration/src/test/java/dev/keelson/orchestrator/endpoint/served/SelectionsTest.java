@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.cache.entry.FieldReader;
 import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
+import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.selector.FieldSelector;
 import dev.keelson.orchestrator.selector.LabelSelector;
@@ -45,7 +46,7 @@ final class SelectionsTest {
   @ParameterizedTest
   @CsvSource({"a=b, '', true", "a=c, '', false", "a=b, metadata.name=x, true", "'', metadata.name=y, false"})
   void labels_and_names_are_known_without_converting(String labels, String fields, boolean taken) {
-    var registry = Registry.builtIn(Schema.load());
+    var registry = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
     var resource = registry.find(GroupVersion.of("autoscaling/v1"), "horizontalpodautoscalers").orElseThrow();
     var stored = registry.stored(resource);
     var store = new MemoryStore(true);

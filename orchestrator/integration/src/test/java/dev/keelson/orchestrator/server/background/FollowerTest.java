@@ -42,7 +42,7 @@ final class FollowerTest {
     put("a");
     var large = "x".repeat(LARGE_CHARACTERS);
     var busy = new AtomicBoolean(true);
-    var heard = new LinkedBlockingQueue<String>();
+    var received = new LinkedBlockingQueue<String>();
     try (var cache = new WatchCache(store, PREFIX, new EntryDecoder(FieldReader.NONE), InstantSource.system())) {
       var observer = Observer.of(object -> {
         if (busy.getAndSet(false)) {
@@ -52,13 +52,13 @@ final class FollowerTest {
           put("b", "last");
           var _ = cache.list(ListQuery.whole(new ReadPoint.Latest()), Selection.all(PREFIX));
         }
-        heard.add(Metadata.name(object) + object.path("content").asText());
+        received.add(Metadata.name(object) + object.path("content").asText());
       }, _ -> { });
       try (var _ = new Follower(cache, PREFIX, observer)) {
-        assertEquals("a", heard.poll(1, TimeUnit.MINUTES));
-        assertEquals("blast", heard.poll(1, TimeUnit.MINUTES));
+        assertEquals("a", received.poll(1, TimeUnit.MINUTES));
+        assertEquals("blast", received.poll(1, TimeUnit.MINUTES));
         put("c");
-        assertEquals("c", heard.poll(1, TimeUnit.MINUTES));
+        assertEquals("c", received.poll(1, TimeUnit.MINUTES));
       }
     }
   }
@@ -68,19 +68,19 @@ final class FollowerTest {
     put("a");
     put("b");
     var fails = new AtomicBoolean(true);
-    var heard = new LinkedBlockingQueue<String>();
+    var received = new LinkedBlockingQueue<String>();
     var observer = Observer.of(object -> {
       if (Metadata.name(object).equals("a") && fails.getAndSet(false)) {
         throw new IllegalStateException("not now");
       }
-      heard.add(Metadata.name(object));
+      received.add(Metadata.name(object));
     }, _ -> { });
     try (var cache = new WatchCache(store, PREFIX, new EntryDecoder(FieldReader.NONE), InstantSource.system());
         var _ = new Follower(cache, PREFIX, observer)) {
-      assertEquals("b", heard.poll(1, TimeUnit.MINUTES));
-      assertEquals("a", heard.poll(1, TimeUnit.MINUTES));
+      assertEquals("b", received.poll(1, TimeUnit.MINUTES));
+      assertEquals("a", received.poll(1, TimeUnit.MINUTES));
       put("c");
-      assertEquals("c", heard.poll(1, TimeUnit.MINUTES));
+      assertEquals("c", received.poll(1, TimeUnit.MINUTES));
     }
   }
 }

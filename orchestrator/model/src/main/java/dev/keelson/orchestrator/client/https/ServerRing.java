@@ -17,7 +17,7 @@ public final class ServerRing implements Transport, AutoCloseable {
   private final List<HttpsTransport> servers;
 
   /** Only increases; the index of the server is the remainder. */
-  private final AtomicInteger turn = new AtomicInteger();
+  private final AtomicInteger current = new AtomicInteger();
 
   private ServerRing(List<HttpsTransport> servers) {
     this.servers = List.copyOf(servers);
@@ -61,12 +61,12 @@ public final class ServerRing implements Transport, AutoCloseable {
   }
 
   private <T> T ask(Function<HttpsTransport, T> question) {
-    int asked = turn.get();
+    int asked = current.get();
     try {
       return question.apply(servers.get(Math.floorMod(asked, servers.size())));
     } catch (Unreachable silent) {
       // Other requests that failed on the same server must not skip the next one.
-      turn.compareAndSet(asked, asked + 1);
+      current.compareAndSet(asked, asked + 1);
       throw silent;
     }
   }

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.client.informer;
 
-import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceType;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.random.RandomGenerator.SplittableGenerator;
 
 /**
  * The informers that one component uses, shared with others of the same pool. Closing it removes its listeners; an
@@ -19,11 +17,6 @@ public final class Informers implements AutoCloseable {
 
   /** Each with what ends its telling. */
   private final Map<Informer, List<Runnable>> used = new ConcurrentHashMap<>();
-
-  /** With a pool of its own. */
-  public Informers(ApiClient client, SplittableGenerator random) {
-    this(new InformerPool(client, random));
-  }
 
   Informers(InformerPool pool) {
     this.pool = pool;

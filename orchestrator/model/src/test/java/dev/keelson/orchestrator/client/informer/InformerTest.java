@@ -69,14 +69,14 @@ final class InformerTest {
   @Test
   void another_object_of_the_same_name_is_new_and_the_old_one_gone() throws InterruptedException {
     var pages = new ConcurrentLinkedQueue<>(List.of(page("a", "1"), page("b", "7")));
-    var heard = new LinkedBlockingQueue<String>();
+    var received = new LinkedBlockingQueue<String>();
     var informer = Informer.start(server(pages), ResourceTypes.PODS, Selection.ALL, new SplittableRandom(1));
     try (informer) {
       informer.listen((before, after) ->
-          heard.add(before.map(Metadata::uid).orElse("-") + " " + after.map(Metadata::uid).orElse("-")));
+          received.add(before.map(Metadata::uid).orElse("-") + " " + after.map(Metadata::uid).orElse("-")));
       var all = new ArrayList<String>();
       while (!all.contains("- b")) {
-        all.add(String.valueOf(heard.poll(1, TimeUnit.MINUTES)));
+        all.add(String.valueOf(received.poll(1, TimeUnit.MINUTES)));
         assertFalse(all.contains("null") || all.contains("a b"), () -> "heard: " + all);
       }
     }
@@ -100,16 +100,16 @@ final class InformerTest {
           @Override
           public void close() {}
         });
-    var heard = new LinkedBlockingQueue<String>();
+    var received = new LinkedBlockingQueue<String>();
     var informer = Informer.start(server, ResourceTypes.PODS, Selection.ALL, new SplittableRandom(1));
     try (informer) {
       informer.listen((before, _) -> before.ifPresent(pod -> {
         throw new IllegalStateException("no idea what to do without " + Metadata.name(pod));
       }));
-      informer.listen((_, after) -> heard.add(after.isPresent() ? "come" : "gone"));
-      assertEquals("come", heard.poll(1, TimeUnit.MINUTES));
+      informer.listen((_, after) -> received.add(after.isPresent() ? "come" : "gone"));
+      assertEquals("come", received.poll(1, TimeUnit.MINUTES));
       changes.add(new ChangeEvent(ChangeEvent.Type.DELETED, page("a", "2").items().getFirst()));
-      assertEquals("gone", heard.poll(1, TimeUnit.MINUTES));
+      assertEquals("gone", received.poll(1, TimeUnit.MINUTES));
     }
   }
 
@@ -124,14 +124,14 @@ final class InformerTest {
           }
           throw new Refusal(Reason.NOT_FOUND, "default backend - 404");
         });
-    var heard = new LinkedBlockingQueue<String>();
+    var received = new LinkedBlockingQueue<String>();
     var informer = Informer.start(server, ResourceTypes.PODS, Selection.ALL, new SplittableRandom(1));
     try (informer) {
       informer.listen((before, after) ->
-          heard.add(before.map(Metadata::uid).orElse("-") + " " + after.map(Metadata::uid).orElse("-")));
+          received.add(before.map(Metadata::uid).orElse("-") + " " + after.map(Metadata::uid).orElse("-")));
       var all = new ArrayList<String>();
       while (!all.contains("a a")) {
-        all.add(String.valueOf(heard.poll(1, TimeUnit.MINUTES)));
+        all.add(String.valueOf(received.poll(1, TimeUnit.MINUTES)));
         assertFalse(all.contains("null") || all.contains("a -"), () -> "heard: " + all);
       }
     }

@@ -30,11 +30,11 @@ public final class SchedulingQueue {
   /** Should a hint have been wrong, a pod is tried again all the same (kube-scheduler's default). */
   static final Duration PARKED_MAX = Duration.ofMinutes(5);
 
-  private static final Comparator<QueuedPod> TURN = comparingInt((QueuedPod queued) -> queued.pod().priority())
+  private static final Comparator<QueuedPod> ORDER = comparingInt((QueuedPod queued) -> queued.pod().priority())
       .reversed().thenComparing(QueuedPod::added).thenComparingLong(QueuedPod::ordinal);
 
   private final Backoff backoff;
-  private final NavigableSet<QueuedPod> active = new TreeSet<>(TURN);
+  private final NavigableSet<QueuedPod> active = new TreeSet<>(ORDER);
   private final NavigableSet<QueuedPod> backingOff =
       new TreeSet<>(comparing(QueuedPod::notBefore).thenComparing(comparingLong(QueuedPod::ordinal)));
 

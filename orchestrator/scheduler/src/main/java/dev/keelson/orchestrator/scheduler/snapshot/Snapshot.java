@@ -1,7 +1,5 @@
 package dev.keelson.orchestrator.scheduler.snapshot;
 
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,14 +14,6 @@ import java.util.Optional;
  */
 public record Snapshot(List<NodeInfo> nodes, Map<String, Integer> ordinals, Map<String, List<PodInfo>> nominated,
     int opinionatedPods, ClusterObjects cluster) {
-  /** For tests and tools: of these nodes, in this order. */
-  public static Snapshot of(List<NodeInfo> nodes, ClusterObjects cluster) {
-    var ordinals = new HashMap<String, Integer>();
-    nodes.forEach(node -> ordinals.put(node.name(), ordinals.size()));
-    var opinionated = nodes.stream().mapToInt(node -> node.opinionated().size()).sum();
-    return new Snapshot(List.copyOf(nodes), Collections.unmodifiableMap(ordinals), Map.of(), opinionated, cluster);
-  }
-
   public int size() {
     return nodes.size();
   }

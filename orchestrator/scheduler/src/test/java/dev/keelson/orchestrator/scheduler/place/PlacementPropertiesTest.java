@@ -9,7 +9,6 @@ import dev.keelson.orchestrator.scheduler.ReferenceFilters;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
-import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -79,7 +78,7 @@ final class PlacementPropertiesTest {
 
   private static Placement place(PodInfo pod, List<NodeInfo> nodes, long seed) {
     var start = Math.floorMod(seed, nodes.size());
-    return Scheduler.place(pod, Snapshot.of(nodes, ClusterObjects.NOTHING), Given.USUAL,
+    return Scheduler.place(pod, Given.snapshot(nodes, ClusterObjects.NOTHING), Given.USUAL,
         new RandomChoice(start, new SplittableRandom(seed)));
   }
 }

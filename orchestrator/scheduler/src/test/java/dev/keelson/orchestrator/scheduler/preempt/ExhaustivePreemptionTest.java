@@ -14,7 +14,6 @@ import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodConstraints;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodTerms;
-import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +31,7 @@ final class ExhaustivePreemptionTest {
     var nodes = new ArrayList<>(cluster.nodes(3));
     for (var i = 0; i < PODS; i++) {
       var pod = simple(cluster.pod());
-      var snapshot = Snapshot.of(nodes, ClusterObjects.NOTHING);
+      var snapshot = Given.snapshot(nodes, ClusterObjects.NOTHING);
       var randomChoice = new RandomChoice(0, new SplittableRandom(seed));
       switch (Scheduler.place(pod, snapshot, Given.USUAL, randomChoice)) {
         case Placement.On(var node, var _, var _) -> nodes.set(nodes.indexOf(node), node.plus(pod.on(node.name())));

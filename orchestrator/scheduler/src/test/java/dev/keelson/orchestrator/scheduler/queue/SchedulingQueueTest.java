@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.scheduler.plugin.Filter;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodeUnschedulable;
 import dev.keelson.orchestrator.scheduler.plugin.resource.FitScore;
 import dev.keelson.orchestrator.scheduler.plugin.resource.NodeResourcesFit;
+import dev.keelson.orchestrator.scheduler.plugin.resource.WeightedResource;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class SchedulingQueueTest {
-  private static final Filter FIT = new NodeResourcesFit(Set.of(), FitScore.usual());
+  private static final Filter FIT = new NodeResourcesFit(Set.of(), new FitScore.LeastAllocated(WeightedResource.USUAL));
   private static final Change GONE = new Change.PodGone(pod("gone", 0));
 
   private final SchedulingQueue queue =

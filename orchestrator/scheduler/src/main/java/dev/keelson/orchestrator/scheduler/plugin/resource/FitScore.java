@@ -7,11 +7,6 @@ import java.util.List;
 
 /** Scores nodes by how full they would be (NodeResourcesFit's scoringStrategy). */
 public sealed interface FitScore {
-  /** The default: emptier is better. */
-  static FitScore usual() {
-    return new LeastAllocated(WeightedResource.USUAL);
-  }
-
   List<WeightedResource> resources();
 
   /** For one resource, 0 to 100. */

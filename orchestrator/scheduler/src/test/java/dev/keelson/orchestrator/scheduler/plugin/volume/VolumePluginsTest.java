@@ -5,6 +5,7 @@ import static dev.keelson.orchestrator.scheduler.Given.outcome;
 import static dev.keelson.orchestrator.scheduler.Given.pod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.orchestrator.scheduler.Given;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects.Claim;
 import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
@@ -53,7 +54,7 @@ final class VolumePluginsTest {
   }
 
   private static Snapshot cluster(Map<String, Claim> claims, NodeInfo... nodes) {
-    return Snapshot.of(List.of(nodes), new World(claims, Map.of("csi.example.com", 1)));
+    return Given.snapshot(List.of(nodes), new World(claims, Map.of("csi.example.com", 1)));
   }
 
   private static PodInfo user(String name, String... claims) {
