@@ -21,7 +21,11 @@
     </dependency>
     <dependency>
       <groupId>dev.keelson</groupId>
-      <artifactId>keelson-api</artifactId>
+      <artifactId>keelson-http</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.keelson</groupId>
+      <artifactId>keelson-proto</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>

@@ -68,6 +68,12 @@ final class ArchitectureTest {
       noClasses().that().resideInAPackage("dev.keelson.api.http..")
           .should().dependOnClassesThat().resideInAnyPackage("dev.keelson.raft..", "dev.keelson.store..");
 
+  @ArchTest
+  static final ArchRule only_programs_join_the_api_server_to_a_member = noClasses()
+      .that().resideInAPackage("dev.keelson.orchestrator..")
+      .and().resideOutsideOfPackages("dev.keelson.orchestrator.program..", "dev.keelson.orchestrator.storage.local..")
+      .should().dependOnClassesThat().resideInAPackage("dev.keelson.api.etcd..");
+
   /** It uses the HTTP layer, and the store through an interface. */
   @ArchTest
   static final ArchRule kubernetes_does_not_depend_on_raft_and_store = noClasses()
