@@ -437,6 +437,10 @@
           <configuration>
             <argLine>${tests.jvm.flags} -Dkeelson.fork=${surefire.forkNumber}</argLine>
             <forkCount>${tests.processes}</forkCount>
+            <!-- A test that waits for ever fails, instead of holding up the run. -->
+            <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>5m</junit.jupiter.execution.timeout.default>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${tests.excluded}</excludedGroups>
           </configuration>

@@ -1,4 +1,4 @@
-package dev.keelson.acceptance.nodes;
+package dev.keelson.acceptance.containers;
 
 import static java.util.Objects.requireNonNull;
 

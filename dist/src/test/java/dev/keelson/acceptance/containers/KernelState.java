@@ -1,4 +1,4 @@
-package dev.keelson.acceptance.nodes;
+package dev.keelson.acceptance.containers;
 
 import dev.keelson.acceptance.cluster.Await;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package dev.keelson.acceptance.nodes;
+package dev.keelson.acceptance.containers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DynamicTest;
  * {@code -Dcontainers=volumes} takes only the files with that in their name.
  */
 record Manifests(ThreeNodes nodes) {
-  private static final Path FILES = Path.of("src", "test", "resources", "nodes").toAbsolutePath();
+  private static final Path FILES = Path.of("src", "test", "resources", "containers").toAbsolutePath();
 
   Stream<DynamicTest> tests() throws IOException {
     try (var files = Files.list(FILES)) {

@@ -1,4 +1,4 @@
-package dev.keelson.acceptance.nodes;
+package dev.keelson.acceptance.containers;
 
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
