@@ -1,8 +1,8 @@
 /**
  * Nodes with real containers, made as {@code ./dev up} makes them and driven as people do: with kubectl.
  *
- * <p>{@link dev.keelson.acceptance.containers.ThreeNodes} has the processes and ends them. Where the machine lets nobody
- * make nodes, {@code ./dev up} starts hollow ones and says why, and that is what the tests hold it to. Anywhere
+ * <p>{@link dev.keelson.acceptance.containers.ThreeNodes} has the processes and ends them. Where the machine lets
+ * nobody make nodes, {@code ./dev up} starts hollow ones and says why, and that is what the tests hold it to. Anywhere
  * else, hollow nodes are a failure.
  */
 @NullMarked

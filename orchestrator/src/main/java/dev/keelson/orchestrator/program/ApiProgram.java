@@ -70,7 +70,7 @@ final class ApiProgram {
       var _ = flags.keys(); // a wrong flag is reported before the store has joined its cluster
       var store = opening.open(parts);
       var keys = keys();
-      var server = parts.add(ApiServer.open(store, settings, keys, SystemTime.CLOCK));
+      var server = parts.add(ApiServer.open(store, settings, keys, SystemTime.CLOCK, new SecureRandom()));
       inside.start(server, keys, parts);
       parts.add(new KeyRenewal(KeyRenewal.PERIOD, this::keys, server::show));
       LOG.atInfo().addKeyValue("addresses", server.addresses()).log("Serving securely");

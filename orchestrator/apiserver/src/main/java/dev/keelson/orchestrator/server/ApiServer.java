@@ -20,6 +20,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.random.RandomGenerator;
 
 /** A running API server. */
 public final class ApiServer implements AutoCloseable {
@@ -52,27 +53,27 @@ public final class ApiServer implements AutoCloseable {
   /**
    * Starts serving.
    *
+   * @param identities for the generated names, uids and addresses of objects; any thread may call it
    * @throws IOException when the port cannot be opened
    */
-  public static ApiServer open(ObjectStore store, ApiSettings settings, ClusterKeys keys, InstantSource clock)
-      throws IOException {
+  public static ApiServer open(ObjectStore store, ApiSettings settings, ClusterKeys keys, InstantSource clock,
+      RandomGenerator identities) throws IOException {
     var parts = new Closer();
     try {
-      return open(store, settings, keys, clock, parts);
+      return open(store, settings, keys, clock, identities, parts);
     } catch (IOException | RuntimeException refused) {
       parts.close();
       throw refused;
     }
   }
 
-  private static ApiServer open(
-      ObjectStore store, ApiSettings settings, ClusterKeys keys, InstantSource clock, Closer parts)
-      throws IOException {
+  private static ApiServer open(ObjectStore store, ApiSettings settings, ClusterKeys keys, InstantSource clock,
+      RandomGenerator identities, Closer parts) throws IOException {
     var threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("request-", 0).factory());
     parts.add(threads::shutdownNow);
     var serving = keys.serving();
     var tls = Tls.of(serving.key(), serving.chain(), keys.callerAuthorities());
-    var wiring = new Wiring(store, settings, keys, clock, parts);
+    var wiring = new Wiring(store, settings, keys, clock, identities, parts);
     var handler = wiring.handler(threads);
     var server = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(), handler,
         HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX),

@@ -84,6 +84,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.random.RandomGenerator;
 
 /** Creates and connects the parts of the server. */
 final class Wiring {
@@ -96,6 +97,7 @@ final class Wiring {
   private final ClusterKeys keys;
   private final AtomicReference<Identity> frontProxy;
   private final InstantSource clock;
+  private final RandomGenerator identities;
   private final SecureRandom random = new SecureRandom();
   private final Schema schema = Schema.load();
   private final ResourceCatalog catalog;
@@ -109,13 +111,14 @@ final class Wiring {
    *
    * @param parts takes what has to be closed
    */
-  Wiring(ObjectStore store, ApiSettings settings, ClusterKeys keys, InstantSource clock, Closer parts)
-      throws IOException {
+  Wiring(ObjectStore store, ApiSettings settings, ClusterKeys keys, InstantSource clock, RandomGenerator identities,
+      Closer parts) throws IOException {
     this.store = store;
     this.settings = settings;
     this.keys = keys;
     this.frontProxy = new AtomicReference<>(keys.frontProxy().identity());
     this.clock = clock;
+    this.identities = identities;
     this.parts = parts;
     this.catalog = parts.add(new ResourceCatalog(Registry.builtIn(schema, settings.runtime()), store, clock));
     this.lookup = new CatalogLookup(catalog);
@@ -136,7 +139,7 @@ final class Wiring {
   ApiHandler handler(Executor threads) {
     StartRetries.run(new RoleBootstrap(catalog, new SystemFields(clock, random))::run);
     var allocator = new ServiceAllocator(
-        new StoredLedger(store), settings.serviceRange(), settings.nodePortRange(), random, clock);
+        new StoredLedger(store), settings.serviceRange(), settings.nodePortRange(), identities, clock);
     var pipelines = pipelines(allocator);
     var writes = new OwnWrites(catalog, pipelines);
     access.synced().join();
@@ -183,13 +186,13 @@ final class Wiring {
     var admission = Plugins.standard(lookup,
         (user, verb, group, resource, name) -> access.authorizer()
             .decide(Attributes.ofResource(user, verb, group, resource, "", name)).isAllowed(),
-        random, extensions.plugins(schema, kinds), settings.admission())
+        identities, extensions.plugins(schema, kinds), settings.admission())
         .with(new RoleEscalation(new Escalation(access.roles(), access.authorizer())));
     var knowledge = new Knowledge(schema, kinds, new FieldAccounts(clock), admission,
         new ServiceClaims(allocator), lookup);
     var credentials = new Credentials(access.issuer(random), access.reviews(),
         new Access(access.authorizer()), relay(), new NodeDestinations(lookup, settings.nodes().addressTypes()));
-    return new EndpointWiring(knowledge, credentials, clock, random);
+    return new EndpointWiring(knowledge, credentials, clock, identities);
   }
 
   private Relay relay() {

@@ -4,6 +4,9 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.informer.Informers;
 import java.time.InstantSource;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -11,6 +14,13 @@ import java.util.random.RandomGenerator;
  *
  * @param client acts as the controller's own service account
  * @param informers shared with the other controllers
+ * @param threads makes an executor for each batch of requests
  */
-public record ControllerContext(
-    ApiClient client, Informers informers, EventRecorder events, InstantSource clock, RandomGenerator random) {}
+public record ControllerContext(ApiClient client, Informers informers, EventRecorder events, InstantSource clock,
+    RandomGenerator random, Supplier<ExecutorService> threads) {
+  /** The requests of a batch are sent at the same time. */
+  public ControllerContext(
+      ApiClient client, Informers informers, EventRecorder events, InstantSource clock, RandomGenerator random) {
+    this(client, informers, events, clock, random, Executors::newVirtualThreadPerTaskExecutor);
+  }
+}

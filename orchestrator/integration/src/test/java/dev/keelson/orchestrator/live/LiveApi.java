@@ -45,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
 
 /** A whole API server on a store in memory, and controllers on it. Closing it ends all. */
 public final class LiveApi implements AutoCloseable {
@@ -60,13 +61,14 @@ public final class LiveApi implements AutoCloseable {
   private final Informers informers;
   private final EventWriter events;
 
-  private LiveApi(Path directory, InstantSource clock, AddressPolicy addressPolicy) {
+  private LiveApi(
+      Path directory, MemoryStore store, InstantSource clock, RandomGenerator identities, AddressPolicy addressPolicy) {
     this.clock = clock;
     try {
       keys = new PkiDirectory(TokenKeyFiles.in(directory), new Issuer(clock, new SecureRandom()), clock).ensure(
           new KeyFlags(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty()),
           ServingNames.ofApiServer("localhost", List.of(InetAddress.getLoopbackAddress())));
-      server = parts.add(open(keys, clock, addressPolicy));
+      server = parts.add(open(store, keys, clock, identities, addressPolicy));
     } catch (IOException broken) {
       throw new UncheckedIOException(broken);
     }
@@ -88,10 +90,18 @@ public final class LiveApi implements AutoCloseable {
     return start(directory, new AddressPolicy(List.of(), true));
   }
 
+  /** Starts a server whose store, time and generated names the caller controls. */
+  public static LiveApi start(Path directory, MemoryStore store, InstantSource clock, RandomGenerator identities) {
+    return new LiveApi(directory, store, clock, identities, new AddressPolicy(List.of(), false)).ready();
+  }
+
   private static LiveApi start(Path directory, AddressPolicy addressPolicy) {
-    var api = new LiveApi(directory, Clock.systemUTC(), addressPolicy);
-    api.awaitAccount("default");
-    return api;
+    return new LiveApi(directory, new MemoryStore(true), Clock.systemUTC(), new SecureRandom(), addressPolicy).ready();
+  }
+
+  private LiveApi ready() {
+    awaitAccount("default");
+    return this;
   }
 
   /**
@@ -106,10 +116,11 @@ public final class LiveApi implements AutoCloseable {
   }
 
   /** Before a server opens its port it starts everything else, and meanwhile somebody can take the port. */
-  private static ApiServer open(ClusterKeys keys, InstantSource clock, AddressPolicy addressPolicy) throws IOException {
+  private static ApiServer open(MemoryStore store, ClusterKeys keys, InstantSource clock, RandomGenerator identities,
+      AddressPolicy addressPolicy) throws IOException {
     while (true) {
       try {
-        return ApiServer.open(new MemoryStore(true), settings(freePort(), addressPolicy), keys, clock);
+        return ApiServer.open(store, settings(freePort(), addressPolicy), keys, clock, identities);
       } catch (IOException refused) {
         if (!String.valueOf(refused.getMessage()).endsWith("address already in use")) {
           throw refused;

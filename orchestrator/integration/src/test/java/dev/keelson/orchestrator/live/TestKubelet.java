@@ -12,13 +12,20 @@ import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Clock;
+import java.time.InstantSource;
 
 /** A scheduler and kubelet that does with each pod what a test wants, when it wants. */
 public final class TestKubelet {
   private final ApiClient client;
+  private final InstantSource clock;
 
   public TestKubelet(ApiClient client) {
+    this(client, Clock.systemUTC());
+  }
+
+  public TestKubelet(ApiClient client, InstantSource clock) {
     this.client = client;
+    this.clock = clock;
   }
 
   /** Puts the pod on a node, so that deleting it takes its time. */
@@ -54,7 +61,7 @@ public final class TestKubelet {
   }
 
   private boolean report(ObjectNode pod, String phase, boolean ready, int exitCode) {
-    var now = Times.seconds(Clock.systemUTC().instant());
+    var now = Times.seconds(clock.instant());
     var patch = JsonNodeFactory.instance.objectNode();
     patch.putObject("metadata").put("uid", Metadata.uid(pod));
     var status = patch.putObject("status").put("phase", phase);

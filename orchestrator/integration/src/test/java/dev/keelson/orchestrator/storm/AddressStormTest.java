@@ -14,7 +14,6 @@ import dev.keelson.orchestrator.controller.balancer.BalancerController;
 import dev.keelson.orchestrator.controller.node.NodeAddressesController;
 import dev.keelson.orchestrator.controller.node.NodeTtlController;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,12 +35,12 @@ final class AddressStormTest {
   @TempDir
   private Path directory;
 
-  private LiveApi api;
+  private SimulatedApi api;
   private ApiClient client;
 
   @BeforeEach
   void start() {
-    api = LiveApi.start(directory);
+    api = SimulatedApi.start(directory);
     client = api.admin();
   }
 

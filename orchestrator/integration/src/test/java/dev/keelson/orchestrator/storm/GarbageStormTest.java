@@ -11,14 +11,13 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.controller.garbage.GarbageController;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,13 +37,13 @@ final class GarbageStormTest {
   @Seeds(1)
   void only_those_go_whose_owners_are_gone(long seed) throws InterruptedException {
     var random = new SplittableRandom(seed);
-    try (var api = LiveApi.start(directory);
+    try (var api = SimulatedApi.start(directory);
         var storm = new Storm(api, seed, ResourceTypes.CONFIG_MAPS)) {
       var client = api.admin();
       Map<String, Set<String>> owners = new HashMap<>();
       List<ObjectNode> made = new ArrayList<>();
       for (int i = 0; i < OBJECTS; i++) {
-        var chosen = new HashSet<ObjectNode>();
+        var chosen = new LinkedHashSet<ObjectNode>();
         for (int n = random.nextInt(3); n > 0 && !made.isEmpty(); n--) {
           chosen.add(made.get(random.nextInt(made.size())));
         }

@@ -16,48 +16,43 @@ import dev.keelson.orchestrator.controller.job.JobController;
 import dev.keelson.orchestrator.controller.job.StrayPodController;
 import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Jobs whose controllers come and go, and whose pods are slow to vanish. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class JobStormTest {
   private static final int STEPS = 200;
   private static final int COMPLETIONS = 5;
 
-  private LiveApi api;
+  private SimulatedApi api;
   private ApiClient client;
   private TestEnvironment world;
 
-  @BeforeAll
+  @BeforeEach
   void start(@TempDir Path directory) {
-    api = LiveApi.start(directory);
+    api = SimulatedApi.start(directory);
     client = api.admin();
     world = new TestEnvironment(api);
   }
 
-  @AfterAll
+  @AfterEach
   void stop() {
     api.close();
   }
 
   @Seeds(3)
   void each_success_counts_once(long seed) throws InterruptedException {
-    var key = world.create(ResourceTypes.JOBS, "job-" + seed, """
+    var key = world.create(ResourceTypes.JOBS, "job", """
         metadata: {name: x}
         spec:
           completions: %d
@@ -111,29 +106,26 @@ final class JobStormTest {
         .forEach(world.kubelet()::remove);
   }
 
-  /** Pods are heard of and jobs are not: all that is known of the end is what the controller itself has written. */
+  /** Only events of pods arrive: all that is known of the end is what the controller itself has written. */
   @Test
-  void a_job_whose_end_is_not_heard_of_gets_no_more_pods() throws InterruptedException {
-    var key = world.create(ResourceTypes.JOBS, "job-heard-late", """
+  void a_job_whose_end_is_not_received_gets_no_more_pods() throws InterruptedException {
+    var key = world.create(ResourceTypes.JOBS, "late", """
         metadata: {name: x}
         spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: i}]}}}
         """);
-    var watches = new Watches(Set.of(ResourceTypes.JOBS, ResourceTypes.PODS));
+    var watches = new Watches(api);
     var calm = new UnreliableApi(client, watches, 0);
     calm.calm();
     try (var informers = new InformerPool(calm, new SplittableRandom(0)).open()) {
       var controller = new JobController(new ControllerContext(
-          calm, informers, EventRecorder.NONE, Clock.systemUTC(), new SplittableRandom(0)));
-      var pods = informers.of(ResourceTypes.PODS);
+          calm, informers, EventRecorder.NONE, api::now, new SplittableRandom(0)));
       informers.synced().join();
       controller.reconcile(key);
       world.active(key.namespace()).forEach(pod -> world.kubelet().end(pod, 0));
-      watches.letThrough(ResourceTypes.PODS, () ->
-          pods.inNamespace(key.namespace()).stream().anyMatch(PodPhase::isEnded));
+      watches.deliver(ResourceTypes.PODS);
       controller.reconcile(key);
       assertTrue(Conditions.isTrue(client.get(ResourceTypes.JOBS, key), "Complete"));
-      watches.letThrough(ResourceTypes.PODS, () ->
-          pods.inNamespace(key.namespace()).stream().allMatch(pod -> Metadata.finalizers(pod).isEmpty()));
+      watches.deliver(ResourceTypes.PODS);
       assertEquals(Outcome.SETTLED, controller.reconcile(key));
       assertEquals(Outcome.SETTLED, controller.reconcile(key));
       assertEquals(1, client.list(ResourceTypes.PODS, Selection.of(key.namespace())).items().size());
@@ -142,7 +134,7 @@ final class JobStormTest {
 
   @Seeds(3)
   void cron_jobs_make_up_for_one_run_and_have_one_at_a_time(long seed) throws InterruptedException {
-    var key = world.create(ResourceTypes.CRON_JOBS, "cron-" + seed, """
+    var key = world.create(ResourceTypes.CRON_JOBS, "cron", """
         metadata: {name: x}
         spec:
           schedule: "*/10 * * * *"

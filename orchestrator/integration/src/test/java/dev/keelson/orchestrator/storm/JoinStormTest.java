@@ -20,7 +20,6 @@ import dev.keelson.orchestrator.controller.certificate.CleaningController;
 import dev.keelson.orchestrator.controller.certificate.SigningController;
 import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.NodeCredentials;
@@ -52,13 +51,13 @@ final class JoinStormTest {
   @TempDir
   private Path directory;
 
-  private LiveApi api;
+  private SimulatedApi api;
   private ApiClient client;
   private TestEnvironment world;
 
   @BeforeEach
   void start() {
-    api = LiveApi.start(directory);
+    api = SimulatedApi.start(directory);
     client = api.admin();
     world = new TestEnvironment(api);
   }

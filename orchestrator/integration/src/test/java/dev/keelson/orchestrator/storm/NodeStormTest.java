@@ -12,7 +12,6 @@ import dev.keelson.orchestrator.controller.node.NodeLifecycleController;
 import dev.keelson.orchestrator.controller.node.TaintEvictionController;
 import dev.keelson.orchestrator.controller.podgc.PodGcController;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.value.Times;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
@@ -32,7 +31,7 @@ final class NodeStormTest {
   @Seeds(3)
   void pods_on_healthy_nodes_stay(long seed) throws InterruptedException {
     var random = new SplittableRandom(seed);
-    try (var api = LiveApi.start(directory);
+    try (var api = SimulatedApi.start(directory);
         var storm = new Storm(api, seed, ResourceTypes.NODES, ResourceTypes.PODS)) {
       var client = api.admin();
       var world = new TestEnvironment(api);

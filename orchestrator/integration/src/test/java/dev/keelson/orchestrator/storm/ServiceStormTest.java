@@ -16,7 +16,6 @@ import dev.keelson.orchestrator.controller.endpoint.MirroringController;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.controller.quota.QuotaController;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.seeds.Seeds;
@@ -24,30 +23,28 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is counted and listed of pods, while these come and go faster than the news of them. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ServiceStormTest {
   private static final int STEPS = 200;
   private static final int PODS = 4;
 
-  private LiveApi api;
+  private SimulatedApi api;
   private ApiClient client;
   private TestEnvironment world;
 
-  @BeforeAll
+  @BeforeEach
   void start(@TempDir Path directory) {
-    api = LiveApi.start(directory);
+    api = SimulatedApi.start(directory);
     client = api.admin();
     world = new TestEnvironment(api);
     client.create(ResourceTypes.NODES, "", Yaml.object("{metadata: {name: n1}}"));
   }
 
-  @AfterAll
+  @AfterEach
   void stop() {
     api.close();
   }
@@ -81,7 +78,7 @@ final class ServiceStormTest {
 
   @Seeds(3)
   void services_lead_to_the_pods_that_there_are(long seed) throws InterruptedException {
-    var key = world.create(ResourceTypes.SERVICES, "service-" + seed,
+    var key = world.create(ResourceTypes.SERVICES, "service",
         "{metadata: {name: x}, spec: {selector: {app: x}, ports: [{port: 80}]}}");
     var random = new SplittableRandom(seed);
     try (var storm = new Storm(api, seed, ResourceTypes.PODS, ResourceTypes.ENDPOINTS, ResourceTypes.ENDPOINT_SLICES)) {
@@ -112,7 +109,7 @@ final class ServiceStormTest {
 
   @Seeds(3)
   void quotas_are_never_exceeded_and_never_full_of_what_is_gone(long seed) throws InterruptedException {
-    var key = world.create(ResourceTypes.RESOURCE_QUOTAS, "quota-" + seed,
+    var key = world.create(ResourceTypes.RESOURCE_QUOTAS, "quota",
         "{metadata: {name: x}, spec: {hard: {pods: 2}}}");
     var random = new SplittableRandom(seed);
     try (var storm = new Storm(api, seed, ResourceTypes.PODS, ResourceTypes.RESOURCE_QUOTAS)) {
@@ -135,7 +132,7 @@ final class ServiceStormTest {
 
   @Seeds(3)
   void evictions_leave_what_a_budget_wants(long seed) throws InterruptedException {
-    var key = world.create(ResourceTypes.POD_DISRUPTION_BUDGETS, "budget-" + seed,
+    var key = world.create(ResourceTypes.POD_DISRUPTION_BUDGETS, "budget",
         "{metadata: {name: x}, spec: {minAvailable: 2, selector: {matchLabels: {app: x}}}}");
     var random = new SplittableRandom(seed);
     try (var storm = new Storm(api, seed, ResourceTypes.PODS, ResourceTypes.POD_DISRUPTION_BUDGETS)) {

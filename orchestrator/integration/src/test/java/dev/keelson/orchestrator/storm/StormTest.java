@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.storm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -20,7 +21,6 @@ import dev.keelson.orchestrator.controller.replica.ReplicaController;
 import dev.keelson.orchestrator.controller.replica.ReplicaKind;
 import dev.keelson.orchestrator.controller.stateful.StatefulSetController;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
@@ -28,26 +28,25 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever goes wrong on the way, sets of pods keep to their numbers, and end as desired. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class StormTest {
   private static final int STEPS = 250;
   private static final int REPLICAS = 4;
   private static final int SURGE = 2;
   private static final int NODES = 3;
 
-  private LiveApi api;
+  private SimulatedApi api;
   private ApiClient client;
   private TestEnvironment world;
 
-  @BeforeAll
+  @BeforeEach
   void start(@TempDir Path directory) {
-    api = LiveApi.start(directory);
+    api = SimulatedApi.start(directory);
     client = api.admin();
     world = new TestEnvironment(api);
     for (int node = 0; node < NODES; node++) {
@@ -56,7 +55,7 @@ final class StormTest {
     }
   }
 
-  @AfterAll
+  @AfterEach
   void stop() {
     api.close();
   }
@@ -89,7 +88,22 @@ final class StormTest {
   @Seeds(3)
   void deployments_have_no_more_pods_than_they_may_and_roll_out_the_last_template(long seed)
       throws InterruptedException {
-    var key = world.create(ResourceTypes.DEPLOYMENTS, "deployment-" + seed, """
+    rollOut(seed);
+  }
+
+  @Test
+  void a_seed_replays_every_write(@TempDir Path other) throws InterruptedException {
+    rollOut(7);
+    var first = api.history(ResourceTypes.DEPLOYMENTS, ResourceTypes.REPLICA_SETS, ResourceTypes.PODS);
+    assertTrue(first.size() > STEPS / 4, () -> "only " + first.size() + " writes");
+    stop();
+    start(other);
+    rollOut(7);
+    assertIterableEquals(first, api.history(ResourceTypes.DEPLOYMENTS, ResourceTypes.REPLICA_SETS, ResourceTypes.PODS));
+  }
+
+  private void rollOut(long seed) throws InterruptedException {
+    var key = world.create(ResourceTypes.DEPLOYMENTS, "deployment", """
         metadata: {name: x}
         spec:
           replicas: %d
@@ -121,7 +135,7 @@ final class StormTest {
   @Seeds(3)
   void stateful_sets_have_no_other_pods_than_their_own_and_end_with_the_last_template(long seed)
       throws InterruptedException {
-    var key = world.create(ResourceTypes.STATEFUL_SETS, "stateful-" + seed, """
+    var key = world.create(ResourceTypes.STATEFUL_SETS, "stateful", """
         metadata: {name: x}
         spec:
           serviceName: x
@@ -145,7 +159,7 @@ final class StormTest {
 
   @Seeds(3)
   void daemon_sets_have_one_pod_on_each_node(long seed) throws InterruptedException {
-    var key = world.create(ResourceTypes.DAEMON_SETS, "daemon-" + seed, """
+    var key = world.create(ResourceTypes.DAEMON_SETS, "daemon", """
         metadata: {name: x}
         spec:
           selector: {matchLabels: {app: x}}
@@ -171,7 +185,7 @@ final class StormTest {
 
   @Seeds(3)
   void a_namespace_goes_last(long seed) throws InterruptedException {
-    var key = world.create(ResourceTypes.CONFIG_MAPS, "namespace-" + seed, "{metadata: {name: x}}");
+    var key = world.create(ResourceTypes.CONFIG_MAPS, "namespace", "{metadata: {name: x}}");
     var namespace = ObjectKey.of(key.namespace());
     for (int i = 0; i < 5; i++) {
       var pod = client.create(ResourceTypes.PODS, key.namespace(), Yaml.object(

@@ -14,7 +14,6 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.live.TestKubelet;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
@@ -23,14 +22,14 @@ import java.util.Set;
 
 /** What is around the controllers: namespaces with objects, a kubelet that does its work when a test says so. */
 final class TestEnvironment {
-  private final LiveApi api;
+  private final SimulatedApi api;
   private final ApiClient client;
   private final TestKubelet kubelet;
 
-  TestEnvironment(LiveApi api) {
+  TestEnvironment(SimulatedApi api) {
     this.api = api;
     this.client = api.admin();
-    this.kubelet = new TestKubelet(client);
+    this.kubelet = new TestKubelet(client, api::now);
   }
 
   TestKubelet kubelet() {
@@ -40,7 +39,7 @@ final class TestEnvironment {
   /** Makes a namespace, and in it the object, whose name is x. */
   ObjectKey create(ResourceType type, String namespace, String yaml) {
     client.create(ResourceTypes.NAMESPACES, "", Yaml.object("metadata: {name: %s}".formatted(namespace)));
-    api.awaitAccount(namespace);
+    api.awaitNamespace(namespace);
     client.create(type, namespace, Yaml.object(yaml));
     return new ObjectKey(namespace, "x");
   }

@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.status.Refusals;
 import java.io.IOException;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Fails one request in ten: refuses it, loses it, or loses its answer. */
@@ -72,6 +73,14 @@ final class UnreliableApi implements ApiClient {
   @Override
   public ObjectPage list(ResourceType type, Selection selection) {
     return real.list(type, selection);
+  }
+
+  /** Only informers call this. */
+  @Override
+  public ObjectPage list(ResourceType type, Selection selection, Consumer<ObjectNode> trimming) {
+    var page = real.list(type, selection, trimming);
+    watches.listed(type, page.resourceVersion());
+    return page;
   }
 
   @Override

@@ -19,7 +19,6 @@ import dev.keelson.orchestrator.controller.replica.ReplicaController;
 import dev.keelson.orchestrator.controller.replica.ReplicaKind;
 import dev.keelson.orchestrator.controller.ttl.ExpiryController;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.value.Times;
 import dev.keelson.seeds.Seeds;
@@ -28,35 +27,33 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is kept in order, while somebody brings it into disorder and controllers hear of it late. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+/** What is kept in order, while somebody brings it into disorder and controllers learn of it late. */
 final class UpkeepStormTest {
   private static final int STEPS = 200;
 
-  private LiveApi api;
+  private SimulatedApi api;
   private ApiClient client;
   private TestEnvironment world;
 
-  @BeforeAll
+  @BeforeEach
   void start(@TempDir Path directory) {
-    api = LiveApi.start(directory);
+    api = SimulatedApi.start(directory);
     client = api.admin();
     world = new TestEnvironment(api);
   }
 
-  @AfterAll
+  @AfterEach
   void stop() {
     api.close();
   }
 
   @Seeds(3)
   void accounts_come_back_and_tokens_are_those_of_accounts_that_there_are(long seed) throws InterruptedException {
-    var namespace = world.create(ResourceTypes.CONFIG_MAPS, "account-" + seed, "{metadata: {name: x}}").namespace();
+    var namespace = world.create(ResourceTypes.CONFIG_MAPS, "account", "{metadata: {name: x}}").namespace();
     var account = new ObjectKey(namespace, "default");
     var authority = new ObjectKey(namespace, "kube-root-ca.crt");
     var token = new ObjectKey(namespace, "token");
@@ -105,7 +102,7 @@ final class UpkeepStormTest {
           ttlSecondsAfterFinished: 60
           template: {spec: {restartPolicy: Never, containers: [{name: c, image: i}]}}
         """;
-    var key = world.create(ResourceTypes.JOBS, "ended-" + seed, job);
+    var key = world.create(ResourceTypes.JOBS, "ended", job);
     var random = new SplittableRandom(seed);
     try (var storm = new Storm(api, seed, ResourceTypes.JOBS)) {
       storm.run(ExpiryController::new);
@@ -145,7 +142,7 @@ final class UpkeepStormTest {
   /** Nobody measures, so an autoscaler only keeps to its limits. */
   @Seeds(3)
   void scaled_controllers_keep_to_their_limits(long seed) throws InterruptedException {
-    var key = world.create(ResourceTypes.REPLICATION_CONTROLLERS, "scaled-" + seed, """
+    var key = world.create(ResourceTypes.REPLICATION_CONTROLLERS, "scaled", """
         metadata: {name: x}
         spec:
           replicas: 2
@@ -190,7 +187,7 @@ final class UpkeepStormTest {
   @Seeds(3)
   void pods_that_were_spared_are_no_targets_and_others_are(long seed) throws InterruptedException {
     var pod = "{metadata: {name: x}, spec: {containers: [{name: c, image: i}]}}";
-    var key = world.create(ResourceTypes.PODS, "spared-" + seed, pod);
+    var key = world.create(ResourceTypes.PODS, "spared", pod);
     var random = new SplittableRandom(seed);
     var patience = Duration.ofMinutes(2);
     try (var storm = new Storm(api, seed, ResourceTypes.PODS)) {

@@ -17,7 +17,6 @@ import dev.keelson.orchestrator.controller.volume.ClaimProtectionController;
 import dev.keelson.orchestrator.controller.volume.EphemeralVolumeController;
 import dev.keelson.orchestrator.controller.volume.VolumeProtectionController;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
@@ -28,11 +27,9 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Claims that are slow to go, and others of the same name that come after them. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class VolumeStormTest {
   private static final int STEPS = 250;
   private static final int CLAIMS = 3;
@@ -42,13 +39,13 @@ final class VolumeStormTest {
   @TempDir
   private Path directory;
 
-  private LiveApi api;
+  private SimulatedApi api;
   private ApiClient client;
   private TestEnvironment world;
 
   @BeforeEach
   void start() {
-    api = LiveApi.start(directory);
+    api = SimulatedApi.start(directory);
     client = api.admin();
     world = new TestEnvironment(api);
   }
@@ -58,7 +55,7 @@ final class VolumeStormTest {
     api.close();
   }
 
-  private static void runVolumes(Storm storm) {
+  private static void runVolumes(Storm storm) throws InterruptedException {
     storm.run(BinderController::new);
     storm.run(ClaimProtectionController::new);
     storm.run(VolumeProtectionController::new);

@@ -1,107 +1,145 @@
 package dev.keelson.orchestrator.storm;
 
+import static java.util.Comparator.comparing;
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.client.ChangeEvent;
 import dev.keelson.orchestrator.client.ChangeStream;
 import dev.keelson.orchestrator.client.ResourceType;
-import java.util.HashSet;
+import dev.keelson.orchestrator.object.Metadata;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
-/** Holds back the news of some resources until they are let through. */
+/** Holds back the events for informers, until the test's thread delivers those of one resource and waits for that. */
 final class Watches {
   private static final long LONG_SECONDS = 60;
 
-  private final Set<ResourceType> held;
+  private final SimulatedApi api;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
-  private final Set<ResourceType> open = new HashSet<>();
-  private boolean released;
+  private final Condition progressed = lock.newCondition();
+  private final Map<ResourceType, Feed> feeds = new ConcurrentSkipListMap<>(comparing(ResourceType::toString));
 
-  Watches(Set<ResourceType> held) {
-    this.held = Set.copyOf(held);
+  /** Guarded by the lock. */
+  private final class Feed {
+    final Condition released = lock.newCondition();
+    long allowed;
+    long digested;
+    boolean waiting;
   }
 
-  /** Lets the news of a resource through until it is up to date; then they are held back again. */
-  void letThrough(ResourceType type, BooleanSupplier upToDate) throws InterruptedException {
+  Watches(SimulatedApi api) {
+    this.api = api;
+  }
+
+  /** Those that informers follow, in the order of their names. */
+  List<ResourceType> types() {
+    return List.copyOf(feeds.keySet());
+  }
+
+  /** Returns when the informer of this resource, if there is one, has notified its listeners of all changes so far. */
+  void deliver(ResourceType type) throws InterruptedException {
+    long last = api.lastChange(type);
     lock.lock();
     try {
-      open.add(type);
-      changed.signalAll();
-      while (!upToDate.getAsBoolean()) {
-        assertTrue(changed.await(LONG_SECONDS, TimeUnit.SECONDS), () -> "news of " + type + " do not come");
+      var feed = feeds.get(type);
+      if (feed != null && last > feed.digested) {
+        feed.allowed = last;
+        feed.released.signalAll();
+        await(type, () -> feed.digested >= last);
       }
-      open.remove(type);
     } finally {
       lock.unlock();
     }
   }
 
-  /**
-   * Nothing is held back any more. An object that came and went leaves an informer up to date without its news, which
-   * {@link #letThrough} would therefore never let through.
-   */
-  void release() {
+  /** Returns when each informer that has listed also watches. */
+  void awaitWatching() throws InterruptedException {
     lock.lock();
     try {
-      released = true;
-      changed.signalAll();
+      for (var each : feeds.entrySet()) {
+        await(each.getKey(), () -> each.getValue().waiting);
+      }
     } finally {
       lock.unlock();
     }
+  }
+
+  /** An informer begins there. */
+  void listed(ResourceType type, String version) {
+    var feed = new Feed();
+    feed.digested = Long.parseLong(version);
+    feeds.put(type, feed);
   }
 
   ChangeStream hold(ResourceType type, ChangeStream stream) {
-    return held.contains(type) ? new Held(type, stream) : stream;
+    return new Held(type, requireNonNull(feeds.get(type)), stream);
   }
 
-  private void await(ResourceType type) {
-    lock.lock();
-    try {
-      while (!released && !open.contains(type)) {
-        changed.await();
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  /** Who asks for the next has digested the last. */
-  private void digested() {
-    lock.lock();
-    try {
-      changed.signalAll();
-    } finally {
-      lock.unlock();
+  private void await(ResourceType type, BooleanSupplier done) throws InterruptedException {
+    while (!done.getAsBoolean()) {
+      assertTrue(progressed.await(LONG_SECONDS, TimeUnit.SECONDS), () -> "the informer of " + type + " is stuck");
     }
   }
 
   private final class Held implements ChangeStream {
     private final ResourceType type;
+    private final Feed feed;
     private final ChangeStream stream;
+    private final Thread informer = Thread.currentThread();
+    private long returned;
 
-    Held(ResourceType type, ChangeStream stream) {
+    Held(ResourceType type, Feed feed, ChangeStream stream) {
       this.type = type;
+      this.feed = feed;
       this.stream = stream;
     }
 
     @Override
     public Optional<ChangeEvent> next() {
-      digested();
+      reportDigested(); // who asks for the next event is done with the last
       var event = stream.next();
-      await(type);
+      event.ifPresent(change -> awaitRelease(Long.parseLong(Metadata.resourceVersion(change.object()))));
       return event;
     }
 
+    private void reportDigested() {
+      lock.lock();
+      try {
+        feed.digested = Math.max(feed.digested, returned);
+        feed.waiting = true;
+        progressed.signalAll();
+      } finally {
+        lock.unlock();
+      }
+    }
+
+    private void awaitRelease(long revision) {
+      lock.lock();
+      try {
+        while (feed.allowed < revision) {
+          feed.released.await();
+        }
+        returned = revision;
+      } catch (InterruptedException ending) {
+        Thread.currentThread().interrupt();
+      } finally {
+        lock.unlock();
+      }
+    }
+
+    /** By the informer's own thread when it is about to watch again, by another when the informer is closed. */
     @Override
     public void close() {
+      if (!Thread.currentThread().equals(informer)) {
+        feeds.remove(type, feed);
+      }
       stream.close();
     }
   }

@@ -31,8 +31,11 @@ final class DaemonActions {
    * @param pause until failed pods may be replaced that wait
    */
   record Work(int changes, Optional<RuntimeException> failure, Optional<Duration> pause) {}
+  private final SlowStart slowStart;
 
-  DaemonActions(PodWriter pods, EventRecorder events, Expectations expectations, FailureMemory failures) {
+  DaemonActions(PodWriter pods, EventRecorder events, Expectations expectations, FailureMemory failures,
+      SlowStart slowStart) {
+    this.slowStart = slowStart;
     this.pods = pods;
     this.events = events;
     this.expectations = expectations;
@@ -78,11 +81,11 @@ final class DaemonActions {
   private Work work(Fleet fleet, List<String> nodes, List<DaemonPod> surplus, Optional<Duration> pause) {
     var set = fleet.set();
     var key = ObjectKey.of(set.object());
-    var deletions = SlowStart.run(surplus.stream().limit(CHANGES_PER_PASS_MAX).<Runnable>map(pod -> () -> {
+    var deletions = slowStart.run(surplus.stream().limit(CHANGES_PER_PASS_MAX).<Runnable>map(pod -> () -> {
       pods.delete(pod.object(), set.object());
       expectations.deleted(key, pod.object());
     }).toList());
-    var creations = SlowStart.run(nodes.stream().limit(CHANGES_PER_PASS_MAX).<Runnable>map(node -> () ->
+    var creations = slowStart.run(nodes.stream().limit(CHANGES_PER_PASS_MAX).<Runnable>map(node -> () ->
         expectations.created(key, pods.create(DaemonPodForm.pod(set, node, fleet.hash()), set.object()))).toList());
     return new Work(deletions.successes() + creations.successes(),
         deletions.failure().or(creations::failure).filter(failure -> !PodWriter.isNamespaceEnding(failure)), pause);

@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.controller.history.Revision;
 import dev.keelson.orchestrator.controller.history.RevisionKeeper;
 import dev.keelson.orchestrator.controller.history.RevisionKeeper.Revisions;
 import dev.keelson.orchestrator.controller.pods.PodWriter;
+import dev.keelson.orchestrator.controller.pods.SlowStart;
 import dev.keelson.orchestrator.value.Trees;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -42,8 +43,8 @@ public final class DaemonSetController implements Controller {
     pods = new DaemonPods(context);
     revisions = new RevisionKeeper(client, ResourceTypes.DAEMON_SETS,
         context.informers().of(ResourceTypes.CONTROLLER_REVISIONS), Naming.DAEMON_SET);
-    actions = new DaemonActions(
-        new PodWriter(client, context.events()), context.events(), pods.expectations(), failures);
+    actions = new DaemonActions(new PodWriter(client, context.events()), context.events(), pods.expectations(),
+        failures, new SlowStart(context.threads()));
   }
 
   @Override

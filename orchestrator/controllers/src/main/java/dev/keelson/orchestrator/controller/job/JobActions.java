@@ -12,8 +12,10 @@ final class JobActions {
   private final Finalizer finalizer;
   private final Expectations expectations;
   private final JobMemory memory;
+  private final SlowStart slowStart;
 
-  JobActions(PodWriter pods, Finalizer finalizer, Expectations expectations, JobMemory memory) {
+  JobActions(PodWriter pods, Finalizer finalizer, Expectations expectations, JobMemory memory, SlowStart slowStart) {
+    this.slowStart = slowStart;
     this.pods = pods;
     this.finalizer = finalizer;
     this.expectations = expectations;
@@ -27,7 +29,7 @@ final class JobActions {
     }
     var creations = plan.creations().stream().<Runnable>map(creation -> () ->
         expectations.created(key, pods.create(PodShape.pod(job, creation), job.object()))).toList();
-    var result = SlowStart.run(creations);
+    var result = slowStart.run(creations);
     return new PlanProgress(result.successes(), 0, 0, result.failure());
   }
 
@@ -41,7 +43,7 @@ final class JobActions {
       expectations.deleted(key, pod.object());
       ready.addAndGet(pod.isReady() ? 1 : 0);
     }).toList();
-    var result = SlowStart.run(deletions);
+    var result = slowStart.run(deletions);
     return new PlanProgress(0, result.successes(), ready.get(), result.failure());
   }
 

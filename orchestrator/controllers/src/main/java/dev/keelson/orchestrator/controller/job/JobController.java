@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.PodWriter;
+import dev.keelson.orchestrator.controller.pods.SlowStart;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,8 +34,10 @@ public final class JobController implements Controller {
     clock = context.clock();
     pods = new JobPods(context, memory);
     var finalizer = new Finalizer(context.client());
-    jobActions = new JobActions(new PodWriter(context.client(), events), finalizer, pods.expectations(), memory);
-    jobStatusWriter = new JobStatusWriter(context.client(), events, finalizer, memory);
+    var slowStart = new SlowStart(context.threads());
+    jobActions = new JobActions(
+        new PodWriter(context.client(), events), finalizer, pods.expectations(), memory, slowStart);
+    jobStatusWriter = new JobStatusWriter(context.client(), events, finalizer, memory, slowStart);
   }
 
   @Override

@@ -21,8 +21,10 @@ final class JobStatusWriter {
   private final EventRecorder events;
   private final Finalizer finalizer;
   private final JobMemory memory;
+  private final SlowStart slowStart;
 
-  JobStatusWriter(ApiClient client, EventRecorder events, Finalizer finalizer, JobMemory memory) {
+  JobStatusWriter(ApiClient client, EventRecorder events, Finalizer finalizer, JobMemory memory, SlowStart slowStart) {
+    this.slowStart = slowStart;
     this.client = client;
     this.events = events;
     this.finalizer = finalizer;
@@ -49,7 +51,7 @@ final class JobStatusWriter {
   }
 
   private Optional<RuntimeException> release(ObjectKey key, JobStatusDraft draft, Set<String> released) {
-    return SlowStart.run(draft.releasable().stream().<Runnable>map(pod -> () -> {
+    return slowStart.run(draft.releasable().stream().<Runnable>map(pod -> () -> {
       finalizer.release(pod);
       memory.released(key, pod.uid());
       released.add(pod.uid());

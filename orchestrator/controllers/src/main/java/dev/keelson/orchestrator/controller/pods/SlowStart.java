@@ -3,8 +3,9 @@ package dev.keelson.orchestrator.controller.pods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 
 /**
  * Repeats an action in growing batches, starting with one. If one fails, for example because of a quota, the remaining
@@ -24,10 +25,15 @@ public final class SlowStart {
    */
   public record Result(int successes, Optional<RuntimeException> failure) {}
 
-  private SlowStart() {}
+  private final Supplier<ExecutorService> threads;
+
+  /** @param threads makes an executor for each batch */
+  public SlowStart(Supplier<ExecutorService> threads) {
+    this.threads = threads;
+  }
 
   /** Runs the tasks in batches of 1, 2, 4 and so on; the first batch with a failure is the last. */
-  public static Result run(List<? extends Runnable> tasks) {
+  public Result run(List<? extends Runnable> tasks) {
     int done = 0;
     int batch = FIRST_BATCH;
     while (done < tasks.size()) {
@@ -43,7 +49,7 @@ public final class SlowStart {
   }
 
   /** Runs all tasks, however the others end; answers with the failures. */
-  public static List<RuntimeException> all(List<? extends Runnable> tasks) {
+  public List<RuntimeException> all(List<? extends Runnable> tasks) {
     var failures = new ArrayList<RuntimeException>();
     for (var done = 0; done < tasks.size(); done += BATCH_MAX) {
       failures.addAll(together(tasks.subList(done, Math.min(tasks.size(), done + BATCH_MAX))));
@@ -51,12 +57,12 @@ public final class SlowStart {
     return failures;
   }
 
-  private static List<RuntimeException> together(List<? extends Runnable> tasks) {
+  private List<RuntimeException> together(List<? extends Runnable> tasks) {
     if (tasks.size() == 1) {
       return runOne(tasks.getFirst());
     }
     var futures = new ArrayList<Future<?>>();
-    try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
+    try (var executor = threads.get()) {
       tasks.forEach(task -> futures.add(executor.submit(task)));
     }
     return futures.stream().flatMap(future -> failure(future).stream()).toList();

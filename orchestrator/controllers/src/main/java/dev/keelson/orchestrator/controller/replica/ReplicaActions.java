@@ -15,8 +15,10 @@ import java.util.Optional;
 final class ReplicaActions {
   private final PodWriter pods;
   private final Expectations expectations;
+  private final SlowStart slowStart;
 
   ReplicaActions(ControllerContext context, Expectations expectations) {
+    this.slowStart = new SlowStart(context.threads());
     this.pods = new PodWriter(context.client(), context.events());
     this.expectations = expectations;
   }
@@ -35,7 +37,7 @@ final class ReplicaActions {
     var key = ObjectKey.of(owner);
     Runnable creation = () -> expectations.created(key, pods.create(pod.deepCopy(), owner));
     // In a namespace that ends, nothing is missed and nothing can be created.
-    return SlowStart.run(Collections.nCopies(count, creation)).failure()
+    return slowStart.run(Collections.nCopies(count, creation)).failure()
         .filter(failure -> !PodWriter.isNamespaceEnding(failure));
   }
 
@@ -45,6 +47,6 @@ final class ReplicaActions {
       pods.delete(pod, owner);
       expectations.deleted(key, pod);
     }).toList();
-    return SlowStart.all(deletions).stream().findFirst();
+    return slowStart.all(deletions).stream().findFirst();
   }
 }

@@ -39,8 +39,10 @@ public final class StatefulSetController implements Controller {
   private final Adoption adoption;
   private final RevisionKeeper revisions;
   private final StatefulSetActions actions;
+  private final SlowStart slowStart;
 
   public StatefulSetController(ControllerContext context) {
+    slowStart = new SlowStart(context.threads());
     client = context.client();
     clock = context.clock();
     sets = context.informers().of(ResourceTypes.STATEFUL_SETS);
@@ -100,7 +102,7 @@ public final class StatefulSetController implements Controller {
   private Outcome pass(StatefulSet set) {
     var history = revisions.of(set.object());
     var observed = observe(set, history);
-    var work = SlowStart.run(SetPlan.actions(observed).stream()
+    var work = slowStart.run(SetPlan.actions(observed).stream()
         .<Runnable>map(action -> () -> actions.carryOut(set, action, history))
         .toList());
     revisions.trim(history, live(observed), set.revisionHistoryLimit());
