@@ -1,5 +1,7 @@
 package dev.keelson.tidy;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -33,7 +35,7 @@ final class Sources {
   private static Stream<Path> filesIn(Path directory) {
     try (var entries = Files.list(directory)) {
       return entries.filter(entry -> !SKIPPED.contains(entry.getFileName().toString())).toList().stream()
-          .flatMap(entry -> Files.isDirectory(entry) ? filesIn(entry) : Stream.of(entry));
+          .flatMap(entry -> Files.isDirectory(entry, NOFOLLOW_LINKS) ? filesIn(entry) : Stream.of(entry));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
