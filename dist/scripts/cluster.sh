@@ -77,7 +77,7 @@ refuse_taken_ports() {
   for i; do
     for port in "$(client_port "$i")" "$(peer_port "$i")" "$(api_port "$i")"; do
       port_taken "$port" || continue
-      owner=$(ss -Hltnp "sport = :$port" 2>/dev/null | sed -n 's/.*users:(("\([^"]*\)",pid=\([0-9]*\).*/\1, process \2/p' | head -n 1)
+      owner=$(ss -Hltnp "sport = :$port" 2>/dev/null | sed -n 's/.*users:(("\([^"]*\)",pid=\([0-9]*\).*/\1, process \2/p' | sed -n 1p)
       say "dev: port $port is taken${owner:+ by $owner}."
       [[ $owner != etcd,* ]] ||
         say "     That looks like the service of Debian's etcd-server package; sudo systemctl stop etcd ends it."

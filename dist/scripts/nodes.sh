@@ -66,7 +66,7 @@ nodes_possible() {
   }
   ip link show "$cluster" >/dev/null 2>&1 && return 0
   for range in "$node_network.0/24" "$pod_range" "$service_range"; do
-    taken=$(ip -4 route show to match "${range%/*}" | grep -v ^default | head -n 1)
+    taken=$(ip -4 route show to match "${range%/*}" | grep -v ^default | sed -n 1p)
     [[ -z $taken ]] || {
       echo "this machine has a route to $range already ($taken); KEELSON_NETWORK=172.29 ./dev up takes 172.29.0.0/16"
       return 1
@@ -111,7 +111,7 @@ in_group() {
 
 group_pids() {
   local directory
-  directory=$(group_places "$1" | head -n 1)
+  directory=$(group_places "$1" | sed -n 1p)
   [[ ! -d $directory ]] || find "$directory" -name cgroup.procs -exec cat {} + 2>/dev/null
 }
 

@@ -77,10 +77,11 @@ failed_classes() {
   reports "$1" | grep -E ' (errors|failures)="[1-9]' | sed 's/.* name="\([^"$]*\).*/\1/' | sort -u
 }
 
-# The ten classes that took longest.
+# The ten classes that took longest. head would close the pipe on sort, which ends this script.
 slowest() {
   echo 'slowest classes, in seconds:'
-  reports "$1" | sed -E 's/.* name="([^"]*)".*/\0 \1/; s/.* time="([0-9.]+)".* ([^ ]+)$/  \1 \2/' | sort -rn | head
+  reports "$1" | sed -E 's/.* name="([^"]*)".*/\0 \1/; s/.* time="([0-9.]+)".* ([^ ]+)$/  \1 \2/' | sort -rn |
+    sed -n 1,10p
 }
 
 # What tests could not try on this machine, such as power cuts without root. They pass all the same.

@@ -155,7 +155,7 @@ train_cluster() {
     "$product/bin/keelson" hollow --nodes=1 --kubeconfig "$work/kubeconfig" >"$work/hollow.log" 2>&1 &
   hollow=$!
   deadline=$((SECONDS + 60))
-  until ask $pods | grep -q '"phase": *"Running"' || ((SECONDS > deadline)); do sleep 0.2; done
+  until ask $pods | grep '"phase": *"Running"' >/dev/null || ((SECONDS > deadline)); do sleep 0.2; done
   kill "$hollow"
   wait "$hollow" || true
   hollow=
