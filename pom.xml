@@ -82,13 +82,14 @@
 
     <!-- The JUnit tag that a plain run leaves out; ./dev test with the flag soak includes it. -->
     <tests.excluded>soak</tests.excluded>
-    <!-- Two modules are built at a time. Each further process loads and compiles a module's classes again, so only
+    <!-- Three modules are built at a time. Each further process loads and compiles a module's classes again, so only
          modules whose tests wait much have more than one. -->
     <tests.processes>1</tests.processes>
     <tests.processes.integration>4</tests.processes.integration>
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
-    <!-- Tests are over before Java's thorough compiler pays: without it those of a module take a quarter less. -->
-    <tests.jvm.flags>${jvm.flags} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g</tests.jvm.flags>
+    <!-- Tests are over before Java's thorough compiler pays: without it those of a module take a quarter less. Classes
+         are verified where the product runs, in the acceptance tests. -->
+    <tests.jvm.flags>${jvm.flags} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm.flags>
   </properties>
 
   <dependencyManagement>

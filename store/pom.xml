@@ -10,7 +10,7 @@
   <name>Keelson store</name>
   <properties>
     <!-- Its tests wait for the disk, and most other modules wait for them. -->
-    <tests.processes>3</tests.processes>
+    <tests.processes>2</tests.processes>
   </properties>
   <dependencies>
     <dependency>

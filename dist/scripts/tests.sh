@@ -24,7 +24,7 @@ run_tests() {
   [[ -z $soak ]] || need_packages /usr/lib/postgresql:postgresql patroni:patroni
   need_maven
   started=$(mktemp)
-  maven_tests -T2 --builder smart "${options[@]}" "${names[@]}" || status=$?
+  maven_tests -T3 --builder smart "${options[@]}" "${names[@]}" || status=$?
   ((status != 0)) || try_again "$started" "${options[@]}" || status=$?
   slowest "$started"
   left_out "$started"
