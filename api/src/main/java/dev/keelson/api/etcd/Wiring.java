@@ -102,8 +102,8 @@ final class Wiring {
 
   Server start() throws IOException {
     Readers readers = parts.add(new Readers("reader", Limits.READER_THREADS));
-    Replicated replicated = replicate(readers);
-    begin(replicated);
+    Replicated replicated = build(readers);
+    startReplication(replicated);
     return serve(replicated, readers);
   }
 
@@ -111,8 +111,8 @@ final class Wiring {
   private record Replicated(Store store, RatisReplica replica, TimedApplier applier, WatchHub hub, TreeHub treeHub,
       LeaseKeeper keeper, MembershipUpdates members, Accounts accounts, AuthTree authTree, LeaderTracker leader) {}
 
-  /** Nothing is applied, and nobody is notified, before {@link #begin}. */
-  private Replicated replicate(Readers readers) throws IOException {
+  /** Nothing is applied, and nobody is notified, before {@link #startReplication}. */
+  private Replicated build(Readers readers) throws IOException {
     Readers history = parts.add(new Readers("history", Limits.HISTORY_THREADS));
     var commits = new CommitListeners();
     var leadership = new LeadershipListeners();
@@ -137,7 +137,7 @@ final class Wiring {
     return all;
   }
 
-  private void begin(Replicated all) throws IOException {
+  private void startReplication(Replicated all) throws IOException {
     all.replica.start();
     parts.add(all.replica);
     strikeOthers(all.store, all.replica);

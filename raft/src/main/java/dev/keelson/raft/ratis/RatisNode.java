@@ -86,7 +86,10 @@ final class RatisNode implements LeaderLog, AutoCloseable {
         .setOption(RaftStorage.StartupOption.RECOVER)
         .build();
     try {
-      return new RatisNode(server, server.getDivision(group), machine, parts, settings.directory());
+      RaftServer.Division division = server.getDivision(group);
+      parts.steps().takeOver(division);
+      parts.appenders().lead(division);
+      return new RatisNode(server, division, machine, parts, settings.directory());
     } catch (IOException | RuntimeException refused) {
       server.close();
       throw doesNotStart(settings.directory(), refused);
@@ -102,9 +105,7 @@ final class RatisNode implements LeaderLog, AutoCloseable {
       throw taken;
     }
     try {
-      parts.steps().takeOver(division);
       server.start();
-      parts.appenders().lead(division);
     } catch (IOException | RuntimeException refused) {
       server.close();
       parts.peerListener().close();

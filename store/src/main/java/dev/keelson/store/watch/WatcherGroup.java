@@ -14,7 +14,7 @@ final class WatcherGroup {
   /** Those that are current. */
   final Set<Watcher> current = new LinkedHashSet<>();
 
-  /** All of them, whatever their standing. */
+  /** All of them, whatever their state. */
   int watchers;
 
   private final BatchCutter pending = new BatchCutter();

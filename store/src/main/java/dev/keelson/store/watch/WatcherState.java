@@ -35,7 +35,7 @@ sealed interface WatcherState {
     record Gone() implements Transition {}
   }
 
-  /** The standing of a watcher that needs {@code from} next while the hub is at {@code revision}. */
+  /** The state of a watcher that needs {@code from} next while the hub is at {@code revision}. */
   static WatcherState of(long from, long revision) {
     if (from <= revision) {
       return new CatchingUp(from);

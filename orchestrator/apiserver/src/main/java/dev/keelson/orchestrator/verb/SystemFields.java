@@ -46,7 +46,7 @@ public final class SystemFields {
     identify(object);
   }
 
-  /** What every object has: an identity and a time of birth. */
+  /** What every object has: an identity and a creation time. */
   public void identify(ObjectNode object) {
     Metadata.of(object).put("uid", uid()).put("creationTimestamp", now());
   }

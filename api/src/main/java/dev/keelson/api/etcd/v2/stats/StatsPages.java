@@ -24,7 +24,7 @@ public final class StatsPages {
   private final long memberId;
   private final long startedUnix;
   private final Replica replica;
-  private final LeaderTracker sight;
+  private final LeaderTracker leaderTracker;
   private final Supplier<TreeStats> tree;
 
   /**
@@ -33,12 +33,13 @@ public final class StatsPages {
    * @param startedUnix when its process started, in nanoseconds
    */
   public StatsPages(
-      String name, long memberId, long startedUnix, Replica replica, LeaderTracker sight, Supplier<TreeStats> tree) {
+      String name, long memberId, long startedUnix, Replica replica, LeaderTracker leaderTracker,
+          Supplier<TreeStats> tree) {
     this.name = name;
     this.memberId = memberId;
     this.startedUnix = startedUnix;
     this.replica = replica;
-    this.sight = sight;
+    this.leaderTracker = leaderTracker;
     this.tree = tree;
   }
 
@@ -64,11 +65,11 @@ public final class StatsPages {
   }
 
   private void leaderInfo(Json json) {
-    long leader = sight.leaderId();
+    long leader = leaderTracker.leaderId();
     json.name("leaderInfo").openObject()
         .name("leader").text(leader == 0 ? "" : Long.toHexString(leader))
-        .name("uptime").text(GoDuration.format(sight.uptime()))
-        .name("startTime").text(GoTime.rfc3339(leader == 0 ? startedUnix : sight.sinceUnix()))
+        .name("uptime").text(GoDuration.format(leaderTracker.uptime()))
+        .name("startTime").text(GoTime.rfc3339(leader == 0 ? startedUnix : leaderTracker.sinceUnix()))
         .closeObject();
   }
 

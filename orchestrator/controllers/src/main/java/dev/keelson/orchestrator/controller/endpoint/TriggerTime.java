@@ -18,7 +18,7 @@ final class TriggerTime {
     return object.path("metadata").path("annotations").has(ANNOTATION);
   }
 
-  /** The last change of a pod's readiness, or the service's birth. Texts of times sort as the times do. */
+  /** The last change of a pod's readiness, or the service's creation. Texts of times sort as the times do. */
   static void write(ObjectNode object, ObjectNode service, Collection<ObjectNode> pods) {
     Stream.concat(Stream.of(Metadata.text(service, "creationTimestamp")),
             pods.stream().flatMap(pod -> Conditions.find(pod, "Ready").stream())
