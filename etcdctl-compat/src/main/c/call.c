@@ -9,8 +9,6 @@ enum { END_STREAM = 1, ACK = 1, END_HEADERS = 4, PADDED = 8, PRIORITY = 32 };
 enum { HEAD_BYTES = 9, FRAME_BYTES_MAX = 16384, WINDOW_BYTES_INITIAL = 65535, SETTING_BYTES = 6, PREFIX_BYTES = 5 };
 enum { SETTINGS_INITIAL_WINDOW_SIZE = 4 };
 
-struct record record;
-
 /* ---- sending ---- */
 
 /* Frames wait here, so that a request that is short leaves as one packet. */

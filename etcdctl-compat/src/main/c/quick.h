@@ -29,7 +29,17 @@ struct line {
 };
 extern struct line line;
 
-/* main.c */
+/* handover.c: Java takes the place of this process. */
+enum { RECORD_BYTES_MAX = 48 << 10 };
+struct record {
+  unsigned char bytes[RECORD_BYTES_MAX];
+  size_t length;
+};
+extern struct record record; /* what the server sent, for Java to look at in case of doubt */
+void prepare_handover(char **command);
+void catch_alarm(void);
+void hand_over_after(int64_t millis); /* 0 stops the timer */
+void never_repeat(void);              /* the request is about to be sent */
 _Noreturn void hand_over(void);
 void *allocate(size_t length);
 
@@ -44,7 +54,7 @@ void print(struct bytes answer);
 /* value.c */
 struct bytes read_value(void);
 
-/* channel.c: a connection, with TLS if need be. All functions wait; the timer in main.c ends that. */
+/* channel.c: a connection, with TLS if need be. All functions wait; the timer in handover.c ends that. */
 bool channel_open(const char *endpoint, size_t length);
 const char *channel_scheme(void);
 const char *channel_authority(void);
@@ -59,12 +69,6 @@ bool tls_write(const void *from, size_t length);
 void tls_close(void);
 
 /* call.c */
-enum { RECORD_BYTES_MAX = 48 << 10 };
-struct record {
-  unsigned char bytes[RECORD_BYTES_MAX];
-  size_t length;
-};
-extern struct record record; /* what the server sent, for Java to look at in case of doubt */
 bool greet(void);
 bool ask(const char *path, struct bytes message, struct bytes *answer);
 
