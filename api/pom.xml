@@ -9,8 +9,8 @@
   <artifactId>keelson-api</artifactId>
   <name>Keelson api</name>
   <properties>
-    <!-- Its tests wait for elections, and little else is left to do by then. -->
-    <tests.processes>4</tests.processes>
+    <!-- Its tests wait for elections. -->
+    <tests.processes>2</tests.processes>
   </properties>
   <dependencies>
     <dependency>

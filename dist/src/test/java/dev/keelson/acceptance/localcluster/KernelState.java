@@ -1,4 +1,4 @@
-package dev.keelson.acceptance.containers;
+package dev.keelson.acceptance.localcluster;
 
 import dev.keelson.acceptance.cluster.Await;
 import java.time.Duration;

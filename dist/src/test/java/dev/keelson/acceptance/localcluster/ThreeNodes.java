@@ -1,4 +1,4 @@
-package dev.keelson.acceptance.containers;
+package dev.keelson.acceptance.localcluster;
 
 import static java.util.Objects.requireNonNull;
 

@@ -1,4 +1,4 @@
-package dev.keelson.acceptance.containers;
+package dev.keelson.acceptance.localcluster;
 
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
