@@ -53,14 +53,9 @@ final class GoldenIT {
 
   private void compare(Group group) {
     var outcomes = stages.play(group);
-    var differences = stages.differences(group, outcomes);
-    // The v2 client waits one second for an answer, which a server that has just started may miss on a busy machine.
-    if (differences.stream().anyMatch(difference -> difference.contains("exceeded header timeout"))) {
-      outcomes = stages.play(group);
-      differences = stages.differences(group, outcomes);
-    }
     lines += group.lines().size();
     errors += (int) outcomes.getFirst().stream().filter(Outcome::isError).count();
+    var differences = stages.differences(group, outcomes);
     assertEquals("", String.join("\n", differences), differences.size() + " differences");
   }
 
