@@ -52,6 +52,7 @@ public final class RatisReplica implements Replica {
   private final ReplicaTicker ticker;
   private final LogKeeper keeper;
   private final CheckpointSender sender;
+  private final int requestBytesMax;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private RatisReplica(ReplicaSettings settings, LocalState state, ReplicaParts parts, ReplicaTicker ticker,
@@ -64,6 +65,7 @@ public final class RatisReplica implements Replica {
     this.ticker = ticker;
     this.keeper = keeper;
     this.sender = sender;
+    this.requestBytesMax = Math.min(settings.requestBytesMax(), Limits.COMMAND_BYTES_MAX);
   }
 
   /**
@@ -141,7 +143,6 @@ public final class RatisReplica implements Replica {
 
   private CompletableFuture<Reply> propose(Command command, Function<byte[], CompletableFuture<Reply>> proposing) {
     byte[] bytes = CommandCodec.encode(command);
-    int requestBytesMax = Math.min(settings.requestBytesMax(), Limits.COMMAND_BYTES_MAX);
     if (bytes.length > requestBytesMax + Limits.COMMAND_OVERHEAD_BYTES) {
       return failed(
           Kind.TOO_LARGE, "a command of %d bytes, at most %d may be".formatted(bytes.length, requestBytesMax));

@@ -22,6 +22,7 @@ final class DaemonActions {
   private final EventRecorder events;
   private final Expectations expectations;
   private final FailureMemory failures;
+  private final SlowStart slowStart;
 
   /**
    * What came of it.
@@ -31,7 +32,6 @@ final class DaemonActions {
    * @param pause until failed pods may be replaced that wait
    */
   record Work(int changes, Optional<RuntimeException> failure, Optional<Duration> pause) {}
-  private final SlowStart slowStart;
 
   DaemonActions(PodWriter pods, EventRecorder events, Expectations expectations, FailureMemory failures,
       SlowStart slowStart) {
