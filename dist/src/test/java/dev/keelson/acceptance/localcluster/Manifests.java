@@ -8,13 +8,14 @@ import dev.keelson.acceptance.cluster.SideBySide;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
- * What a pod may ask of its node. A manifest begins with commands ({@code # $}), each with a text that it has to print
- * sooner or later ({@code # >}). All are applied first, and a few are asked at a time: many wait for something.
+ * What a pod may ask of its node. A manifest begins with commands ({@code # $}), each followed by what it has to do
+ * sooner or later: succeed and print exactly a text ({@code # >}, with {@code \n} between lines), succeed and print a
+ * phrase among others ({@code # ~}), or fail with a message ({@code # !}). All manifests are applied first, and a few
+ * are checked at a time: many wait for something.
  * {@code -Dcontainers=volumes} takes only the files with that in their name.
  */
 record Manifests(ThreeNodes nodes) {
@@ -35,20 +36,20 @@ record Manifests(ThreeNodes nodes) {
   }
 
   private void check(Path file) throws IOException {
-    if (!nodes.areReal()) {
-      assertTrue(nodes.upOutput().contains("hollow"), nodes.upOutput());
-      return;
-    }
-    var lines = Files.readAllLines(file).stream().filter(line -> line.startsWith("# $ ") || line.startsWith("# > "))
-        .map(line -> line.substring(4)).toList();
+    var lines = Files.readAllLines(file).stream().filter(line -> line.matches("# [$>~!] .*")).toList();
     assertFalse(lines.isEmpty(), () -> file + " expects nothing");
     assertEquals(0, lines.size() % 2, () -> file + " has a command without an answer");
-    for (var pair : pairs(lines)) {
-      nodes.until(pair.getLast(), pair.getFirst());
+    for (int i = 0; i < lines.size(); i += 2) {
+      assertTrue(lines.get(i).startsWith("# $ "), () -> file + " has an answer without a command");
+      var command = lines.get(i).substring(4);
+      var answer = lines.get(i + 1);
+      var text = answer.substring(4).replace("\\n", "\n");
+      switch (answer.charAt(2)) {
+        case '>' -> nodes.until(text, command);
+        case '~' -> nodes.untilContains(text, command);
+        case '!' -> nodes.untilFails(text, command);
+        default -> throw new AssertionError(file + " has a command without an answer: " + command);
+      }
     }
-  }
-
-  private static List<List<String>> pairs(List<String> lines) {
-    return Stream.iterate(0, i -> i < lines.size(), i -> i + 2).map(i -> lines.subList(i, i + 2)).toList();
   }
 }

@@ -1,6 +1,7 @@
 package dev.keelson.acceptance.localcluster;
 
 import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.keelson.acceptance.cluster.Await;
 import dev.keelson.acceptance.cluster.Ports;
@@ -12,15 +13,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** What {@code ./dev up} starts, in a run directory, on ports and in a network of its own. */
 final class ThreeNodes implements AutoCloseable {
-  private static final Duration UP_MAX = Duration.ofMinutes(15);
   private static final Duration COMMAND_MAX = Duration.ofMinutes(15);
 
   /** What becomes true in a while: images are pulled, and probes fail more than once. */
-  private static final Duration CHANGE_MAX = Duration.ofMinutes(5);
+  private static final Duration CHANGE_MAX = Duration.ofSeconds(Long.getLong("keelson.nodes.wait", 300));
 
   /** Three ports for each of three members. */
   private static final int PORTS = 30;
@@ -37,48 +39,55 @@ final class ThreeNodes implements AutoCloseable {
   private static final String NODES_POSSIBLE =
       "test $(id -u) = 0 && unshare --mount --uts --ipc --cgroup --net --pid --fork mount -t proc proc /proc";
 
-  private final Path checkout;
+  private final Path checkout = findCheckout();
   private final String run;
   private final Map<String, String> environment;
-  private final String upOutput;
-  private final boolean real;
 
   /** How a command ended. */
-  record Ran(String output, int exit) {}
+  record Ran(String out, String err, int exit) {
+    @Override
+    public String toString() {
+      return "exit code " + exit + "\nstandard output:\n" + out + "\nstandard error:\n" + err;
+    }
+  }
 
-  private ThreeNodes(Path checkout, OutsideRegistry outside) {
-    this.checkout = checkout;
-    this.run = "dist/target/nodes-" + ProcessHandle.current().pid();
-    this.environment = Map.of("KEELSON_RUN", run, "KEELSON_PRODUCT_BUILT", "yes", "KEELSON_NETWORK", freeNetwork(),
-        "KEELSON_PORT_BASE", Integer.toString(Ports.row(PORTS)), "KEELSON_REGISTRIES", outside.address());
+  private ThreeNodes(String run, Map<String, String> environment) {
+    this.run = run;
+    this.environment = environment;
+  }
+
+  /** Whatever registry an image names, its nodes reach this one and no other. Skips the test where none can run. */
+  static ThreeNodes up(OutsideRegistry outside) {
+    var nodes = new ThreeNodes("dist/target/nodes-" + ProcessHandle.current().pid(), Map.of(
+        "KEELSON_NETWORK", freeNetwork(), "KEELSON_PORT_BASE", Integer.toString(Ports.row(PORTS)),
+        "KEELSON_REGISTRIES", outside.address()));
+    assumeTrue(nodes.run(NODES_POSSIBLE).exit() == 0, "containers need root and namespaces");
     // A test run that is interrupted must not leave nodes behind, nor a mount that ./dev clean cannot remove.
-    Runtime.getRuntime().addShutdownHook(new Thread(this::closeIfUp));
+    Runtime.getRuntime().addShutdownHook(new Thread(nodes::closeIfUp));
     try {
-      run("mkdir -p " + SMALL_DISK + " && mount -t tmpfs -o size=2g keelson-test " + SMALL_DISK);
-      succeeds("for certificates in $KEELSON_RUN/node{1,2,3}/etc/ssl/certs; do mkdir -p $certificates"
+      nodes.succeeds("mkdir -p " + SMALL_DISK + " && mount -t tmpfs -o size=2g keelson-test " + SMALL_DISK);
+      nodes.succeeds("for certificates in $KEELSON_RUN/node{1,2,3}/etc/ssl/certs; do mkdir -p $certificates"
           + " && echo '" + outside.authority() + "' >$certificates/outside.pem; done");
-      this.real = run(NODES_POSSIBLE).exit() == 0;
-      if (!real) {
-        System.out.println("not run here: containers, which need root and namespaces");
-      }
-      this.upOutput = succeeds("./dev up", UP_MAX);
-      if (real && run("./dev node 1 true").exit() != 0) {
-        throw new AssertionError("this machine can have nodes, but ./dev up has made none:\n" + upOutput);
-      }
+      nodes.succeeds("./dev up && ./dev node 1 true");
+      return nodes;
     } catch (RuntimeException | AssertionError failed) {
-      close();
+      nodes.close();
       throw failed;
     }
   }
 
-  /** Whatever registry an image names, its nodes reach this one and no other. */
-  static ThreeNodes up(OutsideRegistry outside) {
+  /** The nodes that a developer has started in this run directory, with the variables of this process. */
+  static ThreeNodes runningIn(String run) {
+    return new ThreeNodes(run, Map.of());
+  }
+
+  private static Path findCheckout() {
     var home = Path.of(System.getProperty("keelson.home", "")).toAbsolutePath();
     var checkout = home;
     while (!Files.isExecutable(checkout.resolve("dev"))) {
       checkout = requireNonNull(checkout.getParent(), "no checkout above " + home);
     }
-    return new ThreeNodes(checkout, outside);
+    return checkout;
   }
 
   /** Containers of others may have one, or a tunnel, or the nodes of another test run. */
@@ -89,42 +98,28 @@ final class ThreeNodes implements AutoCloseable {
       return IntStream.range(28, 32).mapToObj(second -> "172." + second)
           .filter(network -> !routes.contains(network + ".")).findFirst().orElse(NETWORK);
     } catch (IOException noTool) {
-      return NETWORK; // and no nodes but hollow ones
+      return NETWORK;
     }
   }
 
-  /** Whether the nodes run containers; else {@link #upOutput} says why not. */
-  boolean areReal() {
-    return real;
-  }
-
-  String upOutput() {
-    return upOutput;
-  }
-
-  /** In bash, in the checkout, with kubectl as administrator. */
+  /** In bash with {@code pipefail}, in the checkout, with kubectl as administrator. */
   Ran run(String command) {
-    return run(command, COMMAND_MAX);
-  }
-
-  private Ran run(String command, Duration max) {
     try {
+      var out = Files.createTempFile("keelson-nodes-", ".out");
+      var err = Files.createTempFile("keelson-nodes-", ".err");
       var builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", QUICK_KUBECTL + command)
-          .directory(checkout.toFile()).redirectErrorStream(true);
+          .directory(checkout.toFile()).redirectOutput(out.toFile()).redirectError(err.toFile());
       builder.environment().putAll(environment);
-      builder.environment().put("KUBECONFIG", checkout.resolve(run).resolve("m1.kubeconfig").toString());
-      var log = Files.createTempFile("keelson-nodes-", ".txt");
-      var process = builder.redirectOutput(log.toFile()).start();
+      builder.environment().putAll(Map.of("KEELSON_RUN", run, "KEELSON_PRODUCT_BUILT", "yes",
+          "KUBECONFIG", checkout.resolve(run).resolve("m1.kubeconfig").toString()));
+      var process = builder.start();
       process.getOutputStream().close();
-      boolean ended = process.waitFor(max.toSeconds(), TimeUnit.SECONDS);
-      var output = Files.readString(log, StandardCharsets.UTF_8);
-      Files.delete(log);
-      if (!ended) {
+      if (!process.waitFor(COMMAND_MAX.toSeconds(), TimeUnit.SECONDS)) {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
-        throw new AssertionError(command + " does not end:\n" + output);
+        throw new AssertionError(command + " does not end:\n" + take(out) + take(err));
       }
-      return new Ran(output, process.exitValue());
+      return new Ran(take(out), take(err), process.exitValue());
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot run " + command, failed);
     } catch (InterruptedException hurried) {
@@ -132,33 +127,54 @@ final class ThreeNodes implements AutoCloseable {
     }
   }
 
+  private static String take(Path file) throws IOException {
+    var text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    Files.delete(file);
+    return text;
+  }
+
+  /** Returns the standard output. */
   String succeeds(String command) {
-    return succeeds(command, COMMAND_MAX);
-  }
-
-  private String succeeds(String command, Duration max) {
-    var ran = run(command, max);
+    var ran = run(command);
     if (ran.exit() != 0) {
-      throw new AssertionError(command + " ended with " + ran.exit() + ":\n" + ran.output());
+      throw new AssertionError(command + " failed with " + ran);
     }
-    return ran.output();
+    return ran.out();
   }
 
-  /** Until the command prints this text. */
+  /** Until the command succeeds and its standard output is this text, apart from white space around it. */
   void until(String text, String command) {
-    Await.until(command + " prints " + text, CHANGE_MAX, () -> run(command).output() + evidence(),
-        () -> run(command).output().contains(text));
+    await(command, "prints " + text, ran -> ran.exit() == 0 && ran.out().strip().equals(text));
+  }
+
+  /** Until the command succeeds and its standard output, a page or a table, contains this phrase. */
+  void untilContains(String phrase, String command) {
+    await(command, "prints among others " + phrase, ran -> ran.exit() == 0 && ran.out().contains(phrase));
+  }
+
+  /** Until the command fails and its standard error contains this message. */
+  void untilFails(String message, String command) {
+    await(command, "fails with " + message, ran -> ran.exit() != 0 && ran.err().contains(message));
+  }
+
+  private void await(String command, String expectation, Predicate<Ran> isMet) {
+    var last = new AtomicReference<Ran>();
+    Await.until(command + " " + expectation, CHANGE_MAX, () -> last.get() + evidence(), () -> {
+      var ran = run(command);
+      last.set(ran);
+      return isMet.test(ran);
+    });
   }
 
   private String evidence() {
     return run("kubectl get pods -A -o wide; kubectl get events | tail -n 30; tail -n 5 $KEELSON_RUN/*/log/agent.log")
-        .output();
+        .out();
   }
 
   /** Ends everything, whatever became of it. The disk goes even if somebody still looks at it. */
   @Override
   public void close() {
-    run("./dev down; umount -l " + SMALL_DISK + "; ./dev down --wipe", UP_MAX);
+    run("./dev down; umount -l " + SMALL_DISK + "; ./dev down --wipe");
   }
 
   private void closeIfUp() {

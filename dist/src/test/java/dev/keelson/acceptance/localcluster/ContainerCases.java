@@ -1,0 +1,37 @@
+package dev.keelson.acceptance.localcluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+/** What users see of their containers. */
+abstract class ContainerCases {
+  private final ThreeNodes nodes;
+
+  ContainerCases(ThreeNodes nodes) {
+    this.nodes = nodes;
+  }
+
+  @Test
+  void people_look_into_their_containers() {
+    nodes.succeeds("kubectl run look --image=busybox --restart=Never --command -- sh -c 'echo begun; sleep 3600'"
+        + " && kubectl wait --for=condition=Ready pod/look --timeout=300s");
+    nodes.until("begun", "kubectl logs look");
+    var ended = nodes.run("kubectl exec look -- sh -c 'echo out; exit 7'");
+    assertTrue(ended.out().startsWith("out\n"), ended.out());
+    assertEquals(7, ended.exit());
+    assertEquals("a b\n", nodes.succeeds("printf 'a b\\n' | kubectl exec -i look -- cat"));
+    nodes.succeeds("kubectl cp dev look:/tmp/dev && kubectl exec look -- cat /tmp/dev | cmp - dev");
+    nodes.untilContains("Address", "kubectl exec look -- nslookup kubernetes.default.svc.cluster.local");
+  }
+
+  @Test
+  void what_goes_wrong_is_told_in_words_that_people_know() {
+    nodes.succeeds("kubectl run lost --image=there-is-no.invalid/such:1 && kubectl run crash --image=busybox"
+        + " --command -- sh -c 'echo no luck > /dev/termination-log; exit 3'");
+    nodes.untilContains("ImagePullBackOff", "kubectl get pod lost");
+    nodes.untilContains("CrashLoopBackOff", "kubectl get pod crash");
+    nodes.untilContains("no luck", "kubectl describe pod crash");
+  }
+}
