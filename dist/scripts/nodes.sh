@@ -36,8 +36,23 @@ node_address_six() { echo "$node_network_six::$((11 + $1))"; }
 # A kernel may have it and still refuse its addresses in every new namespace.
 has_six() { [[ -e /proc/net/if_inet6 && $(cat /sys/module/ipv6/parameters/disable_ipv6 2>/dev/null) != 1 ]]; }
 
-# What makes containers: crun is faster, but not every machine can have it.
-oci_runtime() { if command -v crun >/dev/null; then echo crun; else echo runc; fi; }
+# oci_runtime INDEX: the OCI runtime of a node. KEELSON_OCI_RUNTIME names one for all nodes, or one for each, separated by
+# commas. The default is crun, which is faster, or runc where crun is not installed.
+oci_runtime() {
+  local chosen
+  IFS=, read -ra chosen <<<"${KEELSON_OCI_RUNTIME:-$(command -v crun >/dev/null && echo crun || echo runc)}"
+  echo "${chosen[$1]:-${chosen[0]}}"
+}
+
+check_oci_runtimes() {
+  local i
+  [[ ${KEELSON_OCI_RUNTIME:-runc} =~ ^[^,\ ]+(,[^,\ ]+,[^,\ ]+)?$ ]] ||
+    die "KEELSON_OCI_RUNTIME='$KEELSON_OCI_RUNTIME' must name one OCI runtime or three, such as runc or crun,runc,crun"
+  for i in "${!nodes[@]}"; do
+    command -v "$(oci_runtime "$i")" >/dev/null ||
+      die "the OCI runtime $(oci_runtime "$i") of ${nodes[$i]} is not installed: install it, or change KEELSON_OCI_RUNTIME"
+  done
+}
 
 # both IPV4 IPV6: separated by a comma, or the first alone where the kernel has no IPv6.
 both() { if has_six; then echo "$1,$2"; else echo "$1"; fi; }
@@ -257,7 +272,7 @@ export HTTPS_PROXY=http://node:\$(cat $PWD/$run/registry.key)@$machine_address:$
 export NO_PROXY=$node_network.0/24,$pod_range,$service_range
 exec $PWD/$product/bin/keelson agent --data-dir /var/lib/keelson-agent \\
   --node-ip $(both "$address" "$(node_address_six "$i")") \\
-  --registry-mirror http://$hub_address:5000 --oci-runtime $(oci_runtime) --cluster-dns ${service_range%.*}.10 \\
+  --registry-mirror http://$hub_address:5000 --oci-runtime $(oci_runtime "$i") --cluster-dns ${service_range%.*}.10 \\
   --pod-manifest-path /etc/kubernetes/manifests \\
   --eviction-hard 'memory.available<100Mi,nodefs.available<1Gi,imagefs.available<1Gi,pid.available<5%'
 SERVICE
@@ -356,6 +371,7 @@ remember_network() {
 # Starts those that are missing.
 nodes_up() {
   local i absent=()
+  check_oci_runtimes
   for i in "${!nodes[@]}"; do node_pid "${nodes[$i]}" >/dev/null || absent+=("$i"); done
   any_node || stop_nodes # what an `up` that was killed has made by half
   [[ -n $(group_pids "$cluster-hub") ]] || refuse_taken_ports 0 1 2
