@@ -26,6 +26,7 @@ import dev.keelson.agent.node.NodeInfo;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.probe.Prober;
+import dev.keelson.agent.readiness.Readiness;
 import dev.keelson.agent.runtime.CriCommands;
 import dev.keelson.agent.runtime.CriContents;
 import dev.keelson.agent.runtime.CriStreams;
@@ -81,6 +82,7 @@ final class NodeAgent {
   private final ApiClient cluster;
   private final Closer parts;
   private final SecureRandom random = new SecureRandom();
+  private final Readiness readiness = new Readiness();
   private final CompletableFuture<Throwable> fault = new CompletableFuture<>();
 
   /** @param cluster sees what connects pods, on all nodes; {@code client} this node and its pods */
@@ -106,7 +108,7 @@ final class NodeAgent {
     var events = parts.add(EventWriter.start(client, SystemTime.CLOCK))
         .recorder(new EventSource("kubelet", settings.name()));
     var pressures = new AtomicReference<Set<Pressure>>(Set.of());
-    var vitals = parts.add(RuntimeHealth.open(cri, pressures::get));
+    var vitals = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
     var info = new NodeInfo(settings.name(), settings.addresses(), machine.capacity(podsMax),
         settings.labels(), machine.machine(nameAndVersion(runtime), KUBELET_VERSION));
     var heartbeats = parts.add(Heartbeats.start(client,

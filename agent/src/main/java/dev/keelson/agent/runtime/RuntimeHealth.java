@@ -6,14 +6,17 @@ import dev.keelson.agent.cri.proto.RuntimeCondition;
 import dev.keelson.agent.node.NodeHealth;
 import dev.keelson.agent.node.NodeImage;
 import dev.keelson.agent.node.Pressure;
+import dev.keelson.agent.readiness.Readiness;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The health of a node's container runtime, checked every few seconds by a thread of its own. */
+/**
+ * The health of a node: that of its container runtime, checked every few seconds by a thread of its own, and what the
+ * other parts of the agent report.
+ */
 public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   private static final Duration PERIOD = Duration.ofSeconds(10);
 
@@ -22,6 +25,7 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
 
   private final Cri cri;
   private final Supplier<Set<Pressure>> pressures;
+  private final Readiness readiness;
   private final Thread thread;
 
   /** Set before the thread starts, and not again. */
@@ -29,15 +33,16 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   private volatile List<String> problems = List.of("container runtime status check may not have completed yet");
   private volatile List<NodeImage> images = List.of();
 
-  private RuntimeHealth(Cri cri, Supplier<Set<Pressure>> pressures) {
+  private RuntimeHealth(Cri cri, Supplier<Set<Pressure>> pressures, Readiness readiness) {
+    this.readiness = readiness;
     this.cri = cri;
     this.pressures = pressures;
     this.thread = Thread.ofVirtual().name("vitals").unstarted(this::run);
   }
 
   /** Asks once: a node that is well when its agent comes back never ceased to be. */
-  public static RuntimeHealth open(Cri cri, Supplier<Set<Pressure>> pressures) {
-    var vitals = new RuntimeHealth(cri, pressures);
+  public static RuntimeHealth open(Cri cri, Supplier<Set<Pressure>> pressures, Readiness readiness) {
+    var vitals = new RuntimeHealth(cri, pressures, readiness);
     vitals.ask();
     return vitals;
   }
@@ -49,6 +54,7 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
    */
   public void start(Runnable changed) {
     this.changed = changed;
+    readiness.onChange(changed);
     thread.start();
   }
 
@@ -88,7 +94,7 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
 
   @Override
   public List<String> problems() {
-    return new ArrayList<>(problems);
+    return Stream.concat(problems.stream(), readiness.problems().stream()).toList();
   }
 
   @Override

@@ -1,0 +1,12 @@
+/**
+ * Collects which parts of the agent cannot do their work, so that the node is not Ready meanwhile.
+ *
+ * <p>Enter at {@link dev.keelson.agent.readiness.Readiness}. Each part reports to its own {@link
+ * dev.keelson.agent.readiness.PartHealth}, from any thread.
+ *
+ * <p>Must not know: any other package of the agent, the API.
+ */
+@NullMarked
+package dev.keelson.agent.readiness;
+
+import org.jspecify.annotations.NullMarked;
