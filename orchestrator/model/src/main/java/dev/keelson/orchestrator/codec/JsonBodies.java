@@ -32,11 +32,11 @@ final class JsonBodies {
     try (var tokens = FACTORY.createParser(body)) {
       var object = object(tokens, shape, findings);
       if (tokens.nextToken() != null) {
-        throw new Unreadable(NO_KIND + GoSyntax.explain(body));
+        throw new Unreadable(NO_KIND + GoSyntax.explain(body, Limits.DEPTH_MAX));
       }
       return object;
     } catch (JsonProcessingException broken) {
-      throw new Unreadable(NO_KIND + GoSyntax.explain(body));
+      throw new Unreadable(NO_KIND + GoSyntax.explain(body, Limits.DEPTH_MAX));
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
@@ -78,11 +78,11 @@ final class JsonBodies {
       }
       var root = new TokenReader(tokens, new Findings()).any();
       if (tokens.nextToken() != null) {
-        throw Refusals.badRequest(GoSyntax.explain(body));
+        throw Refusals.badRequest(GoSyntax.explain(body, Limits.DEPTH_MAX));
       }
       return new Document(root, List.of());
     } catch (JsonProcessingException broken) {
-      throw Refusals.badRequest(GoSyntax.explain(body));
+      throw Refusals.badRequest(GoSyntax.explain(body, Limits.DEPTH_MAX));
     } catch (Unreadable unreadable) {
       throw Refusals.badRequest(unreadable.text());
     } catch (IOException impossible) {
@@ -96,7 +96,7 @@ final class JsonBodies {
       tokens.nextToken();
       return new TokenReader(tokens, new Findings()).any();
     } catch (JsonProcessingException broken) {
-      throw new Unreadable(GoSyntax.explain(text));
+      throw new Unreadable(GoSyntax.explain(text, Limits.DEPTH_MAX));
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }

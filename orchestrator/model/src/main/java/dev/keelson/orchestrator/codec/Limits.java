@@ -17,5 +17,11 @@ final class Limits {
    */
   static final int YAML_ALIASED_NODES_MAX = 100_000;
 
+  /** Bytes of texts and keys that aliases may repeat: as many as the body of a request may have. */
+  static final int YAML_ALIASED_BYTES_MAX = 3 << 20;
+
+  /** Members that merge keys may copy. Nested merge keys copy the same members again at each level. */
+  static final int YAML_MERGED_MEMBERS_MAX = 1_000_000;
+
   private Limits() {}
 }

@@ -29,11 +29,15 @@ import org.yaml.snakeyaml.events.SequenceStartEvent;
 final class YamlReader {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final String MERGE = "<<";
+  private static final String TOO_DEEP = "yaml: exceeded max depth";
+  private static final String EXCESSIVE_ALIASING = "yaml: document contains excessive aliasing";
 
   private final Iterator<Event> events;
   private final Map<String, JsonNode> anchors = new HashMap<>();
   private final List<String> duplicates = new ArrayList<>();
   private int aliasedNodes;
+  private long aliasedBytes;
+  private int mergedMembers;
   private int depth;
 
   private YamlReader(Iterator<Event> events) {
@@ -68,7 +72,7 @@ final class YamlReader {
 
   private JsonNode node(Event event) {
     if (++depth > Limits.DEPTH_MAX) {
-      throw new Unreadable("yaml: exceeded max depth");
+      throw new Unreadable(TOO_DEEP);
     }
     var node = switch (event) {
       case AliasEvent alias -> repeated(alias.getAnchor());
@@ -96,23 +100,30 @@ final class YamlReader {
     if (node == null) {
       throw new Unreadable("yaml: unknown anchor '" + anchor + "' referenced");
     }
-    aliasedNodes += count(node, Limits.YAML_ALIASED_NODES_MAX - aliasedNodes);
-    if (aliasedNodes > Limits.YAML_ALIASED_NODES_MAX) {
-      throw new Unreadable("yaml: document contains excessive aliasing");
-    }
+    charge(node, depth);
     return node.deepCopy();
   }
 
-  /** How many nodes there are; no more are counted than one beyond the most. */
-  private static int count(JsonNode node, int most) {
-    var nodes = 1;
-    for (var child : node) {
-      if (nodes > most) {
-        break;
-      }
-      nodes += count(child, most - nodes);
+  /** Counts a node that an alias repeats at {@code level}. The copy shares its texts, but every encoding has them. */
+  private void charge(JsonNode node, int level) {
+    if (level > Limits.DEPTH_MAX) {
+      throw new Unreadable(TOO_DEEP);
     }
-    return nodes;
+    if (++aliasedNodes > Limits.YAML_ALIASED_NODES_MAX) {
+      throw new Unreadable(EXCESSIVE_ALIASING);
+    }
+    if (node.isTextual()) {
+      charge(node.textValue());
+    }
+    node.fieldNames().forEachRemaining(this::charge);
+    node.forEach(child -> charge(child, level + 1));
+  }
+
+  private void charge(String text) {
+    aliasedBytes += text.getBytes(StandardCharsets.UTF_8).length;
+    if (aliasedBytes > Limits.YAML_ALIASED_BYTES_MAX) {
+      throw new Unreadable(EXCESSIVE_ALIASING);
+    }
   }
 
   private JsonNode sequence() {
@@ -147,9 +158,15 @@ final class YamlReader {
     return event instanceof ScalarEvent scalar && scalar.isPlain() && scalar.getValue().equals(MERGE);
   }
 
-  private static void merge(ObjectNode map, JsonNode merged) {
+  private void merge(ObjectNode map, JsonNode merged) {
     switch (merged) {
-      case ObjectNode one -> map.setAll(one);
+      case ObjectNode one -> {
+        mergedMembers += one.size();
+        if (mergedMembers > Limits.YAML_MERGED_MEMBERS_MAX) {
+          throw new Unreadable("yaml: document contains excessive merging");
+        }
+        map.setAll(one);
+      }
       case JsonNode several when several.isArray() -> several.forEach(one -> merge(map, one));
       default -> throw new Unreadable("yaml: map merge requires map or sequence of maps as the value");
     }

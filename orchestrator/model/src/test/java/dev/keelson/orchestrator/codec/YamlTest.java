@@ -8,6 +8,8 @@ import dev.keelson.orchestrator.codec.encode.JsonText;
 import dev.keelson.orchestrator.status.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +77,45 @@ final class YamlTest {
       bomb.append("a%d: &a%d [%s]\n".formatted(i, i, ("*a" + (i - 1) + ", ").repeat(10)));
     }
     assertEquals("yaml: document contains excessive aliasing", refused(bomb.toString()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      &a %s         | *a
+      &a [%s]       | *a
+      &a {? %s : 1} | *a
+      &a {? %s : 1} | {<<: *a}
+      &a %s         | {*a : 1}
+      """)
+  void aliases_may_repeat_as_many_bytes_as_a_body_may_have(String anchor, String alias) {
+    var start = "a: " + anchor.replace("%s", "x".repeat(100_000)) + "\nb:\n";
+    var item = "- " + alias + "\n";
+
+    assertEquals(30, Codec.parse(bytes(start + item.repeat(30)), Format.YAML).root().path("b").size());
+    assertEquals("yaml: document contains excessive aliasing", refused(start + item.repeat(32)));
+  }
+
+  @Test
+  void aliases_do_not_get_around_the_limit_on_depth() {
+    var open = "[".repeat(300);
+    var close = "]".repeat(300);
+
+    assertEquals("yaml: exceeded max depth", refused("a: &a " + open + close + "\nb: " + open + "*a" + close));
+  }
+
+  @Test
+  void nested_merge_keys_do_not_copy_without_limit() {
+    var members = IntStream.range(0, 5000).mapToObj(i -> "k" + i + ": 1").collect(Collectors.joining(", ", "{", "}"));
+
+    assertEquals("yaml: document contains excessive merging", refused("{<<: ".repeat(400) + members + "}".repeat(400)));
+  }
+
+  @Test
+  void too_deep_json_is_refused_as_go_does() {
+    var deep = bytes("[".repeat(501) + "]".repeat(501));
+
+    assertEquals("invalid character '[' exceeded max depth",
+        assertThrows(Refusal.class, () -> Codec.parse(deep, Format.JSON)).text());
   }
 
   @Test

@@ -12,18 +12,25 @@ public final class GoSyntax {
   private final byte[] text;
   /** Which of the open levels are objects; the others are lists. */
   private final BitSet objects = new BitSet();
+  private final int levelsMax;
   private int levels;
   private int at;
   /** A value has to follow. A flag instead of a call, because input decides how deep values are. */
   private boolean valueDue = true;
 
-  private GoSyntax(byte[] text) {
+  private GoSyntax(byte[] text, int levelsMax) {
     this.text = text;
+    this.levelsMax = levelsMax;
   }
 
   public static String explain(byte[] text) {
+    return explain(text, Integer.MAX_VALUE);
+  }
+
+  /** @param levelsMax the limit on nesting of the parser that has failed */
+  public static String explain(byte[] text, int levelsMax) {
     try {
-      new GoSyntax(text).scan();
+      new GoSyntax(text, levelsMax).scan();
     } catch (Unreadable found) {
       return found.text();
     }
@@ -66,7 +73,15 @@ public final class GoSyntax {
     }
   }
 
+  private void checkDepth() {
+    if (levels == levelsMax) {
+      at--;
+      throw invalid("exceeded max depth");
+    }
+  }
+
   private void beginObject() {
+    checkDepth();
     objects.set(levels++);
     if (next("looking for beginning of object key string") == '}') {
       levels--;
@@ -84,6 +99,7 @@ public final class GoSyntax {
   }
 
   private void beginList() {
+    checkDepth();
     objects.clear(levels++);
     if (next("looking for beginning of value") == ']') {
       levels--;
