@@ -27,7 +27,7 @@ public final class GoSyntax {
     return explain(text, Integer.MAX_VALUE);
   }
 
-  /** @param levelsMax the limit on nesting of the parser that has failed */
+  /** For a parser that allows {@code levelsMax} levels of nesting. */
   public static String explain(byte[] text, int levelsMax) {
     try {
       new GoSyntax(text, levelsMax).scan();
