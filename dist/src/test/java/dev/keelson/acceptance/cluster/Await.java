@@ -19,7 +19,10 @@ public final class Await {
 
   private Await() {}
 
-  /** Waits until the look gives true; fails with the evidence when it does not within the limit. */
+  /**
+   * Waits until the look gives true; fails with the evidence when it does not within the limit. The failure is
+   * {@link OutOfTime} unless the last look failed an assertion.
+   */
   public static void until(String what, Duration limit, Supplier<String> evidence, Look<Boolean> look) {
     long first = System.nanoTime();
     long end = first + limit.toNanos();
@@ -35,7 +38,9 @@ public final class Await {
         last = notYet;
       }
       if (System.nanoTime() > end) {
-        throw new AssertionError("not within " + limit.toSeconds() + " s: " + what + "\n" + evidence.get(), last);
+        var message = "not within " + limit.toSeconds() + " s: " + what + "\n" + evidence.get();
+        boolean wrongAnswer = last instanceof AssertionError && !(last instanceof OutOfTime);
+        throw wrongAnswer ? new AssertionError(message, last) : new OutOfTime(message, last);
       }
       pauseAfter(first, began);
     }

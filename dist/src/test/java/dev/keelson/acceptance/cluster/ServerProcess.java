@@ -96,7 +96,7 @@ public final class ServerProcess {
   public int awaitExit(Duration limit) {
     try {
       if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new AssertionError("still running after " + limit.toSeconds() + " s:\n" + tail());
+        throw new OutOfTime("still running after " + limit.toSeconds() + " s:\n" + tail());
       }
       reader.join(SIGNAL_LIMIT);
       ALIVE.remove(process);

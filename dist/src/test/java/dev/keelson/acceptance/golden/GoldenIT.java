@@ -2,7 +2,9 @@ package dev.keelson.acceptance.golden;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.keelson.acceptance.cluster.OutOfTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,9 +46,7 @@ final class GoldenIT {
   }
 
   private void checkLength() {
-    if (!ASKED.pattern().isEmpty()) {
-      return;
-    }
+    assumeTrue(ASKED.pattern().isEmpty(), "-Dlines selects a part of the list");
     assertTrue(lines >= LINES_MIN, () -> lines + " lines, fewer than " + LINES_MIN);
     assertTrue(errors * 4 >= lines, () -> errors + " of " + lines + " lines are errors: fewer than a quarter");
   }
@@ -56,6 +56,10 @@ final class GoldenIT {
     lines += group.lines().size();
     errors += (int) outcomes.getFirst().stream().filter(Outcome::isError).count();
     var differences = stages.differences(group, outcomes);
+    // The v2 client waits one second for a response. Later lines of the group depend on the one that gave up.
+    if (!differences.isEmpty() && differences.getFirst().contains("exceeded header timeout")) {
+      throw new OutOfTime(String.join("\n", differences));
+    }
     assertEquals("", String.join("\n", differences), differences.size() + " differences");
   }
 

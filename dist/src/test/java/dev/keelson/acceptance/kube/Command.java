@@ -1,5 +1,6 @@
 package dev.keelson.acceptance.kube;
 
+import dev.keelson.acceptance.cluster.OutOfTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +27,7 @@ record Command(String output, int exit) {
       var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
-        throw new AssertionError(words + " does not end:\n" + output);
+        throw new OutOfTime(words + " does not end:\n" + output);
       }
       return new Command(output, process.exitValue());
     } catch (IOException failed) {

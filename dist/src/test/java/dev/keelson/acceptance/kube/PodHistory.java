@@ -2,6 +2,7 @@ package dev.keelson.acceptance.kube;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.acceptance.cluster.OutOfTime;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -101,7 +102,7 @@ final class PodHistory implements AutoCloseable {
     while (!holds.test(pods.values())) {
       long left = (end - System.nanoTime()) / 1_000_000;
       if (left <= 0) {
-        throw new AssertionError("not within " + limit.toSeconds() + " s: " + what + "; the last events: "
+        throw new OutOfTime("not within " + limit.toSeconds() + " s: " + what + "; the last events: "
             + events.subList(Math.max(0, events.size() - 40), events.size()));
       }
       wait(left);
