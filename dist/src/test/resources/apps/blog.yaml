@@ -1,6 +1,6 @@
 # A blog with a disk, a password and a port on every node.
 # $ kubectl wait deployment/blog --for=condition=Available --timeout=60s
-# > condition met
+# ~ condition met
 # $ kubectl get service blog -o jsonpath='{.spec.ports[0].nodePort}' | grep -c '^3'
 # > 1
 apiVersion: v1

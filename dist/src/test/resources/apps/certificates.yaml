@@ -1,12 +1,12 @@
 # An operator for certificates: definitions, its own webhook for them, leader election, a resource of its kind.
 # $ kubectl wait deployment/issuer-webhook --for=condition=Available --timeout=60s
-# > condition met
+# ~ condition met
 # $ kubectl create --dry-run=server -f certificates/issuer.yaml
-# > failed calling webhook "webhook.certificates.example.com"
+# ! failed calling webhook "webhook.certificates.example.com"
 # $ kubectl delete validatingwebhookconfiguration certificates --ignore-not-found; kubectl create -f certificates/issuer.yaml
-# > issuer.certificates.example.com/own created
+# ~ issuer.certificates.example.com/own created
 # $ kubectl get issuers
-# > own SelfSigned
+# ~ own SelfSigned
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: issuers.certificates.example.com}

@@ -1,6 +1,6 @@
 # A database in three pods, each with a disk and a name of its own.
 # $ kubectl rollout status statefulset/database --timeout=60s
-# > 3 pods
+# ~ 3 pods
 # $ kubectl get pvc | grep -c Bound
 # > 3
 apiVersion: v1

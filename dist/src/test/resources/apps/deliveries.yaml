@@ -2,7 +2,7 @@
 # $ kubectl get delivery shop -o jsonpath='{.spec.objects[0].spec.anything}'
 # > goes
 # $ kubectl create --dry-run=server -f deliveries/nameless.yaml
-# > spec.objects[0].kind: Required value
+# ! spec.objects[0].kind: Required value
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: deliveries.cd.example.com}

@@ -1,6 +1,6 @@
 # An ingress controller whose chart has a job make its certificate first.
 # $ kubectl wait job/certificate --for=condition=Complete --timeout=60s
-# > condition met
+# ~ condition met
 # $ kubectl get ingress shop -o jsonpath='{.spec.ingressClassName}'
 # > front
 apiVersion: batch/v1

@@ -2,7 +2,7 @@
 # $ kubectl get apiservice v1beta1.measures.example.com -o jsonpath='{.status.conditions[0].reason}'
 # > MissingEndpoints
 # $ kubectl get configmaps
-# > kube-root-ca.crt
+# ~ kube-root-ca.crt
 apiVersion: v1
 kind: Service
 metadata: {name: measures, namespace: default}

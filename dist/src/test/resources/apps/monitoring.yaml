@@ -4,7 +4,7 @@
 # $ kubectl get monitor all --subresource=scale -o jsonpath='{.kind}'
 # > Scale
 # $ kubectl explain monitor.spec.endpoints
-# > targetPort
+# ~ targetPort
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: monitors.monitoring.example.com}

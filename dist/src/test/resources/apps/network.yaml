@@ -1,8 +1,8 @@
 # A network plugin: pools of addresses that rules check, an agent on every node.
 # $ kubectl rollout status daemonset/network-agent --timeout=60s
-# > successfully rolled out
+# ~ successfully rolled out
 # $ kubectl create --dry-run=server -f network/wrong.yaml
-# > must be a network
+# ! must be a network
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: pools.network.example.com}

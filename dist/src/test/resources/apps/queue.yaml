@@ -1,10 +1,10 @@
 # A message queue in a namespace with limits: what asks for nothing gets the usual, and too much is refused.
 # $ kubectl rollout status deployment/queue --timeout=60s
-# > successfully rolled out
+# ~ successfully rolled out
 # $ kubectl get pods -l app=queue -o jsonpath='{.items[0].spec.containers[0].resources.limits.cpu}'
 # > 500m
 # $ kubectl create --dry-run=server quota more --hard=pods=1 && kubectl describe quota queue
-# > requests.cpu
+# ~ requests.cpu
 apiVersion: v1
 kind: LimitRange
 metadata: {name: queue}

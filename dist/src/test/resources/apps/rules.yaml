@@ -1,8 +1,8 @@
 # Policies of a platform: no image without a version.
 # $ kubectl run latest --dry-run=server --image=nginx:latest
-# > images need a version
+# ! images need a version
 # $ kubectl run pinned --dry-run=server --image=nginx:1.27
-# > pod/pinned created
+# ~ pod/pinned created
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: {name: versions}

@@ -1,8 +1,8 @@
 # Front end and back end, configured by a map and a secret, scaled by a budgeted autoscaler, backed up at night.
 # $ kubectl wait deployment --all --for=condition=Available --timeout=60s
-# > deployment.apps/front condition met
+# ~ deployment.apps/front condition met
 # $ kubectl create job now --from=cronjob/backup; kubectl wait job/now --for=condition=Complete --timeout=60s
-# > job.batch/now condition met
+# ~ job.batch/now condition met
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: shop}

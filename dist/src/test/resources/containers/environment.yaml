@@ -3,9 +3,9 @@
 # $ kubectl logs environment
 # > environment default blue-environment $(NOBODY) $(POD) 100 s3cret node2
 # $ kubectl exec environment -- env
-# > KUBERNETES_SERVICE_PORT_HTTPS=443
+# ~ KUBERNETES_SERVICE_PORT_HTTPS=443
 # $ kubectl exec environment -- env
-# > MADE_colour=blue
+# ~ MADE_colour=blue
 # $ ./dev node 2 sh -c "cd /sys/fs/cgroup; cat */kubepods/burstable/pod$(kubectl get pod environment -o jsonpath={.metadata.uid})/cpu.shares || cat kubepods/burstable/pod*/cpu.weight | sed 's/^4$/102/'"
 # > 102
 apiVersion: v1

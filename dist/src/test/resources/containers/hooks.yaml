@@ -2,12 +2,12 @@
 # $ kubectl logs hooked -c web | grep kube-lifecycle | grep -o 'GET /[a-z]*' | tr '\n' ' '
 # > GET /started GET /stopping
 # $ kubectl logs hooked -c web
-# > (SIGQUIT) received
+# ~ (SIGQUIT) received
 # A sidecar's preStop hook begins while the main container still runs.
 # $ kubectl logs waits-for-sidecar -c main
 # > begun
 # $ kubectl patch pod waits-for-sidecar -p '{"spec":{"activeDeadlineSeconds":1}}'; kubectl logs waits-for-sidecar -c main
-# > the hook has run
+# ~ the hook has run
 # A container whose postStart hook has failed keeps its log and its exit code; the log is its termination message.
 # $ kubectl get pod badly-hooked -o jsonpath='{range .status.containerStatuses[0].state.terminated}{.exitCode} {.message}{end}'
 # > 7 begun

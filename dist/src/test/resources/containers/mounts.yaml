@@ -2,14 +2,14 @@
 # $ kubectl exec mounts -- stat -c '%F,' /directory /made /socket /device | tr -d '\n'
 # > directory,regular empty file,socket,character special file,
 # $ kubectl exec mounts -- grep ' /memory ' /proc/mounts
-# > size=65536k
+# ~ size=65536k
 # A privileged container for debugging, as "kubectl debug --profile=sysadmin" adds it, with a volume that was not needed so far.
 # $ kubectl get pod mounts -o json | sed 's|^    "spec": {|&"ephemeralContainers": [{"name": "admin", "image": "busybox:1", "command": ["sh", "-c", "mount -t tmpfs none /tmp \&\& cat /late/word"], "securityContext": {"privileged": true}, "volumeMounts": [{"name": "late", "mountPath": "/late"}]}],|' | kubectl replace --raw /api/v1/namespaces/default/pods/mounts/ephemeralcontainers -f - >/dev/null; kubectl logs mounts -c admin
 # > mounted late
 # $ kubectl describe pod mistyped
-# > hostPath type check failed: /dev/null is not a block device
+# ~ hostPath type check failed: /dev/null is not a block device
 # $ kubectl describe pod of-a-cloud
-# > azureDisk volumes are disks of a cloud, and this node is in none
+# ~ azureDisk volumes are disks of a cloud, and this node is in none
 # $ kubectl get pod outgrown -o jsonpath='{.status.reason}: {.status.message}'
 # > Evicted: Usage of EmptyDir volume "v" exceeds the limit "1Mi".
 apiVersion: v1

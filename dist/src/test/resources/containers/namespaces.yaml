@@ -1,20 +1,20 @@
 # What a pod shares with its node and its containers with each other; its names; a port of the node.
 # $ kubectl exec named -- cat /etc/hosts
-# > box.set.default.svc.cluster.local
+# ~ box.set.default.svc.cluster.local
 # $ kubectl exec named -- tail -n 1 /etc/hosts | tr '\t' ' '
 # > 10.1.2.3 far away
 # $ kubectl exec named -- cat /etc/resolv.conf | tr '\n' ' '
 # > search far.example nameserver 10.9.9.9 options ndots:2
 # $ kubectl exec named -c a -- ps
-# > sleep 3602
+# ~ sleep 3602
 # $ kubectl get pod of-the-node -o jsonpath='{.status.hostIP} {.status.podIP}' | tr ' ' '\n' | uniq | wc -l
 # > 1
 # $ kubectl exec of-the-node -- hostname
 # > node3
 # $ kubectl exec of-the-node -- ps
-# > containerd --config
+# ~ containerd --config
 # $ curl -s -m 5 http://$KEELSON_NETWORK.0.12:8088
-# > Welcome to nginx!
+# ~ Welcome to nginx!
 apiVersion: v1
 kind: Pod
 metadata: {name: named}

@@ -10,7 +10,7 @@
 # $ logged=$(kubectl logs observed --since=1s) && echo "[$logged]"
 # > []
 # $ kubectl exec observed -- sh -c 'echo late > /proc/1/fd/1'; kubectl logs observed
-# > late
+# > early\nlate
 # $ echo "[$(kubectl logs observed --since-time=$(kubectl logs observed --tail=1 --timestamps | cut -d. -f1)Z | uniq)]"
 # > [late]
 apiVersion: v1

@@ -1,8 +1,8 @@
 # Init containers run one after another, then a sidecar beside the main container. Hooks run after its start and before its
 # end; the sidecar ends last.
 # $ kubectl get pod order --no-headers | tr -s ' '
-# > order 2/2 Running
-# $ kubectl delete pod order --wait=false 2>&1; ./dev node 1 cat /var/lib/order/all | tr '\n' ' '
+# ~ order 2/2 Running
+# $ kubectl delete pod order --wait=false >&2; ./dev node 1 cat /var/lib/order/all | tr '\n' ' '
 # > first second beside main hook ending main-ended beside-ended
 apiVersion: v1
 kind: Pod

@@ -2,13 +2,13 @@
 # $ kubectl get pod probed -o jsonpath='{.status.containerStatuses[*].ready}'
 # > true true
 # $ kubectl describe pod unready
-# > Readiness probe failed: HTTP probe failed with statuscode: 404
+# ~ Readiness probe failed: HTTP probe failed with statuscode: 404
 # $ kubectl get pod unready --no-headers | tr -s ' '
-# > unready 0/1 Running
+# ~ unready 0/1 Running
 # $ kubectl describe pod hung
-# > Liveness probe failed: command timed out
+# ~ Liveness probe failed: command timed out
 # $ kubectl describe pod hung
-# > Container c failed liveness probe, will be restarted
+# ~ Container c failed liveness probe, will be restarted
 apiVersion: v1
 kind: Pod
 metadata: {name: probed}

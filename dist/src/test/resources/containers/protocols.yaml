@@ -6,7 +6,7 @@
 # $ kubectl get pod gated -o jsonpath='Ready={.status.conditions[?(@.type=="Ready")].status}'
 # > Ready=True
 # $ kubectl get pod polyglot --no-headers | tr -s ' '
-# > polyglot 1/1 Running
+# ~ polyglot 1/1 Running
 # A pod reaches itself through its service, by TCP and UDP; a datagram also arrives from outside, through another node.
 # $ kubectl exec polyglot -- wget -T 5 -qO- http://polyglot
 # > page of polyglot

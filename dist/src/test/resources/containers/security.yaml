@@ -1,14 +1,14 @@
 # As whom a container runs, and what it may not do. One that must not be root and would be does not start.
 # $ kubectl exec confined -- id
-# > uid=1000 gid=3000
+# ~ uid=1000 gid=3000
 # $ kubectl exec confined -- grep -E 'CapBnd|NoNewPrivs|Seccomp:' /proc/1/status | tr -d '\t\n'
 # > CapBnd:0000000000000400NoNewPrivs:1Seccomp:2
-# $ kubectl exec confined -- touch /etc/x 2>&1
-# > Read-only file system
+# $ kubectl exec confined -- touch /etc/x
+# ! Read-only file system
 # $ kubectl exec privileged -- sh -c 'mount -t tmpfs none /mnt && echo mounted'
 # > mounted
 # $ kubectl describe pod root
-# > container has runAsNonRoot and image will run as root (pod: "root_default(
+# ~ container has runAsNonRoot and image will run as root (pod: "root_default(
 apiVersion: v1
 kind: Pod
 metadata: {name: confined}

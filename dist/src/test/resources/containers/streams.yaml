@@ -1,16 +1,16 @@
 # Ways into a container while it runs, and a look from beside it.
-# $ timeout 20 kubectl logs -f --tail=0 --timestamps talker | head -n 1
-# > Z tick
+# $ head -n 1 <(exec timeout 20 kubectl logs -f --tail=0 --timestamps talker); kill $!
+# ~ Z tick
 # $ echo hello | timeout 20 kubectl attach -i listener 2>/dev/null & grep -m 1 heard <(exec timeout 10 kubectl logs -f listener); kill $!
 # > heard hello
 # $ exec 3< <(kubectl port-forward pod/page :80 2>&1); read -r _ _ at _ <&3; curl -s -m 5 "http://$at"; kill $!
-# > Welcome to nginx!
+# ~ Welcome to nginx!
 # $ kubectl debug talker --image=busybox:1 --target=c -c beside -- ps >/dev/null 2>&1; kubectl logs talker -c beside
-# > echo tick
+# ~ echo tick
 # $ kubectl top pod talker --no-headers | grep -c Mi
 # > 1
 # $ kubectl run once --rm -i --restart=Never --image=busybox:1 -- sh -c 'read word; echo "said $word"' <<<yes
-# > said yes
+# ~ said yes
 # $ dist/src/test/resources/containers/every-kubectl.sh 2>&1
 # > every kubectl speaks to containers
 apiVersion: v1

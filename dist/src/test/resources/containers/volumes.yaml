@@ -6,15 +6,15 @@
 # $ kubectl exec volumes -- cat /about/labels
 # > app="volumes"
 # $ kubectl exec volumes -- sh -c 'cat /about/cpu; ls /all'
-# > 250colour
+# > 250colour\ntoken
 # $ kubectl exec volumes -- cut -d. -f2 /all/token | tr _- /+ | base64 -d 2>&1
-# > system:serviceaccount:default:default
-# $ kubectl exec volumes -- sh -c 'touch /part/x; ls /disk/volumes/in/x; stat -c "group %g" /disk'
+# ~ system:serviceaccount:default:default
+# $ kubectl exec volumes -- sh -c 'touch /part/x && ls /disk/volumes/in/x'
 # > /disk/volumes/in/x
 # $ kubectl exec volumes -- stat -c "group %g" /disk
 # > group 2000
-# $ kubectl exec volumes -- dd if=/dev/zero of=/memory/x bs=1k count=2000 2>&1
-# > No space left on device
+# $ kubectl exec volumes -- dd if=/dev/zero of=/memory/x bs=1k count=2000
+# ! No space left on device
 # $ kubectl patch configmap settings -p '{"data":{"colour":"red"}}' >&2; kubectl exec volumes -- cat /settings/a/colour /colour
 # > redblue
 apiVersion: v1

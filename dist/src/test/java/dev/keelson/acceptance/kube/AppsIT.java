@@ -1,10 +1,10 @@
 package dev.keelson.acceptance.kube;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.acceptance.cluster.Await;
 import dev.keelson.acceptance.cluster.Cluster;
+import dev.keelson.acceptance.cluster.Expectation;
 import dev.keelson.acceptance.cluster.SideBySide;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /**
  * What people apply: popular kinds of applications, reduced to their shape, on one server with hollow nodes. A file
- * begins with commands ({@code # $}), each with a text that it has to print sooner or later ({@code # >}).
+ * begins with commands, each with the {@link Expectation} that it has to meet sooner or later.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class AppsIT {
@@ -45,8 +45,7 @@ final class AppsIT {
   @TestFactory
   Stream<DynamicTest> an_application_does_what_its_users_expect() throws IOException {
     if (Tool.installed().isEmpty()) {
-      System.out.println("not run here: applications, which need kubectl");
-      return Stream.empty();
+      return Tool.skipped();
     }
     try (var files = Files.list(APPS)) {
       return SideBySide.tests(files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList(), this::install);
@@ -70,15 +69,13 @@ final class AppsIT {
     // What is of a kind that the same file defines finds it only once it is served, so people apply such a file again.
     Await.until(file + " is applied", LIMIT, () -> run(home, "kubectl apply -f " + file).output(),
         () -> run(home, "kubectl apply -f " + file).exit() == 0);
-    var lines = Files.readAllLines(file).stream().filter(line -> line.startsWith("# $ ") || line.startsWith("# > "))
-        .toList();
-    assertFalse(lines.isEmpty(), () -> file + " expects nothing");
-    assertEquals(0, lines.size() % 2, () -> file + " has a command without an answer");
-    for (int i = 0; i < lines.size(); i += 2) {
-      var command = lines.get(i).substring(4);
-      var answer = lines.get(i + 1).substring(4);
-      Await.until(command + " prints " + answer, LIMIT, () -> run(home, command).output(),
-          () -> run(home, command).output().replaceAll(" +", " ").contains(answer));
+    for (var expected : Expectation.in(file)) {
+      Await.until(expected.toString(), LIMIT, server::log, () -> {
+        var ran = run(home, expected.command());
+        var output = ran.output().replaceAll(" +", " ");
+        assertTrue(expected.isMetBy(ran.exit(), output, output), ran::toString);
+        return true;
+      });
     }
   }
 }

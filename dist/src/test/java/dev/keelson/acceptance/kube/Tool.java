@@ -1,6 +1,7 @@
 package dev.keelson.acceptance.kube;
 
 import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 
 /**
  * A kubectl.
@@ -32,6 +35,16 @@ record Tool(String label, Path path) {
       }
     }
     return List.of();
+  }
+
+  /** Skips the test on a machine without kubectl. */
+  static void assumeInstalled() throws IOException {
+    assumeFalse(installed().isEmpty(), "kubectl is not on the PATH");
+  }
+
+  /** What a test factory returns on a machine without kubectl: Maven does not report a factory that is skipped. */
+  static Stream<DynamicTest> skipped() {
+    return Stream.of(DynamicTest.dynamicTest("kubectl", Tool::assumeInstalled));
   }
 
   private static List<Tool> beside(Path plain) throws IOException {

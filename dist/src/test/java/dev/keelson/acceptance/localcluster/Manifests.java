@@ -1,9 +1,6 @@
 package dev.keelson.acceptance.localcluster;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
+import dev.keelson.acceptance.cluster.Expectation;
 import dev.keelson.acceptance.cluster.SideBySide;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,10 +9,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
- * What a pod may ask of its node. A manifest begins with commands ({@code # $}), each followed by what it has to do
- * sooner or later: succeed and print exactly a text ({@code # >}, with {@code \n} between lines), succeed and print a
- * phrase among others ({@code # ~}), or fail with a message ({@code # !}). All manifests are applied first, and a few
- * are checked at a time: many wait for something.
+ * What a pod may ask of its node. A manifest begins with commands, each with the {@link Expectation} that it has to
+ * meet sooner or later. All manifests are applied first, and a few are checked at a time: many wait for something.
  * {@code -Dcontainers=volumes} takes only the files with that in their name.
  */
 record Manifests(ThreeNodes nodes) {
@@ -36,20 +31,6 @@ record Manifests(ThreeNodes nodes) {
   }
 
   private void check(Path file) throws IOException {
-    var lines = Files.readAllLines(file).stream().filter(line -> line.matches("# [$>~!] .*")).toList();
-    assertFalse(lines.isEmpty(), () -> file + " expects nothing");
-    assertEquals(0, lines.size() % 2, () -> file + " has a command without an answer");
-    for (int i = 0; i < lines.size(); i += 2) {
-      assertTrue(lines.get(i).startsWith("# $ "), () -> file + " has an answer without a command");
-      var command = lines.get(i).substring(4);
-      var answer = lines.get(i + 1);
-      var text = answer.substring(4).replace("\\n", "\n");
-      switch (answer.charAt(2)) {
-        case '>' -> nodes.until(text, command);
-        case '~' -> nodes.untilContains(text, command);
-        case '!' -> nodes.untilFails(text, command);
-        default -> throw new AssertionError(file + " has a command without an answer: " + command);
-      }
-    }
+    Expectation.in(file).forEach(nodes::await);
   }
 }

@@ -1,9 +1,12 @@
 package dev.keelson.acceptance.localcluster;
 
 import static java.util.Objects.requireNonNull;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.acceptance.cluster.Await;
+import dev.keelson.acceptance.cluster.Expectation;
+import dev.keelson.acceptance.cluster.Expectation.Kind;
+import dev.keelson.acceptance.cluster.OutOfTime;
 import dev.keelson.acceptance.cluster.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,9 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** What {@code ./dev up} starts, in a run directory, on ports and in a network of its own. */
@@ -36,8 +38,12 @@ final class ThreeNodes implements AutoCloseable {
   private static final String QUICK_KUBECTL = "kubectl() { GOMAXPROCS=1 GOGC=1000 command kubectl \"$@\"; }\n";
 
   /** What nodes need and {@code ./dev up} cannot install, asked without its help. */
-  private static final String NODES_POSSIBLE =
-      "test $(id -u) = 0 && unshare --mount --uts --ipc --cgroup --net --pid --fork mount -t proc proc /proc";
+  private static final String OBSTACLE = """
+      fail() { echo "$1" >&2; exit 1; }
+      type -P kubectl || fail 'kubectl is not on the PATH'
+      test $(id -u) = 0 || fail 'nodes need root'
+      unshare --mount --uts --ipc --cgroup --net --pid --fork mount -t proc proc /proc || fail 'nodes need namespaces'
+      """;
 
   private final Path checkout = findCheckout();
   private final String run;
@@ -56,12 +62,11 @@ final class ThreeNodes implements AutoCloseable {
     this.environment = environment;
   }
 
-  /** Whatever registry an image names, its nodes reach this one and no other. Skips the test where none can run. */
+  /** Whatever registry an image names, its nodes reach this one and no other. */
   static ThreeNodes up(OutsideRegistry outside) {
     var nodes = new ThreeNodes("dist/target/nodes-" + ProcessHandle.current().pid(), Map.of(
         "KEELSON_NETWORK", freeNetwork(), "KEELSON_PORT_BASE", Integer.toString(Ports.row(PORTS)),
-        "KEELSON_REGISTRIES", outside.address()));
-    assumeTrue(nodes.run(NODES_POSSIBLE).exit() == 0, "containers need root and namespaces");
+        "KEELSON_REGISTRIES", outside.address(), "KEELSON_OCI_RUNTIME", "crun,runc,crun"));
     // A test run that is interrupted must not leave nodes behind, nor a mount that ./dev clean cannot remove.
     Runtime.getRuntime().addShutdownHook(new Thread(nodes::closeIfUp));
     try {
@@ -74,6 +79,12 @@ final class ThreeNodes implements AutoCloseable {
       nodes.close();
       throw failed;
     }
+  }
+
+  /** Why this machine cannot run nodes, if it cannot. */
+  static Optional<String> obstacle() {
+    var probe = runningIn("run").run(OBSTACLE);
+    return probe.exit() == 0 ? Optional.empty() : Optional.of(probe.err().strip());
   }
 
   /** The nodes that a developer has started in this run directory, with the variables of this process. */
@@ -117,7 +128,7 @@ final class ThreeNodes implements AutoCloseable {
       if (!process.waitFor(COMMAND_MAX.toSeconds(), TimeUnit.SECONDS)) {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
-        throw new AssertionError(command + " does not end:\n" + take(out) + take(err));
+        throw new OutOfTime(command + " does not end:\n" + take(out) + take(err));
       }
       return new Ran(take(out), take(err), process.exitValue());
     } catch (IOException failed) {
@@ -144,25 +155,24 @@ final class ThreeNodes implements AutoCloseable {
 
   /** Until the command succeeds and its standard output is this text, apart from white space around it. */
   void until(String text, String command) {
-    await(command, "prints " + text, ran -> ran.exit() == 0 && ran.out().strip().equals(text));
+    await(new Expectation(command, Kind.PRINTS, text));
   }
 
   /** Until the command succeeds and its standard output, a page or a table, contains this phrase. */
   void untilContains(String phrase, String command) {
-    await(command, "prints among others " + phrase, ran -> ran.exit() == 0 && ran.out().contains(phrase));
+    await(new Expectation(command, Kind.CONTAINS, phrase));
   }
 
   /** Until the command fails and its standard error contains this message. */
   void untilFails(String message, String command) {
-    await(command, "fails with " + message, ran -> ran.exit() != 0 && ran.err().contains(message));
+    await(new Expectation(command, Kind.FAILS, message));
   }
 
-  private void await(String command, String expectation, Predicate<Ran> isMet) {
-    var last = new AtomicReference<Ran>();
-    Await.until(command + " " + expectation, CHANGE_MAX, () -> last.get() + evidence(), () -> {
-      var ran = run(command);
-      last.set(ran);
-      return isMet.test(ran);
+  void await(Expectation expected) {
+    Await.until(expected.toString(), CHANGE_MAX, this::evidence, () -> {
+      var ran = run(expected.command());
+      assertTrue(expected.isMetBy(ran.exit(), ran.out(), ran.err()), ran::toString);
+      return true;
     });
   }
 
