@@ -2,6 +2,7 @@ package dev.keelson.acceptance.faults;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.acceptance.cluster.CommitSeed;
 import dev.keelson.acceptance.cluster.Program;
 import dev.keelson.acceptance.history.Load;
 import dev.keelson.acceptance.history.Pace;
@@ -17,12 +18,16 @@ import org.junit.jupiter.api.Test;
 /**
  * No promise of an etcd is broken while members are killed, frozen, cut off, and lose their disks under load.
  *
- * <p>{@code -Dseed=…} repeats the faults of a run (not the interleaving of its calls).
+ * <p>Each commit has its own seed. {@code -Dseed=…} repeats the faults of a run (not the interleaving of its calls).
  */
 final class FaultsIT {
   @Test
   void every_fault_once_breaks_no_promise() {
-    torment(Program.underTest(), Long.getLong("seed", 1), Pace.IN_STEP);
+    long seed = Long.getLong("seed", CommitSeed.get());
+    System.out.println("FaultsIT: replay with -Dseed=" + seed);
+    torment(Program.underTest(), seed, Pace.IN_STEP);
+    // Without machines the plan had only the faults of processes: that is no pass.
+    Machines.assumePossible();
   }
 
   /**

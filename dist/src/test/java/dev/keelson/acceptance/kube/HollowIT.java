@@ -1,6 +1,5 @@
 package dev.keelson.acceptance.kube;
 
-import static java.nio.file.Files.isExecutable;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -48,9 +47,8 @@ final class HollowIT {
 
   @TestFactory
   Stream<DynamicTest> what_people_type_shows_what_they_expect() throws IOException {
-    if (Stream.of(System.getenv("PATH").split(":", -1)).noneMatch(each -> isExecutable(Path.of(each, "kubectl")))) {
-      System.out.println("not run here: plays on hollow nodes, which need kubectl");
-      return Stream.empty();
+    if (Tool.installed().isEmpty()) {
+      return Tool.skipped();
     }
     open();
     var plays = plays();

@@ -2,6 +2,7 @@ package dev.keelson.acceptance.kube;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.keelson.acceptance.transcript.Entry;
 import dev.keelson.acceptance.transcript.Transcript;
@@ -51,7 +52,9 @@ final class KubectlIT {
   Stream<DynamicTest> every_kubectl_prints_what_it_should() throws IOException {
     var tools = Tool.installed();
     System.out.println("kubectl: " + tools.stream().map(Tool::label).toList());
-    Tool.missing(tools).forEach(version -> System.out.println("not run here: kubectl " + version));
+    if (tools.isEmpty()) {
+      return Tool.skipped();
+    }
     return Stream.concat(plays(REWRITE ? tools : Tool.newest(tools)),
         Stream.of(DynamicTest.dynamicTest("there are enough lines", KubectlIT::checkLength)));
   }
@@ -62,7 +65,9 @@ final class KubectlIT {
     var tools = Tool.installed();
     var others = new ArrayList<>(tools);
     others.removeAll(Tool.newest(tools));
-    return REWRITE ? Stream.empty() : plays(others);
+    var missing = Tool.missing(tools).stream().map(version ->
+        DynamicTest.dynamicTest(version, () -> abort("there is no kubectl." + version + " beside kubectl")));
+    return Stream.concat(missing, REWRITE || others.isEmpty() ? Stream.empty() : plays(others));
   }
 
   private Stream<DynamicTest> plays(List<Tool> players) throws IOException {

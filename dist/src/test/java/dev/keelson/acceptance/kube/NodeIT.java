@@ -94,10 +94,7 @@ final class NodeIT {
 
   @Test
   void kubectl_top_tells_what_the_agent_says() throws Exception {
-    if (Tool.installed().isEmpty()) {
-      System.out.println("not run here: kubectl top, which needs kubectl");
-      return;
-    }
+    Tool.assumeInstalled();
     try (var agent = new FakeAgent(home)) {
       furnish(new Curl(server), agent.port());
       assertEquals("n 250m 1024Mi", top("nodes").replaceAll(" (<unknown>|\\d+%)", ""));

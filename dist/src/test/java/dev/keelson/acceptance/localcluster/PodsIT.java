@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
@@ -18,6 +21,8 @@ import org.junit.jupiter.api.TestClassOrder;
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 final class PodsIT {
   private static final String RUNNING = System.getProperty("keelson.nodes", "");
+  private static final Optional<String> OBSTACLE = ThreeNodes.obstacle();
+  private static final boolean STARTS_NODES = RUNNING.isEmpty() && OBSTACLE.isEmpty();
 
   private static OutsideRegistry outside;
   private static ThreeNodes cluster;
@@ -25,13 +30,19 @@ final class PodsIT {
   @BeforeAll
   static void up() throws IOException, GeneralSecurityException {
     outside = new OutsideRegistry();
-    cluster = RUNNING.isEmpty() ? ThreeNodes.up(outside) : ThreeNodes.runningIn(RUNNING);
+    cluster = STARTS_NODES ? ThreeNodes.up(outside) : ThreeNodes.runningIn(RUNNING);
+  }
+
+  /** For each case, because Maven does not report the reason why a whole class is skipped. */
+  @BeforeEach
+  void assumeNodes() {
+    OBSTACLE.ifPresent(Assumptions::abort);
   }
 
   @AfterAll
   static void down() {
     outside.close();
-    if (cluster == null || !RUNNING.isEmpty()) {
+    if (cluster == null || !STARTS_NODES) {
       return;
     }
     cluster.close();

@@ -1,5 +1,7 @@
 package dev.keelson.acceptance.machine;
 
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
@@ -18,7 +21,7 @@ import java.util.stream.Collectors;
 public final class Machines implements AutoCloseable {
   private static final int NETWORKS = 256;
   private static final int DISK_MEGABYTES = 800;
-  private static final boolean POSSIBLE = tryOut();
+  private static final Optional<String> OBSTACLE = tryOut();
 
   private final Path home;
   private final LinuxNamespaces hub = LinuxNamespaces.open();
@@ -28,19 +31,22 @@ public final class Machines implements AutoCloseable {
     this.home = home;
   }
 
-  /** Whether this process may make them. */
+  /** Skips the test where this process cannot create them. */
+  public static void assumePossible() {
+    OBSTACLE.ifPresent(obstacle -> abort("faults of disks, networks and clocks cannot be simulated: " + obstacle));
+  }
+
   public static boolean arePossible() {
-    return POSSIBLE;
+    return OBSTACLE.isEmpty();
   }
 
   /**
    * Root in a container may have none of root's rights, a small system not all of the tools, and a kernel not all of
    * its modules. So this does once what tests do.
    */
-  private static boolean tryOut() {
+  private static Optional<String> tryOut() {
     if (!"root".equals(System.getProperty("user.name")) || !Files.exists(Path.of("/dev/loop-control"))) {
-      System.out.println("not run here: faults of disks, networks and clocks, which need root and loop devices");
-      return false;
+      return Optional.of("they need root and loop devices");
     }
     try {
       LinuxNamespaces.run(List.of("unshare", "--net", "--mount", "--propagation", "private", "sh", "-ec",
@@ -53,10 +59,9 @@ public final class Machines implements AutoCloseable {
         machines.heal();
         machines.machine(0).disk().forgetWhatWasNotForced();
       }
-      return true;
+      return Optional.empty();
     } catch (IllegalStateException | UncheckedIOException | AssertionError refused) {
-      System.out.println("not run here: faults of disks, networks and clocks: " + refused.getMessage());
-      return false;
+      return Optional.of(refused.toString());
     }
   }
 

@@ -25,9 +25,7 @@ final class MachinesIT {
 
   @Test
   void a_disk_without_power_keeps_what_was_forced_and_nothing_else() {
-    if (!Machines.arePossible()) {
-      return;
-    }
+    Machines.assumePossible();
     try (var machines = Machines.start(1)) {
       var machine = machines.machine(0);
       var space = machine.space();
@@ -49,9 +47,7 @@ final class MachinesIT {
 
   @Test
   void a_link_is_cut_in_one_direction() {
-    if (!Machines.arePossible()) {
-      return;
-    }
+    Machines.assumePossible();
     try (var machines = Machines.start(3)) {
       assertEquals(List.of(true, true, true), received(machines));
       machines.cut(List.of(new Link(0, 1)));
@@ -67,9 +63,7 @@ final class MachinesIT {
 
   @Test
   void a_member_that_runs_sees_its_clock_jump() {
-    if (!Machines.arePossible()) {
-      return;
-    }
+    Machines.assumePossible();
     try (var machines = Machines.start(1);
         var cluster = Cluster.prepare(Program.ours(), List.of(machines.machine(0).place()));
         var http = HttpClient.newHttpClient()) {

@@ -1,20 +1,20 @@
 package dev.keelson.acceptance.machine;
 
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /** A small file system of its own, for members that run on this machine and not on one of {@link Machines}. */
 public record MemoryDisk(Path directory) implements AutoCloseable {
-  /** Empty where this process may not mount. */
-  public static Optional<MemoryDisk> mount(Path directory, int megabytes) {
+  /** Skips the test where this process may not mount. */
+  public static MemoryDisk mount(Path directory, int megabytes) {
     try {
       LinuxNamespaces.run(
           List.of("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "keelson-test", directory.toString()));
-      return Optional.of(new MemoryDisk(directory));
+      return new MemoryDisk(directory);
     } catch (IllegalStateException refused) {
-      System.out.println("not run here: a file system of its own, which needs root: " + refused.getMessage());
-      return Optional.empty();
+      return abort("mounting a file system needs root: " + refused.getMessage());
     }
   }
 

@@ -11,9 +11,7 @@ import org.junit.jupiter.api.Test;
 final class PowerCutIT {
   @Test
   void a_key_that_was_written_survives_a_power_cut() throws IOException {
-    if (!Machines.arePossible()) {
-      return;
-    }
+    Machines.assumePossible();
     try (var machines = Machines.start(1)) {
       var disk = machines.machine(0).disk();
       var key = machines.machine(0).space().seenFromOutside(disk.directory()).resolve("ca.key");

@@ -37,14 +37,13 @@ final class FullDiskIT {
     }
   }
 
-  /** Needs root, for the small file system; without it the disk is left alone and the quota has to do. */
   @Test
   void a_full_disk_makes_the_member_read_only_with_an_alarm() {
     try (var cluster = Cluster.prepare(Program.ours(), 1)) {
-      MemoryDisk.mount(cluster.home(), 256).ifPresent(disk -> runOn(disk, cluster, () -> {
+      runOn(MemoryDisk.mount(cluster.home(), 256), cluster, () -> {
         fillUpAndCheck(cluster, "disk");
         keepHistoryFromFillingTheDisk(cluster);
-      }));
+      });
     }
   }
 
@@ -52,7 +51,7 @@ final class FullDiskIT {
   @Test
   void so_does_a_full_disk_of_the_log(@TempDir Path logs) {
     try (var cluster = Cluster.prepare(Program.ours(), 1, "--wal-dir=" + logs.resolve("m1"))) {
-      MemoryDisk.mount(logs, 150).ifPresent(disk -> runOn(disk, cluster, () -> fillUpAndCheck(cluster, "disk")));
+      runOn(MemoryDisk.mount(logs, 150), cluster, () -> fillUpAndCheck(cluster, "disk"));
     }
   }
 

@@ -63,10 +63,10 @@ final class LaggingMemberIT {
     }
   }
 
-  /** With the logs on another file system where there can be one: nothing can be linked or moved from there. */
+  /** With the logs on another file system: nothing can be linked or moved from there. */
   @Test
   void a_member_that_was_down_while_others_compacted_comes_back_with_the_same_content(@TempDir Path logs) {
-    try (var _ = MemoryDisk.mount(logs, 2_048).orElse(null);
+    try (var _ = MemoryDisk.mount(logs, 2_048);
         var cluster = Cluster.prepare(Program.underTest(), 3, "--snapshot-count=10")) {
       cluster.members().forEach(member -> member.changeFlags(List.of("--wal-dir=" + logs.resolve(member.name()))));
       cluster.members().forEach(Member::start);
