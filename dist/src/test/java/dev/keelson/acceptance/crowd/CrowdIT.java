@@ -10,7 +10,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What docs/operations.md says about limits, under a load for each. Prints the figures. */
-@Tag("soak")
 final class CrowdIT {
   /** What a member may have whatever comes: Java's heap and network memory, RocksDB's caches, code. */
   private static final long RESIDENT_BYTES_MAX = 560L << 20;
@@ -35,6 +34,7 @@ final class CrowdIT {
     serve(Program.underTest(), crowd);
   }
 
+  @Tag("soak")
   @ParameterizedTest
   @MethodSource("many")
   void others_are_served_beside_a_large_crowd(Crowd crowd) throws Exception {

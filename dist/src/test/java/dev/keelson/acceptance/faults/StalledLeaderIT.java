@@ -12,20 +12,16 @@ import dev.keelson.acceptance.machine.Machines;
 import dev.keelson.acceptance.wire.Wire;
 import dev.keelson.api.proto.etcd.PutRequest;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A disk may hang for as long as it likes, also the leader's. Needs root, for disks of their own. */
-@Tag("soak")
 final class StalledLeaderIT {
   private static final Duration STALL = Duration.ofSeconds(60);
   private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
 
   @Test
   void others_go_on_when_the_leaders_disk_does_not_answer() {
-    if (!Machines.arePossible()) {
-      return;
-    }
+    Machines.assumePossible();
     try (var machines = Machines.start(3); var cluster = Cluster.prepare(
         Program.underTest(), machines.all().stream().map(Machine::place).toList())) {
       cluster.members().forEach(Member::start);

@@ -14,7 +14,6 @@ import java.util.Map;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,7 +86,6 @@ final class AbuseIT {
     }
   }
 
-  @Tag("soak")
   @Test
   void lists_that_nobody_reads_disturb_nobody() throws Exception {
     for (int i = 0; i < 20; i++) {
@@ -103,7 +101,6 @@ final class AbuseIT {
     }
   }
 
-  @Tag("soak")
   @Test
   void watchers_who_never_read_disturb_nobody() throws Exception {
     var crowd = crowd("GET " + MAPS + "?watch=true HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer master\r\n\r\n");

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pods and their data when a pod, an agent, its runtime or a whole node is killed. */
@@ -95,7 +94,6 @@ abstract class CrashCases {
   }
 
   /** Slow: a node counts as lost after it has been silent for fifty seconds. */
-  @Tag("soak")
   @Test
   void pods_move_off_a_node_that_stays_away() {
     nodes.succeeds("""
@@ -123,7 +121,6 @@ abstract class CrashCases {
   }
 
   /** Slow, because the node is emptied first, and started anew afterwards. */
-  @Tag("soak")
   @Test
   void an_agent_uses_a_runtime_that_somebody_else_runs() {
     nodes.succeeds("""

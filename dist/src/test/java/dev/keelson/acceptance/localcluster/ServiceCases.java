@@ -3,7 +3,6 @@ package dev.keelson.acceptance.localcluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Services, load balancers and network policies, as their clients see them. */
@@ -76,7 +75,6 @@ abstract class ServiceCases {
   }
 
   /** It runs from its source, which no other build looks at. */
-  @Tag("soak")
   @Test
   void the_benchmark_of_services_says_what_it_measures() {
     var table = nodes.succeeds("KEELSON_JAVA_HOME=" + System.getProperty("java.home")

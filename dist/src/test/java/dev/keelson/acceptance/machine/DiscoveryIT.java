@@ -10,12 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members, etcdctl and the gateway find each other by a domain's SRV records, as the real ones do. */
-@Tag("soak")
 final class DiscoveryIT {
   private static final Path RESOURCES = Path.of("src", "test", "resources").toAbsolutePath();
   private static final int MINUTES_MAX = 8;
@@ -63,6 +61,7 @@ final class DiscoveryIT {
   }
 
   private String play(String script, Path etcd, Path etcdctl, String variable) throws Exception {
+    Machines.assumePossible();
     var work = Files.createTempDirectory(home, "network-");
     Files.write(work.resolve("records"), RECORDS);
     Files.writeString(work.resolve("resolv.conf"), "nameserver 127.0.0.1\n");

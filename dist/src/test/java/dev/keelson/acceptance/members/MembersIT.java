@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One member becomes three and one again, with the data on all of them. */
@@ -104,7 +103,6 @@ final class MembersIT {
   }
 
   /** As in etcd 3.6: the new majority is there without the one that is down. 3.4 wants all members to be up. */
-  @Tag("soak")
   @Test
   void one_of_four_is_down_while_a_fifth_is_added() {
     try (var cluster = Cluster.start(Program.ours(), 4)) {

@@ -2,6 +2,7 @@ package dev.keelson.acceptance.operations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import dev.keelson.acceptance.cluster.Await;
@@ -33,9 +34,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * How long it takes with much data, and how much memory. Prints both for each step; fails when memory grows with the
- * data. {@code -Dkeelson.state.megabytes} says how much there is to be.
+ * data. {@code -Dkeelson.state.megabytes} says how much there is with {@code --soak}.
  */
-@Tag("soak")
 final class LargeStateIT {
   private static final int VALUE_BYTES = 64 << 10;
   private static final int WRITERS = 16;
@@ -65,11 +65,20 @@ final class LargeStateIT {
 
   @Test
   void memory_does_not_grow_with_the_data() throws Exception {
-    long bytes = Long.getLong("keelson.state.megabytes", 5_000) << 20;
+    fillAndOperate(600L << 20);
+  }
+
+  @Tag("soak")
+  @Test
+  void memory_does_not_grow_with_gigabytes_of_data() throws Exception {
+    fillAndOperate(Long.getLong("keelson.state.megabytes", 5_000) << 20);
+  }
+
+  private static void fillAndOperate(long bytes) throws Exception {
     try (var cluster = Cluster.start(
         Program.underTest().asInstalled(), 1, "--quota-backend-bytes=" + (bytes * 3 + (1L << 30)))) {
       long free = Files.getFileStore(cluster.home()).getUsableSpace();
-      assertTrue(free - COPIES * bytes > FREE_BYTES_MIN, () -> "too little room on the disk: " + (free >> 30) + " GB");
+      assumeTrue(free - COPIES * bytes > FREE_BYTES_MIN, () -> "too little room on the disk: " + (free >> 30) + " GB");
       var member = cluster.member(0);
       int keys = (int) (bytes / VALUE_BYTES);
       measure("to write " + (bytes >> 20) + " MB", member, () -> write(member, keys, 0));

@@ -50,7 +50,17 @@ final class LongCommandsIT {
     check("datascale", "PASS: Approximate system memory used");
   }
 
-  /** It writes for a minute. */
+  /** It writes for a minute. Whether it passes depends on what else the machine does. */
+  @Test
+  void a_check_of_its_speed_gives_a_verdict() {
+    try (var cluster = Cluster.start(Program.underTest(), 1)) {
+      var check = etcdctl(cluster, "check", "perf", "--load=s");
+      int exit = check.awaitExit(LIMIT);
+      assertTrue(check.log().contains("Throughput"), check::tail);
+      assertEquals(exit == 0 ? "PASS" : "FAIL", check.log().strip().lines().toList().getLast(), check::tail);
+    }
+  }
+
   @Tag("soak")
   @Test
   void a_check_of_its_speed_passes() {

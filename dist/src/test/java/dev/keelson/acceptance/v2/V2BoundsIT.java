@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How much many watchers take, and how late many keys end. Prints the figures. */
-@Tag("soak")
 final class V2BoundsIT {
   private static final int WATCHERS = 5_000;
   private static final long WATCHERS_BYTES_MAX = 100_000_000;
@@ -62,6 +61,8 @@ final class V2BoundsIT {
     }
   }
 
+  /** A larger run of {@code V2TtlIT}. */
+  @Tag("soak")
   @Test
   void a_hundred_thousand_keys_end_no_more_than_a_second_late() {
     try (var cluster = Cluster.start(Program.underTest().asInstalled(), 1, "--enable-v2")) {
