@@ -130,6 +130,11 @@ public final class BlockingWebSocket implements AutoCloseable {
     send(BINARY, bytes, offset, length);
   }
 
+  /** Sends a pong that no ping asked for, as a sign of life (RFC 6455, 5.5.3). */
+  public void pong() throws IOException {
+    send(PONG, new byte[0], 0, 0);
+  }
+
   private void send(int kind, byte[] bytes, int offset, int length) throws IOException {
     var frame = new ByteArrayOutputStream(HEAD_BYTES_MAX + length);
     append(frame, kind, bytes, offset, length);

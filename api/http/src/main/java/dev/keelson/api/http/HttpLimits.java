@@ -26,6 +26,9 @@ public final class HttpLimits {
   public static final Duration LINGERING_MAX = Duration.ofSeconds(5);
   /** More than any accepted body, so that a client that sends slightly too much gets the error. */
   public static final int LINGERING_BYTES_MAX = 16 << 20;
+  /** How long the client of a closed tunnel has to read the megabytes that the kernels still hold for it. */
+  public static final Duration TUNNEL_LINGERING_MAX = Duration.ofHours(1);
+
   /** Two loops fill their own 1 MiB chunks; larger ones would only round up the memory of a small member. */
   public static final int ARENA_PAGE_BYTES = 8 << 10;
 

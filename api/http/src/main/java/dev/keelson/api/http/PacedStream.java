@@ -34,6 +34,11 @@ public final class PacedStream {
     stream.end();
   }
 
+  /** Breaks the answer off, so that the client sees that it is incomplete. */
+  public void breakOff() {
+    stream.breakOff();
+  }
+
   /** Breaks the answer off when its client has read nothing since this was last called. Any thread. */
   public void hurry() {
     long now = sent.get();

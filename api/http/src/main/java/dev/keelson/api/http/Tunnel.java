@@ -14,7 +14,10 @@ public interface Tunnel extends AutoCloseable {
   /** To the client; a write returns when the socket has taken it, and fails when the client has left. */
   OutputStream output();
 
-  /** Closes the connection. */
+  /**
+   * Ends both directions without waiting. The client still receives everything that was written, however slowly it
+   * reads and whatever it sends meanwhile.
+   */
   @Override
   void close();
 }

@@ -6,6 +6,8 @@ import dev.keelson.api.grpc.CallMetrics;
 import dev.keelson.api.grpc.GrpcTestServer;
 import dev.keelson.api.http.server.HttpServerLimits;
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -27,6 +29,25 @@ class TunnelTest {
       try (var tunnel = tunnels.take()) {
         assertEquals(-1, tunnel.input().read());
       }
+    }
+  }
+
+  @Test
+  void a_client_that_still_sends_receives_everything_that_was_written_before_the_close() throws Exception {
+    var output = new byte[64 << 10];
+    try (var server = start(call -> tunnels.add(call.upgrade(List.of()))); var client = new Socket()) {
+      client.setReceiveBufferSize(1 << 10); // so most of the output stays in the server's kernel
+      client.connect(server.address());
+      client.getOutputStream().write("GET / HTTP/1.1\r\nHost: h\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+      try (var tunnel = tunnels.take()) {
+        tunnel.output().write(output);
+      }
+      long zeros = 0;
+      for (int next = client.getInputStream().read(); next >= 0; next = client.getInputStream().read()) {
+        zeros += next == 0 ? 1 : 0;
+        client.getOutputStream().write(1);
+      }
+      assertEquals(output.length, zeros);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.keelson.api.http.h1;
 
+import dev.keelson.api.http.HttpLimits;
 import dev.keelson.api.http.Tunnel;
 import dev.keelson.api.http.connection.BrokenConnection;
 import dev.keelson.api.http.connection.Drain;
@@ -13,6 +14,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * An HTTP/1.1 connection after 101 Switching Protocols. It reads from the socket only on demand, so {@code arrived}
@@ -23,6 +26,7 @@ final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
 
   private final Channel channel;
   private final BlockingQueue<byte[]> arrived = new LinkedBlockingQueue<>();
+  private final AtomicBoolean closed = new AtomicBoolean();
 
   Http1Tunnel(Channel channel) {
     this.channel = channel;
@@ -32,7 +36,7 @@ final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
   public void channelRead(ChannelHandlerContext context, Object message) {
     var piece = (ByteBuf) message;
     try {
-      if (piece.isReadable()) {
+      if (piece.isReadable() && !closed.get()) {
         var bytes = new byte[piece.readableBytes()];
         piece.readBytes(bytes);
         arrived.add(bytes);
@@ -56,7 +60,7 @@ final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
     if (event instanceof Drain) {
-      close();
+      var _ = channel.close();
     }
     super.userEventTriggered(context, event);
   }
@@ -76,9 +80,25 @@ final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
     return new Output();
   }
 
+  /** A closed socket answers any further byte, such as a ping, with a reset, and discards what it has not sent. */
   @Override
   public void close() {
-    var _ = channel.close();
+    if (closed.getAndSet(true)) {
+      return;
+    }
+    left();
+    try {
+      channel.eventLoop().execute(this::linger);
+    } catch (RejectedExecutionException _) {
+      // The loop has stopped, and with it the connection.
+    }
+  }
+
+  private void linger() {
+    var context = channel.pipeline().context(this);
+    if (context != null && channel.isActive()) {
+      LingeringClose.closeAfterClient(context, HttpLimits.TUNNEL_LINGERING_MAX);
+    }
   }
 
   /** Owned by its reader. */
@@ -132,6 +152,9 @@ final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
 
     @Override
     public void write(byte[] from, int offset, int length) throws IOException {
+      if (closed.get()) {
+        throw new IOException("the connection is closed");
+      }
       var sent = channel.writeAndFlush(Unpooled.copiedBuffer(from, offset, length));
       try {
         sent.await();

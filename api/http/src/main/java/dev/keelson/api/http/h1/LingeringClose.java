@@ -8,6 +8,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,11 +27,16 @@ final class LingeringClose extends ChannelInboundHandlerAdapter {
     }
     context.pipeline().remove(ArrivalTimer.class);
     context.pipeline().addBefore(context.name(), null, new LingeringClose());
+    closeAfterClient(context, HttpLimits.LINGERING_MAX);
+  }
+
+  /** Ends the output, and closes when the client does or the time is over. The caller discards what arrives. */
+  static void closeAfterClient(ChannelHandlerContext context, Duration limit) {
     context.channel().config().setAutoRead(true);
     context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> endOutput(context));
     var end = context.executor().schedule(() -> {
       var _ = context.close();
-    }, HttpLimits.LINGERING_MAX.toMillis(), TimeUnit.MILLISECONDS);
+    }, limit.toMillis(), TimeUnit.MILLISECONDS);
     context.channel().closeFuture().addListener(_ -> end.cancel(false));
   }
 
