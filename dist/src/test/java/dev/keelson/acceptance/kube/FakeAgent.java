@@ -93,6 +93,8 @@ final class FakeAgent implements AutoCloseable {
       var out = connection.getOutputStream();
       if (head.getFirst().contains("/containerLogs/") && head.getFirst().contains("previous")) {
         send(out, "HTTP/1.1 400 Bad Request\r\nContent-Length: 9\r\n\r\nno former");
+      } else if (head.getFirst().contains("/containerLogs/") && head.getFirst().contains("timestamps")) {
+        send(out, "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n4\r\none\n\r\n"); // cut: no last chunk
       } else if (head.stream().anyMatch(line -> line.startsWith("Upgrade:"))) {
         send(out, String.join("\r\n", "HTTP/1.1 101 Switching Protocols", "Connection: Upgrade", "Upgrade: SPDY/3.1",
             "X-Stream-Protocol-Version: v4.channel.k8s.io", "", ""));

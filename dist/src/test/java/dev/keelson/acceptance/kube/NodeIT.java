@@ -75,6 +75,19 @@ final class NodeIT {
     }
   }
 
+  @Test
+  void a_log_that_the_agent_cuts_off_is_an_error_for_the_client() throws Exception {
+    try (var agent = new FakeAgent(home)) {
+      var curl = new Curl(server);
+      furnish(curl, agent.port());
+      for (var version : List.of("--http1.1", "--http2")) {
+        var printed = curl.as("master", "GET", POD + "/log?container=c&timestamps=true", "", version,
+            "-w", "\nexit code %{exitcode}.");
+        assertTrue(printed.matches("(?s).*exit code [1-9]\\d*\\..*"), printed);
+      }
+    }
+  }
+
   private String logByWebSocket() throws Exception {
     try (var socket = TlsClient.connect(server)) {
       TlsClient.send(socket, "GET " + POD + "/log?container=c HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer master\r\n"

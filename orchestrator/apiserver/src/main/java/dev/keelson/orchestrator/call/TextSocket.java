@@ -62,6 +62,11 @@ public final class TextSocket {
     }
   }
 
+  /** Closes the connection with an error code, so that the client sees that the answer is incomplete. */
+  public void breakOff() {
+    socket.close(BlockingWebSocket.INTERNAL_ERROR);
+  }
+
   /** Sends a close frame and closes the connection. */
   public void close() {
     socket.close(BlockingWebSocket.NORMAL);

@@ -105,10 +105,10 @@ public final class Relay {
       for (int read = body.read(piece); read >= 0; read = body.read(piece)) {
         socket.writeBytes(Arrays.copyOf(piece, read));
       }
-    } catch (IOException over) {
-      // One side has ended, which closes the client's connection.
+      socket.close();
+    } catch (IOException cut) {
+      socket.breakOff();
     }
-    socket.close();
   }
 
   /** Any call, with its body; what the backend says is the answer. */
@@ -273,17 +273,20 @@ public final class Relay {
         call.begin(head.status(), type.isEmpty() ? usualType : type, responseHeaders(head, links)));
     stream.onDisconnect(backend::close);
     try {
-      var body = backend.body(head);
+      // These announce the length of a body that they do not have (RFC 9112, 6.3).
+      boolean bodiless = call.http().method().equals("HEAD") || head.status() == 204 || head.status() == 304;
+      var body = bodiless ? InputStream.nullInputStream() : backend.body(head);
       var piece = new byte[PIECE_BYTES];
       for (int read = body.read(piece); read >= 0; read = body.read(piece)) {
         stream.write(Arrays.copyOf(piece, read));
       }
-    } catch (IOException over) {
-      // The response has started, so it can only be ended.
+      stream.end();
+    } catch (IOException cut) {
+      stream.breakOff(); // A regular end would pass the part off as the whole.
     } catch (InterruptedException ending) {
+      stream.breakOff();
       Thread.currentThread().interrupt();
     }
-    stream.end();
   }
 
   /** What an agent says about a log that it cannot give, in its own words. */
