@@ -45,9 +45,11 @@ final class LogPage {
     var answer = new Answer(call);
     try {
       log.read(answer, () -> !options.previous() && isRunning(containerReference));
-    } finally {
-      answer.stream.end();
+    } catch (IOException | InterruptedException | RuntimeException cut) {
+      answer.stream.breakOff(); // A regular end would pass the part off as the whole.
+      throw cut;
     }
+    answer.stream.end();
   }
 
   private boolean isRunning(ContainerReference then) {

@@ -21,6 +21,12 @@ final class Channels {
   /** The second byte of such a message says which channel ends. */
   private static final int CLOSE = 255;
 
+  /**
+   * Kubectl gives up after a minute without a pong. For a slow reader the answers to its pings wait behind megabytes
+   * of output, so there is a pong after each stretch of this length.
+   */
+  private static final int BYTES_PER_PONG = 64 << 10;
+
   private final BlockingWebSocket socket;
   private final RuntimeConnection line;
   private final SpdyStreams streams;
@@ -49,6 +55,7 @@ final class Channels {
   void run() throws InterruptedException {
     var copyInput = Thread.ofVirtual().name("passage").start(this::copyInput);
     socket.close(copyOutput() ? BlockingWebSocket.NORMAL : BlockingWebSocket.INTERNAL_ERROR);
+    line.close(); // The other thread may be waiting to write to it.
     copyInput.join();
     streams.close();
   }
@@ -56,18 +63,37 @@ final class Channels {
   /** Whether the runtime has said how the process ended: without that, clients would take silence for success. */
   private boolean copyOutput() {
     boolean errorReported = false;
+    int sincePong = 0;
     try {
       for (var data = streams.next(); data.isPresent(); data = streams.next()) {
         var channel = channelByStream.get(data.get().stream);
         if (channel != null) {
           errorReported |= channel == ERROR;
           socket.write(message(channel, data.get().bytes), 0, data.get().bytes.length + 1);
+          sincePong += data.get().bytes.length;
+        }
+        if (sincePong >= BYTES_PER_PONG) {
+          sincePong = 0;
+          socket.pong();
         }
       }
     } catch (IOException over) {
       // The caller ends what is left.
     }
+    if (!errorReported) {
+      reportLoss();
+    }
     return errorReported;
+  }
+
+  /** Some clients ignore the code of the close frame. */
+  private void reportLoss() {
+    var status = message(ERROR, ExitStatus.lost());
+    try {
+      socket.write(status, 0, status.length);
+    } catch (IOException gone) {
+      // It was the client that left.
+    }
   }
 
   private static byte[] message(int channel, byte[] bytes) {

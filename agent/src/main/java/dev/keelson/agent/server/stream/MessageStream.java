@@ -21,6 +21,7 @@ final class MessageStream {
       // One side has ended; below, the other does.
     }
     socket.close(BlockingWebSocket.NORMAL);
+    line.close(); // The other thread may be waiting to write to it.
     copyInput.join();
   }
 

@@ -2,6 +2,7 @@ package dev.keelson.agent.server.stream;
 
 import dev.keelson.api.http.Tunnel;
 import java.io.IOException;
+import java.util.function.ObjIntConsumer;
 
 /** Copies bytes in both directions until the runtime has finished or the client has disconnected. */
 final class Pipe {
@@ -9,21 +10,34 @@ final class Pipe {
 
   private Pipe() {}
 
+  /** Copies the runtime's output to the client, until either has ended. */
+  interface Output {
+    void copy() throws IOException;
+  }
+
   static void run(Tunnel client, RuntimeConnection runtime) throws InterruptedException {
-    try (client) {
-      var copyInput = Thread.ofVirtual().name("passage").start(() -> copyInput(client, runtime));
-      copyOutput(client, runtime);
-      client.close();
-      copyInput.join();
+    run(client, runtime, (_, _) -> { }, () -> runtime.input().transferTo(client.output()));
+  }
+
+  /** @param observer gets each piece of the client and its length before the runtime does */
+  static void run(Tunnel client, RuntimeConnection runtime, ObjIntConsumer<byte[]> observer, Output output)
+      throws InterruptedException {
+    var copyInput = Thread.ofVirtual().name("passage").start(() -> copyInput(client, runtime, observer));
+    try (client; runtime) {
+      output.copy();
+    } catch (IOException over) {
+      // One side has ended, and now the other has too.
     }
+    copyInput.join();
   }
 
   /** A runtime that takes no more may still have something to say, such as an exit code: the client waits for it. */
-  private static void copyInput(Tunnel client, RuntimeConnection runtime) {
+  private static void copyInput(Tunnel client, RuntimeConnection runtime, ObjIntConsumer<byte[]> observer) {
     var piece = new byte[PIECE_BYTES];
     var input = client.input();
     try {
       for (int read = input.read(piece); read >= 0; read = input.read(piece)) {
+        observer.accept(piece, read);
         if (!takes(runtime, piece, read)) {
           return;
         }
@@ -40,17 +54,6 @@ final class Pipe {
       return true;
     } catch (IOException ended) {
       return false;
-    }
-  }
-
-  private static void copyOutput(Tunnel client, RuntimeConnection runtime) {
-    var piece = new byte[PIECE_BYTES];
-    try {
-      for (int read = runtime.input().read(piece); read >= 0; read = runtime.input().read(piece)) {
-        client.output().write(piece, 0, read);
-      }
-    } catch (IOException over) {
-      // One side has ended; the caller ends the other.
     }
   }
 }

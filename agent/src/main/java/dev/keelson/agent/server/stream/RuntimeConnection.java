@@ -46,7 +46,7 @@ final class RuntimeConnection implements AutoCloseable {
     this.place = place;
     this.socket = socket;
     this.in = new BufferedInputStream(socket.getInputStream());
-    this.out = socket.getOutputStream();
+    this.out = new RuntimeInput(socket);
   }
 
   static RuntimeConnection open(URI place) throws IOException {

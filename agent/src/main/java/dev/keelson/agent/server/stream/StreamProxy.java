@@ -17,6 +17,8 @@ public final class StreamProxy {
   /** WebSockets whose channels can be closed one by one, so that standard input ends; no runtime knows them. */
   private static final String CHANNELS = "v5.channel.k8s.io";
 
+  /** The first protocol in which every process ends with a status, also a successful one. */
+  private static final String WITH_STATUS = "v4.channel.k8s.io";
   /** SPDY inside of a WebSocket, for proxies that let nothing else pass. */
   private static final String TUNNELLED = "SPDY/3.1+portforward.k8s.io";
 
@@ -41,9 +43,9 @@ public final class StreamProxy {
   /** To a process: exec, attach. */
   public static void toProcess(HttpCall call, URI place, Ends ends) throws IOException, InterruptedException {
     if (offers(call, CHANNELS)) {
-      translate(call, place, CHANNELS, "v4.channel.k8s.io", (socket, line) -> new Channels(socket, line, ends).run());
+      translate(call, place, CHANNELS, WITH_STATUS, (socket, line) -> new Channels(socket, line, ends).run());
     } else {
-      pass(call, place);
+      pass(call, place, true);
     }
   }
 
@@ -52,7 +54,7 @@ public final class StreamProxy {
     if (offers(call, TUNNELLED)) {
       translate(call, place, TUNNELLED, "portforward.k8s.io", MessageStream::run);
     } else {
-      pass(call, place);
+      pass(call, place, false);
     }
   }
 
@@ -61,16 +63,18 @@ public final class StreamProxy {
         .flatMap(header -> Arrays.stream(header.split(",", -1))).anyMatch(one -> one.strip().equals(protocol));
   }
 
-  private static void pass(HttpCall call, URI place) throws IOException, InterruptedException {
+  private static void pass(HttpCall call, URI place, boolean toProcess) throws IOException, InterruptedException {
     var headers = new ArrayList<Header>();
     headers.add(new Header("Connection", "Upgrade"));
     PASSED_ON.forEach(name -> call.headers(name).forEach(value -> headers.add(new Header(name, value))));
     try (var line = RuntimeConnection.open(place)) {
       var head = line.ask(call.method(), headers);
-      if (head.isUpgrade()) {
-        Pipe.run(call.upgrade(head.headers()), line);
-      } else {
+      if (!head.isUpgrade()) {
         refuse(call, line, head);
+      } else if (toProcess && head.first("x-stream-protocol-version").equals(WITH_STATUS)) {
+        SpdyProcess.run(call.upgrade(head.headers()), line);
+      } else {
+        Pipe.run(call.upgrade(head.headers()), line);
       }
     }
   }

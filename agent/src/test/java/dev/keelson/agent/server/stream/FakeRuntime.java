@@ -12,6 +12,7 @@ import io.netty.handler.codec.spdy.SpdyFrameCodec;
 import io.netty.handler.codec.spdy.SpdySynStreamFrame;
 import io.netty.handler.codec.spdy.SpdyVersion;
 import io.netty.util.ReferenceCountUtil;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,6 +20,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -27,7 +29,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /**
  * A runtime's streaming server on loopback, for one connection after the other. Its process, {@code /exec}, says in
- * capitals what it hears, and ends with its standard input; {@code /echo} sends bytes back; {@code /no} refuses.
+ * capitals what it hears, and ends with its standard input; {@code /echo} sends bytes back; {@code /no} refuses;
+ * {@code /cut} ends without a status.
  */
 final class FakeRuntime implements AutoCloseable {
   static final String ENDED = "{\"status\":\"Failure\",\"reason\":\"NonZeroExitCode\"}";
@@ -73,13 +76,26 @@ final class FakeRuntime implements AutoCloseable {
           .getBytes(US_ASCII));
       return;
     }
-    out.write("HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\n\r\n"
+    var protocol = head.indexOf(" /cut ") > 0 ? "X-Stream-Protocol-Version: v4.channel.k8s.io\r\n" : "";
+    out.write(("HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\n" + protocol + "\r\n")
         .getBytes(US_ASCII));
     if (head.indexOf(" /echo ") > 0) {
       in.transferTo(out);
+    } else if (head.indexOf(" /cut ") > 0) {
+      cut(in, out);
     } else {
       run(in, out);
     }
+  }
+
+  /** Accepts three streams, and ends in the middle of a frame of the first. */
+  private static void cut(InputStream in, OutputStream out) throws IOException {
+    var frames = new DataInputStream(in);
+    for (int i = 0; i < 3; i++) {
+      frames.skipNBytes(frames.readLong() & 0xff_ffff);
+      out.write(ByteBuffer.allocate(12).putInt(0x8003_0002).putInt(4).putInt(2 * i + 1).array());
+    }
+    out.write(ByteBuffer.allocate(10).putInt(1).putInt(100).array());
   }
 
   /** Netty's codec is the judge of what was sent. */

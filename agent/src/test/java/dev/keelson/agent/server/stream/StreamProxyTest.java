@@ -28,6 +28,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
@@ -229,5 +230,34 @@ final class StreamProxyTest {
     var answer = client.send(request, HttpResponse.BodyHandlers.ofString());
     assertEquals(400, answer.statusCode());
     assertEquals("Upgrade request required", answer.body());
+  }
+
+  @Test
+  void a_websocket_that_the_runtime_cuts_ends_with_a_failure() throws Exception {
+    var messages = new Messages();
+    connect("/cut", "v5.channel.k8s.io", messages);
+    assertEquals("\3" + new String(ExitStatus.lost(), UTF_8), messages.arrived.take());
+    assertEquals("closed 1011", messages.arrived.take());
+  }
+
+  @Test
+  void the_error_stream_of_spdy_is_never_empty_and_ends_with_a_failure_when_the_runtime_cuts_it() throws Exception {
+    try (var socket = connect()) {
+      send(socket, head("POST /cut HTTP/1.1", "Host: h", "Connection: Upgrade", "Upgrade: SPDY/3.1"));
+      var head = new StringBuilder();
+      while (head.indexOf("\r\n\r\n") < 0) {
+        head.append(receive(socket, 1));
+      }
+      var streams = new SpdyStreams(socket.getInputStream(), socket.getOutputStream());
+      streams.begin("stdout");
+      int error = streams.begin("error");
+      streams.begin("stderr");
+
+      var received = new ArrayList<String>();
+      for (var data = streams.next(); data.isPresent(); data = streams.next()) {
+        received.add(data.get().stream + ":" + new String(data.get().bytes, UTF_8));
+      }
+      assertEquals(List.of(error + ": ", error + ":" + new String(ExitStatus.lost(), UTF_8)), received);
+    }
   }
 }

@@ -1,0 +1,53 @@
+package dev.keelson.agent.server.stream;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.spdy.SpdyFrameCodec;
+import io.netty.handler.codec.spdy.SpdySynStreamFrame;
+import io.netty.handler.codec.spdy.SpdyVersion;
+import io.netty.util.ReferenceCountUtil;
+
+/** Finds out which of a SPDY client's streams is the error stream. One thread feeds it; any thread may ask. */
+final class ErrorStreamFinder implements AutoCloseable {
+  /** Clients open their streams first, with a few hundred bytes. */
+  private static final int SEARCHED_BYTES_MAX = 64 << 10;
+
+  private final EmbeddedChannel decoder = new EmbeddedChannel(new SpdyFrameCodec(SpdyVersion.SPDY_3_1));
+  private int searched;
+  private volatile int stream;
+
+  /** Whether this is the error stream, as far as is known. */
+  boolean isErrorStream(int id) {
+    return id != 0 && id == stream;
+  }
+
+  /** Its id; 0 while it is unknown. */
+  int stream() {
+    return stream;
+  }
+
+  /** Takes the next bytes of the client. */
+  void read(byte[] piece, int length) {
+    if (stream != 0 || searched >= SEARCHED_BYTES_MAX) {
+      return;
+    }
+    searched += length;
+    try {
+      decoder.writeInbound(Unpooled.copiedBuffer(piece, 0, length));
+    } catch (Exception malformed) { // Netty throws its checked SpdyProtocolException undeclared.
+      searched = SEARCHED_BYTES_MAX; // The runtime gets the same bytes, and refuses them.
+    }
+    for (var frame = decoder.readInbound(); frame != null; frame = decoder.readInbound()) {
+      if (frame instanceof SpdySynStreamFrame opened && "error".equals(opened.headers().getAsString("streamtype"))) {
+        stream = opened.streamId();
+      }
+      ReferenceCountUtil.release(frame);
+    }
+  }
+
+  @Override
+  public void close() {
+    var _ = decoder.pipeline().close();
+    decoder.releaseInbound();
+  }
+}
