@@ -78,6 +78,7 @@ public final class SandboxConfig {
     var security = LinuxSandboxSecurityContext.newBuilder()
         .setNamespaceOptions(Namespaces.of(spec))
         .setPrivileged(isPrivileged(spec));
+    SecurityContext.seLinux(spec.path("securityContext").path("seLinuxOptions")).ifPresent(security::setSelinuxOptions);
     var linux = LinuxPodSandboxConfig.newBuilder().setCgroupParent(cgroupParent).setSecurityContext(security);
     spec.path("securityContext").path("sysctls").forEach(
         each -> linux.putSysctls(each.path("name").asText(), each.path("value").asText()));

@@ -8,10 +8,12 @@ import dev.keelson.agent.cri.proto.Int64Value;
 import dev.keelson.agent.cri.proto.LinuxContainerSecurityContext;
 import dev.keelson.agent.cri.proto.NamespaceOption;
 import dev.keelson.agent.cri.proto.ProfileType;
+import dev.keelson.agent.cri.proto.SELinuxOption;
 import dev.keelson.agent.cri.proto.SecurityProfile;
 import dev.keelson.agent.environment.ConfigFailure;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Computes the CRI security options of a container from its own security context and its pod's; the container's values
@@ -66,6 +68,7 @@ public final class SecurityContext {
     if (!privileged && either("appArmorProfile").has("type")) {
       security.setApparmor(appArmor(either("appArmorProfile")));
     }
+    seLinux(either("seLinuxOptions")).ifPresent(security::setSelinuxOptions);
     if (!own.path("procMount").asText("").equals("Unmasked") && !privileged) {
       security.addAllMaskedPaths(MASKED).addAllReadonlyPaths(READ_ONLY);
     }
@@ -136,6 +139,13 @@ public final class SecurityContext {
           .setLocalhostRef(profile.path("localhostProfile").asText()).build();
       default -> built.setProfileType(ProfileType.Unconfined).build();
     };
+  }
+
+  /** Empty if the runtime is to choose the label. */
+  static Optional<SELinuxOption> seLinux(JsonNode options) {
+    return Optional.of(options).filter(JsonNode::isObject).map(given -> SELinuxOption.newBuilder()
+        .setUser(given.path("user").asText("")).setRole(given.path("role").asText(""))
+        .setType(given.path("type").asText("")).setLevel(given.path("level").asText("")).build());
   }
 
   private JsonNode either(String field) {

@@ -144,4 +144,15 @@ final class RuntimeConfigTest {
         .config(LinuxContainerSecurityContext.getDefaultInstance(), ContainerResources.of(pod, container, 1 << 30));
     assertEquals(expected, config.getStopSignal());
   }
+
+  @Test
+  void selinux_options_of_a_container_replace_those_of_its_pod() throws JsonProcessingException, ConfigFailure {
+    var spec = "{'securityContext': {'seLinuxOptions': {'level': 's0:c1,c2'}}, 'containers': [{'name': 'c'%s}]}";
+    assertEquals("s0:c1,c2",
+        sandbox(spec.formatted("")).getLinux().getSecurityContext().getSelinuxOptions().getLevel());
+    assertEquals("s0:c1,c2", security(spec.formatted(""), ROOTS).getSelinuxOptions().getLevel());
+    var own = security(spec.formatted(", 'securityContext': {'seLinuxOptions': {'user': 'u', 'role': 'r',"
+        + " 'type': 'spc_t'}}"), ROOTS).getSelinuxOptions();
+    assertEquals(List.of("u", "r", "spc_t", ""), List.of(own.getUser(), own.getRole(), own.getType(), own.getLevel()));
+  }
 }
