@@ -16,7 +16,7 @@ final class ConditionTimes {
 
   private record State(String status, Instant since) {}
 
-  /** Takes over what the API had before this program began. */
+  /** Takes over what the API has. */
   void recall(JsonNode conditions) {
     for (var condition : conditions) {
       try {

@@ -1,6 +1,8 @@
 package dev.keelson.agent.node;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.queue.Backoff;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -26,8 +29,8 @@ public final class Heartbeats implements AutoCloseable {
   /** A quarter of a lease, as kubelet. */
   static final Duration PERIOD = Duration.ofSeconds(NodeKeeper.LEASE_SECONDS / 4);
 
-  /** As kubelet's waits to get a lease. */
-  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(7));
+  /** Short, so that a node is Ready within seconds after an outage, also if it has to try several servers. */
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(3));
 
   private final Map<String, NodeKeeper> keepers = new LinkedHashMap<>();
   private final WorkQueue<String> due;
@@ -77,6 +80,14 @@ public final class Heartbeats implements AutoCloseable {
     keepers.keySet().forEach(due::add);
   }
 
+  /** For an informer of nodes: reports at once when somebody has changed the capacity of one of these. */
+  public void nodeChanged(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+    if (before.isPresent() && after.isPresent() && keepers.containsKey(ObjectKey.of(after.get()).name())
+        && !before.get().path("status").path("capacity").equals(after.get().path("status").path("capacity"))) {
+      due.add(ObjectKey.of(after.get()).name());
+    }
+  }
+
   private void work() {
     try {
       for (var name = due.take(); name.isPresent(); name = due.take()) {
@@ -98,7 +109,7 @@ public final class Heartbeats implements AutoCloseable {
       due.forget(name);
       // The first period differs between nodes; otherwise all would write in the same second.
       due.addAfter(name, first ? Duration.ofMillis(random.nextLong(PERIOD.toMillis())) : PERIOD);
-      if (first) {
+      if (first && keeper.isRegistered()) {
         registered.countDown();
       }
     } catch (Refusal | Unreachable failed) {

@@ -22,6 +22,10 @@ public record LiveNode(
     allocatable = Map.copyOf(allocatable);
   }
 
+  boolean isHollow() {
+    return port == NO_PORT;
+  }
+
   /** One that runs nothing and is always well. */
   static LiveNode hollow(NodeInfo info) {
     return new LiveNode(

@@ -1,5 +1,6 @@
 package dev.keelson.agent.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -14,9 +15,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Writes one node's objects to the API. Used by one thread at a time. */
 final class NodeKeeper {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeKeeper.class);
+
   /** Leases of nodes are here. */
   static final String LEASE_NAMESPACE = "kube-node-lease";
 
@@ -34,6 +39,8 @@ final class NodeKeeper {
   private Optional<ObjectNode> lease = Optional.empty();
   private String uid = "";
   private boolean registered;
+  private boolean deleted;
+  private Instant renewed = Instant.EPOCH;
   private Instant reported = Instant.EPOCH;
   private Optional<NodeReading> newest = Optional.empty();
 
@@ -55,13 +62,16 @@ final class NodeKeeper {
       register();
     }
     try {
-      report();
+      if (!report()) {
+        return;
+      }
     } catch (Refusal refused) {
       // A webhook that is down refuses the status, never the lease, and the lease keeps the node ready.
       renew();
       throw refused;
     }
     renew();
+    renewed = clock.instant();
     registered = true;
   }
 
@@ -81,12 +91,12 @@ final class NodeKeeper {
       if (refused.reason() != Reason.ALREADY_EXISTS) {
         throw refused;
       }
-      node = takeOver(nodeReading.conditions(), now);
+      node = takeOver(nodeReading.conditions());
     }
     uid = node.path("metadata").path("uid").asText();
   }
 
-  private ObjectNode takeOver(List<Condition> conditions, Instant now) {
+  private ObjectNode takeOver(List<Condition> conditions) {
     var body = JsonNodeFactory.instance.objectNode();
     NodeReport.labels(live.info()).forEach(body.putObject("metadata").putObject("labels")::put);
     var node = client.patch(ResourceTypes.NODES, ObjectKey.of(live.info().name()), Patch.strategic(body));
@@ -95,28 +105,60 @@ final class NodeKeeper {
     if (!boot.isEmpty() && !boot.equals(live.ids().boot())) {
       events.rebooted();
     }
-    times.recall(node.path("status").path("conditions"));
-    var changed = times.note(conditions, now);
-    // At each start, kubelet records that it has enough resources, but NodeReady only if the node was not ready.
-    events.changed(conditions.stream()
-        .filter(condition -> !condition.type().equals(Condition.READY) || changed.contains(condition)).toList());
+    // At each start, kubelet records that it has enough resources. What has changed is recorded with the status.
+    events.changed(conditions.stream().filter(condition ->
+        !condition.type().equals(Condition.READY) && condition.isIn(node.path("status").path("conditions"))).toList());
     return node;
   }
 
-  /** Writes the status if it has changed, or was not written for long. */
-  private void report() {
+  /**
+   * Writes the status if it has changed, differs from the API's, or was not written for long.
+   *
+   * @return whether the node still exists
+   */
+  private boolean report() {
     var now = clock.instant();
     var nodeReading = NodeReading.of(live.vitals());
-    if (newest.filter(nodeReading::equals).isPresent() && now.isBefore(reported.plus(REPORT_PERIOD))) {
-      return;
+    boolean due = newest.filter(nodeReading::equals).isEmpty() || !now.isBefore(reported.plus(REPORT_PERIOD));
+    // Thousands of hollow nodes would double their requests, so they compare only if they may have been missed.
+    if (!due && live.isHollow() && now.isBefore(renewed.plusSeconds(LEASE_SECONDS / 2))) {
+      return true;
     }
-    events.changed(times.note(nodeReading.conditions(), now));
+    var node = find();
+    node.map(found -> found.path("status")).filter(stored -> due || differs(stored, nodeReading))
+        .ifPresent(stored -> write(stored, nodeReading, now));
+    return node.isPresent();
+  }
+
+  /** As with kubelet, a node that was deleted stays away until its agent is restarted. */
+  private Optional<ObjectNode> find() {
+    var name = live.info().name();
+    var node = client.find(ResourceTypes.NODES, ObjectKey.of(name));
+    if (node.isEmpty() && !deleted) {
+      LOG.warn("Node {} was deleted from the cluster; restart its agent to register it again", name);
+    }
+    deleted = node.isEmpty();
+    node.ifPresent(found -> uid = found.path("metadata").path("uid").asText());
+    return node;
+  }
+
+  /** Others write the status too: the node controller after missed heartbeats, users, a restore of the store. */
+  private boolean differs(JsonNode stored, NodeReading nodeReading) {
+    return !nodeReading.conditions().stream().allMatch(condition -> condition.isIn(stored.path("conditions")))
+        || !ReportedResources.areCurrent(live, stored);
+  }
+
+  private void write(JsonNode stored, NodeReading nodeReading, Instant now) {
+    times.recall(stored.path("conditions"));
+    var changed = times.note(nodeReading.conditions(), now);
     var body = JsonNodeFactory.instance.objectNode();
     var status = status(nodeReading, now);
     // Merged by their type, addresses of two IP families would become one.
     status.withArrayProperty("addresses").addObject().put("$patch", "replace");
+    status.withObjectProperty("allocatable").setAll(ReportedResources.allocatablePatch(live, stored));
     body.set("status", status);
     client.patch(ResourceTypes.NODES, ObjectKey.of(live.info().name()), Patch.strategic(body).status());
+    events.changed(changed);
     reported = now;
     newest = Optional.of(nodeReading);
   }
@@ -126,6 +168,7 @@ final class NodeKeeper {
   }
 
   private void renew() {
+    boolean cached = lease.isPresent();
     try {
       var next = lease.isPresent() ? lease.get() : client.get(
           ResourceTypes.LEASES, new ObjectKey(LEASE_NAMESPACE, live.info().name()));
@@ -138,6 +181,8 @@ final class NodeKeeper {
         lease = Optional.of(client.create(ResourceTypes.LEASES, LEASE_NAMESPACE, fresh()));
       } else if (refused.reason() != Reason.CONFLICT) {
         throw refused;
+      } else if (cached) {
+        renew(); // The answer to the last renewal was lost, or the store was restored.
       }
     }
   }

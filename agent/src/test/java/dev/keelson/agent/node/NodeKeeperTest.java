@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.NodeInfo.Machine;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.status.Refusal;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -134,5 +136,53 @@ final class NodeKeeperTest {
     api.refusesStatus = true;
     assertThrows(Refusal.class, () -> beatAfter(keeper, NodeKeeper.REPORT_PERIOD));
     assertEquals(2, api.renewals);
+  }
+
+  @Test
+  void a_node_that_was_marked_unknown_is_ready_with_its_next_heartbeat() {
+    problems = List.of();
+    var keeper = keeper();
+    keeper.reportDue();
+    api.stored().path("conditions").forEach(each -> ((ObjectNode) each).put("status", "Unknown"));
+    events.clear();
+
+    beatAfter(keeper, Duration.ofSeconds(60));
+    assertEquals(2, api.statuses.size());
+    assertEquals("True", condition("Ready").path("status").asText());
+    assertEquals("2026-11-21T22:01:00Z", condition("Ready").path("lastTransitionTime").asText());
+    assertTrue(events.contains("NodeReady"), events.toString());
+  }
+
+  @Test
+  void extended_resources_in_the_capacity_are_allocatable_until_they_are_removed() {
+    var keeper = keeper();
+    keeper.reportDue();
+    var capacity = api.stored().withObjectProperty("capacity").put("example.com/dongle", "4");
+    beatAfter(keeper, Duration.ofSeconds(10));
+    var both = "{\"cpu\":\"1\",\"example.com/dongle\":\"4\"}";
+    assertEquals(both, api.stored().path("allocatable").toString());
+    beatAfter(keeper, Duration.ofSeconds(10));
+    assertEquals(2, api.statuses.size(), "nothing is left to write");
+
+    var restarted = keeper();
+    restarted.reportDue();
+    assertEquals(both, api.stored().path("allocatable").toString());
+
+    capacity.remove("example.com/dongle");
+    beatAfter(restarted, Duration.ofSeconds(10));
+    assertEquals("{\"cpu\":\"1\"}", api.stored().path("allocatable").toString());
+  }
+
+  @Test
+  void a_deleted_node_stays_away_until_its_agent_is_restarted() {
+    var keeper = keeper();
+    keeper.reportDue();
+    api.node = Optional.empty();
+    beatAfter(keeper, Duration.ofSeconds(10));
+    assertEquals(Optional.empty(), api.node);
+    assertEquals(1, api.renewals);
+
+    keeper().reportDue();
+    assertTrue(api.node.isPresent());
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.agent.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.sample.UnsupportedApi;
@@ -29,7 +30,7 @@ final class RecordingApi extends UnsupportedApi {
         throw new Refusal(Reason.ALREADY_EXISTS, "nodes \"n1\" already exists");
       }
       object.withObject("/metadata").put("uid", "uid-of-n1");
-      node = Optional.of(object);
+      node = Optional.of(object.deepCopy());
       statuses.add((ObjectNode) object.path("status"));
     }
     return object;
@@ -42,12 +43,30 @@ final class RecordingApi extends UnsupportedApi {
         throw new Refusal(Reason.UNKNOWN, "failed calling webhook");
       }
       statuses.add((ObjectNode) patch.body().path("status"));
+      patch.body().path("status").properties().forEach(field -> merge(field.getKey(), field.getValue()));
     }
     return node.orElseThrow();
   }
 
+  /** The status that the API has; a test may change it as other clients do. */
+  ObjectNode stored() {
+    return node.orElseThrow().withObjectProperty("status");
+  }
+
+  private void merge(String field, JsonNode value) {
+    if (value instanceof ObjectNode changes) {
+      stored().withObjectProperty(field).setAll(changes);
+      stored().withObjectProperty(field).properties().removeIf(each -> each.getValue().isNull());
+    } else {
+      stored().set(field, value.deepCopy());
+    }
+  }
+
   @Override
   public ObjectNode get(ResourceType type, ObjectKey key) {
+    if (type.equals(ResourceTypes.NODES)) {
+      return node.orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "nodes \"n1\" not found"));
+    }
     return JsonNodeFactory.instance.objectNode();
   }
 
