@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.Amounts;
 import dev.keelson.agent.cgroup.QosClass;
 import dev.keelson.agent.node.Pressure;
+import dev.keelson.agent.node.ReportedResources;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.Collection;
@@ -71,6 +72,10 @@ public final class Admission {
     }
     var requested = new TreeMap<>(Amounts.podRequests(pod));
     requested.put("pods", count(1));
+    // An extended resource that the node does not list belongs to the cluster, and a scheduler extender counts it.
+    requested.keySet().removeIf(name -> ReportedResources.isExtended(name) && !allocatable.has(name));
+    // A pod that asks for none of a resource fits, also after the capacity was lowered below what is in use.
+    requested.values().removeIf(amount -> amount.compareTo(Quantity.ZERO) == 0);
     for (var request : requested.entrySet()) {
       var name = request.getKey();
       var has = quantity(allocatable.path(name).asText("0"));

@@ -12,6 +12,7 @@ import dev.keelson.agent.environment.Environment;
 import dev.keelson.agent.environment.Objects;
 import dev.keelson.agent.eviction.Admission;
 import dev.keelson.agent.eviction.AppArmor;
+import dev.keelson.agent.eviction.OperatingSystem;
 import dev.keelson.agent.hook.Hooks;
 import dev.keelson.agent.lifecycle.Reports;
 import dev.keelson.agent.linux.OomScore;
@@ -115,6 +116,7 @@ final class NodeAgent {
         new LiveNode(info, allocatable, machine.ids(), settings.port(), vitals, events), SystemTime.CLOCK, random));
     vitals.start(heartbeats::reportNow);
     var nodes = parts.add(Informer.start(cluster, ResourceTypes.NODES, Selection.ALL, random));
+    var _ = nodes.listen(heartbeats::nodeChanged); // ends with the informer
     var equipment = equipment(cri, allocatable, reserve);
     var place = runtimeSettings(machine, runtime.getRuntimeName());
     var reports = parts.add(
@@ -198,11 +200,12 @@ final class NodeAgent {
     }
   }
 
-  /** Without a look at the node, every pod is taken. */
+  /** While the node object is unknown, the checks that need it are skipped. */
   private PodAdmission gate(Informer nodes, Supplier<Set<Pressure>> pressures) {
     boolean confines = AppArmor.isEnabled(MachinePaths.USUAL.sys());
-    return (running, pod) -> nodes.indexer().get(ObjectKey.of(settings.name()))
-        .flatMap(node -> Admission.refusal(node, running, pod, pressures.get()))
+    return (running, pod) -> OperatingSystem.refusal(pod)
+        .or(() -> nodes.indexer().get(ObjectKey.of(settings.name()))
+            .flatMap(node -> Admission.refusal(node, running, pod, pressures.get())))
         .or(() -> settings.limits().sysctls().refusal(pod))
         .or(() -> AppArmor.refusal(confines, pod))
         .map(refusal -> new Signal.PodRejected(refusal.reason(), refusal.message()));

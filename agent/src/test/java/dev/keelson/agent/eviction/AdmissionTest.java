@@ -9,6 +9,7 @@ import dev.keelson.agent.node.Pressure;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import jnr.ffi.annotations.In;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class AdmissionTest {
   private static final ObjectNode NODE = Pods.json("""
       {'metadata': {'name': 'n1', 'labels': {'disk': 'ssd', 'cores': '4'}},
-       'status': {'allocatable': {'cpu': '2', 'memory': '1Gi', 'pods': '3'}}}""");
+       'status': {'allocatable': {'example.com/x': '0', 'cpu': '2', 'memory': '1Gi', 'pods': '3'}}}""");
 
   private static final ObjectNode RUNNING = Pods.of("r", "{'requests': {'cpu': '1500m', 'memory': '512Mi'}}");
 
@@ -39,6 +40,22 @@ final class AdmissionTest {
   @Test
   void one_that_fits_is_taken() {
     assertEquals(Optional.empty(), refusal(Pods.of("p", "{'requests': {'cpu': '500m', 'memory': '512Mi'}}")));
+  }
+
+  @Test
+  void an_extended_resource_that_the_node_does_not_list_is_not_its_concern() {
+    assertEquals(Optional.empty(), refusal(Pods.of("p", "{'requests': {'example.com/licence': '1'}}")));
+  }
+
+  @Test
+  void a_pod_for_another_operating_system_is_rejected() {
+    var pod = Pods.of("p", "{}");
+    pod.withObject("/spec/os").put("name", "linux");
+    assertEquals(Optional.empty(), OperatingSystem.refusal(pod));
+    pod.withObject("/spec/os").put("name", "windows");
+    assertEquals(Optional.of("PodOSNotSupported"), OperatingSystem.refusal(pod).map(Refusal::reason));
+    pod.withObject("/metadata/labels").put("kubernetes.io/os", "windows");
+    assertEquals(Optional.of("PodOSSelectorNodeLabelDoesNotMatch"), OperatingSystem.refusal(pod).map(Refusal::reason));
   }
 
   @Test

@@ -1,0 +1,27 @@
+package dev.keelson.agent.eviction;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
+
+/**
+ * Rejects pods that are meant for another operating system. Pod Security relies on this: it exempts Windows pods from
+ * its rules on capabilities, privilege escalation and seccomp.
+ */
+public final class OperatingSystem {
+  private static final String LINUX = "linux";
+
+  private OperatingSystem() {}
+
+  /** Why a pod is rejected, in kubelet's words. */
+  public static Optional<Admission.Refusal> refusal(ObjectNode pod) {
+    if (!pod.path("metadata").path("labels").path("kubernetes.io/os").asText(LINUX).equals(LINUX)) {
+      return Optional.of(new Admission.Refusal("PodOSSelectorNodeLabelDoesNotMatch",
+          "Failed to admit pod as the `kubernetes.io/os` label doesn't match node label"));
+    }
+    if (!pod.path("spec").path("os").path("name").asText(LINUX).equals(LINUX)) {
+      return Optional.of(new Admission.Refusal("PodOSNotSupported",
+          "Failed to admit pod as the OS field doesn't match node OS"));
+    }
+    return Optional.empty();
+  }
+}
