@@ -66,6 +66,11 @@ class BalancerAddressesTest {
   }
 
   @Test
+  void an_arp_announcement_has_42_bytes() {
+    assertEquals(42, Announcement.of("02:00:00:00:00:01", "10.0.0.1").length);
+  }
+
+  @Test
   void addresses_are_shared_out_and_only_those_of_a_dead_node_move() {
     var all = Set.of("a", "b", "c");
     var counted = new HashSet<String>();
@@ -97,14 +102,9 @@ class BalancerAddressesTest {
         {spec: {type: 'LoadBalancer'}, status: {loadBalancer: {ingress: [{ip: '10.0.0.1'}]}}}""")), "another's");
   }
 
-  /** Where this process may not make networks, the other tests have to do. */
   @ParameterizedTest
   @ValueSource(strings = {"10.99.0.200", "fd99::200"})
   void an_address_moves_when_its_node_dies_and_a_neighbour_that_knew_it_hears_of_it(String address) throws Exception {
-    if (!TestNetwork.isAllowed()) {
-      assertEquals(42, Announcement.of("02:00:00:00:00:01", "10.0.0.1").length);
-      return;
-    }
     network.build(3, 1).addSix().connectPods();
     new SampleCluster().service("web", """
             {type: 'LoadBalancer', clusterIP: '10.96.1.1', clusterIPs: ['10.96.1.1', 'fd00:96::1'],

@@ -162,13 +162,13 @@ class ClusterDnsTest {
     assertEquals(answer, answers(ask(name, Type.value(type))));
   }
 
-  /** Where this process may not make networks, the loopback address has to do for the cluster's. */
+  @Test
+  void the_name_server_has_a_name() throws IOException {
+    assertEquals("A 127.0.0.1", answers(ask("ns.dns.cluster.local", Type.A)));
+  }
+
   @Test
   void a_pod_asks_its_own_node_at_the_address_of_the_cluster() throws Exception {
-    if (!TestNetwork.isAllowed()) {
-      assertEquals("A 127.0.0.1", answers(ask("ns.dns.cluster.local", Type.A)));
-      return;
-    }
     var address = new InetSocketAddress("10.96.0.10", 53);
     try (var network = new TestNetwork().build(1, 1);
         var services = ServiceBook.start(api, new Random(1));

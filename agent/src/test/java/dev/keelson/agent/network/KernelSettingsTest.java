@@ -9,13 +9,14 @@ import org.junit.jupiter.api.Test;
 
 class KernelSettingsTest {
   @Test
-  void a_machine_that_begins_to_forward_keeps_its_own_way_out() throws Exception {
+  void finds_the_devices_with_router_advertisements() throws Exception {
     assertEquals(List.of("eth0"), KernelSettings.announced(new ObjectMapper().readTree("""
         [{"dst": "default", "gateway": "fe80::1", "dev": "eth0", "protocol": "ra"},
          {"dst": "default", "gateway": "fe80::2", "dev": "eth1", "protocol": "static"}]""")));
-    if (!TestNetwork.isAllowed()) {
-      return;
-    }
+  }
+
+  @Test
+  void a_machine_that_begins_to_forward_keeps_its_own_way_out() throws Exception {
     try (var network = new TestNetwork().build(1, 0)) {
       var tools = network.machine(1).tools();
       tools.run("ip", "-6", "route", "add", "default", "via", "fe80::1", "dev", "eth0", "proto", "ra");

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With packets where this process may make networks; else the configuration is all there is to see. */
+/** Routes, tunnels and masquerading, with real packets. */
 class PodNetworkTest {
   private final MemoryApi api = new MemoryApi();
 
@@ -46,14 +46,25 @@ class PodNetworkTest {
   }
 
   @Test
+  void the_cni_configuration_has_the_pod_network() {
+    assertEquals("10.244.1.0/24", CniConfiguration.of(List.of("10.244.1.0/24"), Optional.of(1_500))
+        .at("/plugins/0/ipam/ranges/0/0/subnet").asText());
+  }
+
+  @Test
+  void another_subnet_is_beyond_a_router() {
+    assertFalse(new Underlay("eth0", "10.99.1.2", List.of("10.99.1.2/24"), 1_500).reaches("10.99.2.2"));
+  }
+
+  @Test
+  void another_ipv6_subnet_is_beyond_a_router() {
+    assertFalse(new Underlay("eth0", "fd99:1::2", List.of("fd99:1::2/64"), 1_500).reaches("fd99:2::2"));
+  }
+
+  @Test
   void pods_of_two_nodes_see_each_others_addresses_and_strangers_see_the_nodes() throws Exception {
     api.put(NODES, node(1));
     api.put(NODES, node(2));
-    if (!TestNetwork.isAllowed()) {
-      assertEquals("10.244.1.0/24", CniConfiguration.of(List.of("10.244.1.0/24"), Optional.of(1_500))
-          .at("/plugins/0/ipam/ranges/0/0/subnet").asText());
-      return;
-    }
     try (var network = new TestNetwork().build(3, 1);
         var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
         var one = start(network, nodes, 1);
@@ -74,10 +85,6 @@ class PodNetworkTest {
   void a_router_that_knows_no_pods_may_be_between_the_nodes() throws Exception {
     for (int i = 1; i <= 3; i++) {
       api.put(NODES, node(i, "10.99." + i + ".2"));
-    }
-    if (!TestNetwork.isAllowed()) {
-      assertFalse(new Underlay("eth0", "10.99.1.2", List.of("10.99.1.2/24"), 1_500).reaches("10.99.2.2"));
-      return;
     }
     try (var network = new TestNetwork().build(2, 1).separate();
         var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
@@ -106,10 +113,6 @@ class PodNetworkTest {
   void such_a_router_may_know_ipv6_alone() throws Exception {
     for (int i = 1; i <= 3; i++) {
       api.put(NODES, node(i, "fd00:0:" + i + "::/64", "fd99:" + i + "::2"));
-    }
-    if (!TestNetwork.isAllowed()) {
-      assertFalse(new Underlay("eth0", "fd99:1::2", List.of("fd99:1::2/64"), 1_500).reaches("fd99:2::2"));
-      return;
     }
     try (var network = new TestNetwork().build(2, 1).addSix().separate();
         var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));

@@ -39,10 +39,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/**
- * Real packets between the pods of two machines that enforce policies, and a third machine outside. Where this process
- * may not make networks, the rules are all there is to see.
- */
+/** Real packets between the pods of two machines that enforce policies, and a third machine outside. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WhoReachesWhomTest {
   private static final List<String> CLUSTER = """
@@ -76,14 +73,9 @@ class WhoReachesWhomTest {
       outside +      -      -      +      +
       """;
 
-  private final boolean real;
   private final MemoryApi api = new MemoryApi();
   private final List<AutoCloseable> open = new ArrayList<>();
   private final TestNetwork network = new TestNetwork();
-
-  WhoReachesWhomTest() throws IOException {
-    real = TestNetwork.isAllowed();
-  }
 
   private static String address(String name) {
     return Objects.requireNonNull(ADDRESSES.get(name), name);
@@ -102,9 +94,6 @@ class WhoReachesWhomTest {
 
   @BeforeAll
   void build() throws Exception {
-    if (!real) {
-      return;
-    }
     open.add(network);
     network.build(4, 4).connectPods();
     SamplePolicies.parse(CLUSTER).put(api);
@@ -142,18 +131,14 @@ class WhoReachesWhomTest {
     }
   }
 
-  /** Returns whether packets can be sent. */
-  private boolean isReal() {
+  @Test
+  void an_isolated_pod_has_a_chain() {
     var rules = SamplePolicies.parse(CLUSTER).rules(Family.IPV4).toString();
     assertTrue(rules.contains("@ingress-pods 10.244.1.3 : goto ingress-pod/10.244.1.3\n"), rules);
-    return real;
   }
 
   @Test
   void the_matrix_holds() throws Exception {
-    if (!isReal()) {
-      return;
-    }
     var lines = MATRIX.lines().map(line -> line.strip().split(" +", -1)).toList();
     var seen = new StringBuilder(MATRIX.lines().findFirst().orElseThrow()).append('\n');
     for (var line : lines.subList(1, lines.size())) {
@@ -171,9 +156,6 @@ class WhoReachesWhomTest {
 
   @Test
   void other_ports_and_protocols_are_closed_and_services_open_nothing() throws Exception {
-    if (!isReal()) {
-      return;
-    }
     assertEquals("db to 10.244.1.2", ask(place("web"), "10.96.1.1", 80));
     assertEquals("silence", askInVain(place("guest"), "10.96.1.1", 80));
     assertEquals("silence", askInVain(place("web"), "10.244.1.3", 8081), "nobody is there to refuse");
@@ -184,9 +166,6 @@ class WhoReachesWhomTest {
   /** Pods on one bridge have such addresses whether the cluster uses IPv6 or not. */
   @Test
   void addresses_that_pods_give_themselves_are_no_way_round() throws Exception {
-    if (!isReal()) {
-      return;
-    }
     var listing = place("db").tools().run("ip", "-6", "-o", "addr", "show", "dev", "eth0", "scope", "link");
     var device = place("shell").tools().run("ip", "-o", "link", "show", "dev", "eth0").split(":", 2)[0];
     var address = Pattern.compile("fe80:[0-9a-f:]+").matcher(listing);
@@ -197,9 +176,6 @@ class WhoReachesWhomTest {
 
   @Test
   void a_pod_that_is_not_known_yet_is_closed_and_then_what_its_policies_say() throws Exception {
-    if (!isReal()) {
-      return;
-    }
     try (var _ = Answerer.start(network.pod(1, 5), "new", 8080)) {
       assertEquals("silence", askInVain(place("web"), "10.244.1.5", 8080));
       assertEquals("silence", askInVain(network.pod(1, 5), "10.244.1.2", 8080));
@@ -214,9 +190,6 @@ class WhoReachesWhomTest {
 
   @Test
   void a_policy_that_comes_later_ends_connections_that_it_does_not_allow() throws Exception {
-    if (!isReal()) {
-      return;
-    }
     try (var server = place("web-2").inside(() -> new ServerSocket(7070));
         var client = place("db").inside(() -> connected("10.244.2.2", 7070));
         var accepted = server.accept()) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The whole proxy, from the API to datagrams. Where this process may not make networks, plans are all there is. */
+/** The whole proxy, from the API to datagrams. */
 class ServiceProxyTest {
   private static final String SPEC = "{clusterIP: '10.96.3.3', ports: [{port: 53, protocol: 'UDP'}]}";
 
@@ -49,12 +49,10 @@ class ServiceProxyTest {
   @BeforeEach
   void build() throws Exception {
     api.put(NODES, SampleCluster.read("{metadata: {name: 'm1'}, spec: {podCIDRs: ['10.244.1.0/24']}}"));
-    if (TestNetwork.isAllowed()) {
-      network.build(1, 3);
-      KernelSettings.write(network.machine(1).tools());
-      for (int pod = 2; pod <= 3; pod++) {
-        open.add(Answerer.start(network.pod(1, pod), "pod " + pod, 8080));
-      }
+    network.build(1, 3);
+    KernelSettings.write(network.machine(1).tools());
+    for (int pod = 2; pod <= 3; pod++) {
+      open.add(Answerer.start(network.pod(1, pod), "pod " + pod, 8080));
     }
   }
 
@@ -65,12 +63,10 @@ class ServiceProxyTest {
     }
   }
 
-  /** Returns whether datagrams can be sent. */
-  private static boolean put(MemoryApi api, String... endpoints) throws IOException {
+  private static void put(MemoryApi api, String... endpoints) {
     var cluster = new SampleCluster().service("dns", SPEC).endpoints(8080, endpoints);
     cluster.put(api);
     assertEquals(endpoints.length, cluster.plans().getFirst().everywhere().size());
-    return TestNetwork.isAllowed();
   }
 
   /** Does the work while a proxy runs. */
@@ -97,21 +93,18 @@ class ServiceProxyTest {
 
   @Test
   void a_client_that_never_pauses_is_led_to_the_next_pod() throws Exception {
-    if (put(api, "10.244.1.2")) {
-      run(() -> {
-        var client = client();
-        assertEquals("pod 2 to 10.244.1.4", until("pod 2 to 10.244.1.4", client));
-        put(api, "10.244.1.3");
-        assertEquals("pod 3 to 10.244.1.4", until("pod 3 to 10.244.1.4", client));
-      });
-    }
+    put(api, "10.244.1.2");
+    run(() -> {
+      var client = client();
+      assertEquals("pod 2 to 10.244.1.4", until("pod 2 to 10.244.1.4", client));
+      put(api, "10.244.1.3");
+      assertEquals("pod 3 to 10.244.1.4", until("pod 3 to 10.244.1.4", client));
+    });
   }
 
   @Test
   void clients_stay_with_their_pod_when_the_agent_starts_anew_and_go_on_when_theirs_has_gone() throws Exception {
-    if (!put(api, "10.244.1.2", "10.244.1.3")) {
-      return;
-    }
+    put(api, "10.244.1.2", "10.244.1.3");
     var clients = new ArrayList<DatagramSocket>();
     var answers = new ArrayList<String>();
     run(() -> {
@@ -145,16 +138,14 @@ class ServiceProxyTest {
         .endpoints(8080, "10.244.1.3", "10.244.2.9");
     cluster.put(api);
     assertEquals(2, cluster.plans().size());
-    if (TestNetwork.isAllowed()) {
-      run(() -> {
-        assertEquals("pod 2 to 10.244.1.4", Answerer.ask(network.pod(1, 4), "10.99.0.60", 80));
-        assertEquals("silence", Answerer.askInVain(network.pod(1, 3), "10.99.0.60", 80));
-        assertEquals("pod 2 to 10.244.1.3", Answerer.ask(network.pod(1, 3), "10.96.1.1", 80), "not by the balancer");
-        for (int i = 0; i < CLIENTS; i++) {
-          assertEquals("pod 3 to 10.244.1.4", Answerer.ask(network.pod(1, 4), "10.96.1.2", 80));
-        }
-      });
-    }
+    run(() -> {
+      assertEquals("pod 2 to 10.244.1.4", Answerer.ask(network.pod(1, 4), "10.99.0.60", 80));
+      assertEquals("silence", Answerer.askInVain(network.pod(1, 3), "10.99.0.60", 80));
+      assertEquals("pod 2 to 10.244.1.3", Answerer.ask(network.pod(1, 3), "10.96.1.1", 80), "not by the balancer");
+      for (int i = 0; i < CLIENTS; i++) {
+        assertEquals("pod 3 to 10.244.1.4", Answerer.ask(network.pod(1, 4), "10.96.1.2", 80));
+      }
+    });
   }
 
   /** At whatever moment that is, the kernel has all of the old rules or all of the new ones. */
@@ -169,7 +160,7 @@ class ServiceProxyTest {
     }
     var text = SampleProxy.text(cluster, place);
     assertTrue(text.contains("10.97.4.200 . tcp . 80 : goto share-1"));
-    for (int round = 0; round < 5 && TestNetwork.isAllowed(); round++) {
+    for (int round = 0; round < 5; round++) {
       var machine = network.machine(1);
       new SampleProxy(new NftablesBackend(machine.tools()), place).apply(old);
       var writing = new ProcessBuilder("ip", "netns", "exec", machine.name(), "nft", "-f", "-").start();

@@ -1,5 +1,7 @@
 package dev.keelson.agent.tool;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,14 +24,15 @@ public final class TestNetwork implements AutoCloseable {
   private int links;
   private boolean six;
 
-  /** Whether this process may make one. Else a test looks at texts only. */
-  public static boolean isAllowed() throws IOException {
-    return Files.isWritable(Path.of("/run")) && Files.getOwner(Path.of("/proc/self")).getName().equals("root")
-        && Files.isWritable(Path.of("/proc/sys/net/ipv4/ip_forward"));
+  /** Skips the test if this process may not create network namespaces. */
+  private static void assumeAllowed() throws IOException {
+    assumeTrue(Files.isWritable(Path.of("/run")) && Files.getOwner(Path.of("/proc/self")).getName().equals("root")
+        && Files.isWritable(Path.of("/proc/sys/net/ipv4/ip_forward")), "network namespaces need root");
   }
 
-  /** Machines 1 to {@code machines}, each with its pods. */
+  /** Machines 1 to {@code machines}, each with its pods. Skips the test where that is not permitted. */
   public TestNetwork build(int machines, int podsEach) throws Exception {
+    assumeAllowed();
     var wire = space("wire");
     ip(wire, "link add br0 type bridge", "link set br0 up");
     for (int i = 1; i <= machines; i++) {
