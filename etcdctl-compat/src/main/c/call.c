@@ -105,6 +105,10 @@ static uint32_t number_at(size_t place) {
 }
 
 static void take_settings(void) {
+  if (frame.length % SETTING_BYTES != 0) {
+    state = FAILED;
+    return;
+  }
   if ((frame.flags & ACK) != 0) {
     return;
   }
@@ -211,11 +215,20 @@ static bool says_ok(struct bytes block) {
 /* A block of several frames is too long for good news. */
 static void take_headers(void) {
   struct bytes block;
-  if (!take_content(&block) || (frame.flags & END_HEADERS) == 0) {
+  if (frame.stream != 1 || !take_content(&block) || (frame.flags & END_HEADERS) == 0) {
     state = FAILED;
   } else if ((frame.flags & END_STREAM) != 0) {
     bool whole = prefix_length == PREFIX_BYTES && message_length == message_whole;
     state = whole && says_ok(block) ? ENDED : FAILED;
+  }
+}
+
+/* We send no PING, so none is an acknowledgement. */
+static void take_ping(void) {
+  if (frame.length == 8) {
+    add_frame(PING, ACK, 0, frame.payload, frame.length);
+  } else {
+    state = FAILED;
   }
 }
 
@@ -243,7 +256,7 @@ static void receive(void) {
       break;
     case HEADERS: take_headers(); break;
     case SETTINGS: take_settings(); break;
-    case PING: add_frame(PING, ACK, 0, frame.payload, frame.length); break; /* we send none that could be answered */
+    case PING: take_ping(); break;
     case WINDOW_UPDATE: take_window(); break;
     case GOAWAY: state = frame.length < 8 || (number_at(0) & INT32_MAX) < 1 ? FAILED : state; break;
     case RST_STREAM:
@@ -270,7 +283,7 @@ bool greet(void) {
     return false;
   }
   take_settings();
-  return true;
+  return state == OPEN;
 }
 
 static int64_t least(int64_t one, int64_t other) {

@@ -5,7 +5,7 @@
 #include <netdb.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
-#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -25,7 +25,7 @@ static bool split(char *text, char **host, char **port) {
   }
   *(*port)++ = 0;
   size_t length = strlen(text), digits = strspn(*port, "0123456789");
-  if (digits == 0 || (*port)[digits] != 0) {
+  if (digits == 0 || digits > 5 || (*port)[digits] != 0 || atoi(*port) > UINT16_MAX) { /* glibc would truncate it */
     return false;
   }
   bool bracketed = length > 2 && text[0] == '[' && text[length - 1] == ']';

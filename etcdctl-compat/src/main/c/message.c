@@ -174,7 +174,7 @@ static bool take_field(struct bytes *from, struct field *field) {
 }
 
 static void write_out(struct bytes text) {
-  if (fwrite(text.at, 1, text.length, stdout) != text.length) {
+  if (text.length > 0 && fwrite(text.at, 1, text.length, stdout) != text.length) {
     _exit(NOBODY_READS);
   }
 }
