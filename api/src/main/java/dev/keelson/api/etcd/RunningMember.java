@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd;
 
+import dev.keelson.api.etcd.auth.Reservation;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.TcpAddress;
 import dev.keelson.api.etcd.local.LocalKv;
@@ -41,24 +42,35 @@ public final class RunningMember implements AutoCloseable {
    */
   public static RunningMember start(Settings settings, BiConsumer<String, Throwable> fault)
       throws DirectoryException, IOException {
+    return start(settings, Reservation.NONE, fault);
+  }
+
+  /** The same for a program that keeps keys of its own in the store. */
+  public static RunningMember start(Settings settings, Reservation reservation, BiConsumer<String, Throwable> fault)
+      throws DirectoryException, IOException {
     var exitCauses = new ExitCauses();
-    RunningMember member = start(settings, exitCauses);
+    RunningMember member = open(settings, reservation, exitCauses);
     exitCauses.onFault(fault);
     return member;
   }
 
   static RunningMember start(Settings settings, ExitCauses exitCauses) throws DirectoryException, IOException {
+    return open(settings, Reservation.NONE, exitCauses);
+  }
+
+  private static RunningMember open(Settings settings, Reservation reservation, ExitCauses exitCauses)
+      throws DirectoryException, IOException {
     ThreadPriority.lowerCompiler();
     var parts = new Closer();
     try {
-      return start(settings, exitCauses, parts);
+      return start(settings, reservation, exitCauses, parts);
     } catch (DirectoryException | IOException | RuntimeException refused) {
       parts.close();
       throw refused;
     }
   }
 
-  private static RunningMember start(Settings settings, ExitCauses exitCauses, Closer parts)
+  private static RunningMember start(Settings settings, Reservation reservation, ExitCauses exitCauses, Closer parts)
       throws DirectoryException, IOException {
     DataDirectory directory = parts.add(DataDirectory.open(settings.member().dataDirectory()));
     SecurePorts secure = SecurePorts.open(settings);
@@ -72,7 +84,7 @@ public final class RunningMember implements AutoCloseable {
         .addKeyValue("initial-advertise-peer-urls", settings.cluster().peerUrls())
         .addKeyValue("advertise-client-urls", settings.cluster().clientUrls())
         .log("starting an etcd server");
-    Server server = new Wiring(settings, directory, boot, secure, exitCauses, parts).start();
+    Server server = new Wiring(settings, directory, boot, secure, exitCauses, parts, reservation).start();
     LOG.atInfo()
         .addKeyValue("local-member-id", Long.toHexString(identity.memberId()))
         .addKeyValue("initial-advertise-peer-urls", settings.cluster().peerUrls())

@@ -66,7 +66,8 @@ final class Services implements AutoCloseable {
     int messageBytesMax = Limits.messageBytesMax(settings.client().requestBytesMax());
     var primary = callChecks.withChecks(Stream.of(
         KvService.define(backend, guard, settings.client().txnOpsMax()),
-        LeaseService.define(backend, guard, leaderLoss, leases, followers.leases(), random::nextLong),
+        LeaseService.define(backend, guard, leaderLoss, leases, followers.leases(), random::nextLong,
+            callChecks.auth().interceptor()),
         WatchService.define(
             followers.hub(), backend.headers(), leaderLoss, messageBytesMax, callChecks.auth().interceptor()),
         MaintenanceService.define(backend, quota, timeout, directory),

@@ -4,6 +4,7 @@ import dev.keelson.api.etcd.answer.Headers;
 import dev.keelson.api.etcd.answer.ServerVersion;
 import dev.keelson.api.etcd.auth.Accounts;
 import dev.keelson.api.etcd.auth.Auth;
+import dev.keelson.api.etcd.auth.Reservation;
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.call.Limits;
 import dev.keelson.api.etcd.call.Proposals;
@@ -83,6 +84,7 @@ final class Wiring {
   private final SecurePorts secure;
   private final ExitCauses exitCauses;
   private final Closer parts;
+  private final Reservation reservation;
   private final SystemTime time = new SystemTime();
   private final WorkMetrics work = new WorkMetrics();
   private final long startedUnix = time.unixNanos();
@@ -90,7 +92,7 @@ final class Wiring {
 
   Wiring(
       Settings settings, DataDirectory directory, Boot boot, SecurePorts secure, ExitCauses exitCauses,
-      Closer parts) {
+      Closer parts, Reservation reservation) {
     this.settings = settings;
     this.directory = directory;
     this.identity = boot.identity();
@@ -98,6 +100,7 @@ final class Wiring {
     this.secure = secure;
     this.exitCauses = exitCauses;
     this.parts = parts;
+    this.reservation = reservation;
   }
 
   Server start() throws IOException {
@@ -151,7 +154,7 @@ final class Wiring {
     var changes = new MemberChanges(
         backend, settings.features().strictReconfiguration(), settings.features().learnersMax(), time,
         requestTimeout());
-    Auth auth = parts.add(Auth.open(settings.auth(), all.accounts, backend, time));
+    Auth auth = parts.add(Auth.open(settings.auth(), reservation, all.accounts, backend, time));
     var callChecks = new CallChecks(auth, all.members::isLearner);
     var services = new Services(settings, backend, changes, new Services.Followers(all.hub, all.keeper),
         callChecks, directory.path(), loop("upkeep"));
@@ -162,7 +165,8 @@ final class Wiring {
     HttpServer server = ports.forClients(services.all(), apis(services, operations, readers, v2));
     parts.add(services).start();
     startCompaction(all.store, all.replica);
-    return new Server(server, services.local(), publish(all.replica));
+    CompletableFuture<Void> ready = publish(all.replica);
+    return new Server(server, services.local(), v2 instanceof V2Api api ? ready.thenRun(api::warnOfOpenKeys) : ready);
   }
 
   private WatchHub watchHub(Store store, Readers history) {

@@ -92,6 +92,8 @@ class AccessTest {
       PROVEN.put(person.name(), PARTS.add(new Line(channel)));
     }
     assertEquals(201, ask("PUT", "/v2/keys/a?value=1", "", "").statusCode());
+    assertEquals(200, ask("POST", "/v3/lease/grant", "", "{\"ID\":77,\"TTL\":3600}").statusCode());
+    assertEquals(200, ask("POST", "/v3/kv/put", "", "{\"key\":\"YWw=\",\"lease\":77}").statusCode());
     for (var leader : List.of("YWUvMQ==", "YmUvMQ==")) { // ae/1 and be/1: an observer is answered at once
       assertEquals(200, ask("POST", "/v3/kv/put", "", "{\"key\":\"" + leader + "\"}").statusCode());
     }
@@ -159,8 +161,11 @@ class AccessTest {
       lease/grant | {"TTL":"60"} | ann rita root
       lease/revoke | {"ID":"4711"} | ann rita root
       lease/keepalive | {"ID":"4711"} | ann rita root
+      lease/keepalive | {"ID":"77"} | rita root
       lease/timetolive | {"ID":"4711"} | ann rita root
-      lease/leases | {} | ann rita root
+      lease/timetolive | {"ID":"77"} | ann rita root
+      lease/timetolive | {"ID":"77","keys":true} | rita root
+      lease/leases | {} | rita root
       cluster/member/list | {} | ann rita root
       cluster/member/add | {"peerURLs":["x"]} | root
       cluster/member/remove | {"ID":"4711"} | root
@@ -289,18 +294,18 @@ class AccessTest {
     for (var stranger : List.of("", token("ann"), token("rita"))) {
       assertTrue(begin("/v3/auth/disable", stranger, "{}").contains("\"error\""));
     }
-    assertEquals(401, ask("GET", "/v2/members", "", "").statusCode());
+    assertEquals(401, ask("DELETE", "/v2/members/1", "", "").statusCode());
   }
 
   @Test
-  void members_are_roots_business() throws Exception {
+  void members_are_listed_by_all_and_changed_by_root() throws Exception {
     var another = "{\"peerURLs\":[\"http://127.0.0.1:1\"]}";
     for (var stranger : List.of("", ANN, basic("root", "guess"), "Basic ?", "made-up", token("ann"))) {
       assertEquals(401, ask("POST", "/v2/members", stranger, another).statusCode(), stranger);
       assertEquals(401, ask("DELETE", "/v2/members/1", stranger, "").statusCode(), stranger);
-      assertEquals(401, ask("GET", "/v2/members", stranger, "").statusCode(), stranger);
-      assertEquals(401, ask("GET", "/v2/members/leader", stranger, "").statusCode(), stranger);
-      assertEquals(401, ask("GET", "/v2/machines", stranger, "").statusCode(), stranger);
+      assertEquals(200, ask("GET", "/v2/members", stranger, "").statusCode(), stranger);
+      assertEquals(200, ask("GET", "/v2/members/leader", stranger, "").statusCode(), stranger);
+      assertEquals(200, ask("GET", "/v2/machines", stranger, "").statusCode(), stranger);
     }
     for (var root : List.of(ROOT, token("root"), "Bearer " + token("root"))) {
       assertEquals(200, ask("GET", "/v2/members", root, "").statusCode(), root);
@@ -309,12 +314,17 @@ class AccessTest {
   }
 
   @Test
-  void the_tree_is_read_by_all_and_written_by_root() throws Exception {
+  void the_v2_keys_are_open_until_v2_users_are_enabled() throws Exception {
     assertEquals(200, ask("GET", "/v2/keys/a", "", "").statusCode());
-    var refused = ask("PUT", "/v2/keys/a?value=2", ANN, "");
-    assertEquals(401, refused.statusCode());
-    assertEquals("{\"errorCode\":110,\"message\":\"The request requires user authentication\","
-        + "\"cause\":\"Insufficient credentials\",\"index\":0}\n", refused.body());
-    assertEquals(200, ask("PUT", "/v2/keys/a?value=2", ROOT, "").statusCode());
+    for (var caller : List.of("", ANN, ROOT)) {
+      assertEquals(200, ask("PUT", "/v2/keys/a?value=2", caller, "").statusCode(), caller);
+    }
+  }
+
+  @Test
+  void each_renewal_of_a_stream_is_checked() throws Exception {
+    var answers = ask("POST", "/v3/lease/keepalive", token("ann"), "{\"ID\":4711}{\"ID\":77}").body().lines().toList();
+    assertTrue(answers.getFirst().contains("\"ID\":\"4711\""), answers::toString);
+    assertTrue(answers.getLast().contains("permission denied"), answers::toString);
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import dev.keelson.api.etcd.answer.EtcdError;
+import dev.keelson.api.etcd.auth.Reservation;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.lifecycle.Closer;
@@ -55,7 +56,8 @@ class MemberTest {
     DataDirectory directory = PARTS.add(DataDirectory.open(settings.member().dataDirectory()));
     SecurePorts secure = SecurePorts.open(settings);
     Server server = new Wiring(
-        settings, directory, Boot.of(settings, directory, secure.peers()), secure, new ExitCauses(), PARTS)
+        settings, directory, Boot.of(settings, directory, secure.peers()), secure, new ExitCauses(), PARTS,
+        Reservation.NONE)
         .start();
     server.ready().get(60, TimeUnit.SECONDS);
     String target = "127.0.0.1:" + server.clientAddresses().getFirst().getPort();

@@ -108,24 +108,24 @@ class V2AccessTest {
       v2    | GET /v2/auth/users         | root:v2
       v2    | DELETE /v2/auth/roles/none | root:v2
       v2 v3 | GET /v2/keys/a             | - root:v2
-      v2 v3 | PUT /v2/keys/a?value=1     | root:v2
-      v2 v3 | PUT /v2/keys/v/a?value=1   | vera:v2 root:v2
-      v2 v3 | GET /v2/members            | root:v3
-      v2 v3 | GET /v2/machines           | root:v3
+      v2 v3 | PUT /v2/keys/a?value=1     | - root:v2
+      v2 v3 | PUT /v2/keys/v/a?value=1   | - vera:v2 root:v2
+      v2 v3 | GET /v2/members            | - vera:v2 root:v2 ann:v3 root:v3
+      v2 v3 | GET /v2/machines           | - vera:v2 root:v2 ann:v3 root:v3
       v2 v3 | DELETE /v2/members/1       | root:v3
       v2 v3 | GET /v2/auth/users         | root:v2
       v2 v3 | DELETE /v2/auth/roles/none | root:v2
       v3    | GET /v2/keys/a             | - vera:v2 root:v2 ann:v3 root:v3
-      v3    | PUT /v2/keys/v/a?value=1   | root:v3
-      v3    | GET /v2/members            | root:v3
-      v3    | GET /v2/machines           | root:v3
+      v3    | PUT /v2/keys/v/a?value=1   | - vera:v2 root:v2 ann:v3 root:v3
+      v3    | GET /v2/members            | - vera:v2 root:v2 ann:v3 root:v3
+      v3    | GET /v2/machines           | - vera:v2 root:v2 ann:v3 root:v3
       v3    | DELETE /v2/members/1       | root:v3
       v3    | GET /v2/auth/enable        | - vera:v2 root:v2 ann:v3 root:v3
       v3    | GET /v2/auth/users         | root:v3
       v3    | GET /v2/auth/roles/root    | root:v3
       v3    | DELETE /v2/auth/roles/none | root:v3
       """)
-  void nobody_may_by_one_api_what_the_other_refuses(String enabled, String request, String allowed) throws Exception {
+  void the_v3_root_protects_members_but_not_keys(String enabled, String request, String allowed) throws Exception {
     enable(enabled.contains("v2"), enabled.contains("v3"));
     var past = new StringJoiner(" ");
     for (var caller : CALLERS) {

@@ -3,8 +3,6 @@ package dev.keelson.acceptance.kube;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.acceptance.cluster.Ports;
-import dev.keelson.acceptance.cluster.Program;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,7 +13,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What a running server shows to others on its machine and its network, as docs/security.md says. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -70,15 +67,5 @@ final class ExposureIT {
     words.addAll(List.of(conditions));
     words.addAll(List.of("-perm", "/077"));
     return Command.run(words, Map.of(), server.kubeconfig().resolveSibling(""), "").output();
-  }
-
-  @Test
-  void a_store_without_tls_is_not_opened_to_the_network(@TempDir Path home) {
-    var url = "http://0.0.0.0:" + Ports.free();
-    var refused = Command.run(List.of("timeout", "180", Program.keelson().toString(), "server",
-        "--data-dir=" + home.resolve("data"), "--listen-client-urls=" + url, "--advertise-client-urls=" + url),
-        Map.of(), home, "");
-    assertEquals(1, refused.exit(), refused::output);
-    assertTrue(refused.output().contains("--insecure-client-urls"), refused::output);
   }
 }

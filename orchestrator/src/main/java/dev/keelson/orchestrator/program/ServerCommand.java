@@ -55,8 +55,8 @@ public final class ServerCommand implements Callable<Integer> {
 
   @Option(names = "--insecure-client-urls", paramLabel = "BOOL", arity = "0..1", defaultValue = "false",
       fallbackValue = "true",
-      description = "Whether --listen-client-urls may be http:// where other machines reach it. Whoever does reads and"
-          + " changes all objects, Secrets too, past all rights of Kubernetes (default: ${DEFAULT-VALUE}).")
+      description = "Allow other machines everything on http:// client URLs: keys under /registry, including Secrets,"
+          + " snapshots, members and users. This bypasses the permissions of Kubernetes (default: ${DEFAULT-VALUE}).")
   boolean insecureClientUrls;
 
   @Unmatched
@@ -95,7 +95,8 @@ public final class ServerCommand implements Callable<Integer> {
     return program.run(closing -> {
       new StoreExposure(settings).warnings(insecureClientUrls).forEach(LOG::warn);
       peerKeys.ensure(settings);
-      var member = closing.add(RunningMember.start(settings, program::fault));
+      var member = closing.add(
+          RunningMember.start(settings, StoreExposure.reservation(insecureClientUrls), program::fault));
       member.ready().join();
       return new LocalStore(member.kv(), SystemTime.CLOCK);
     });

@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.program;
 
+import dev.keelson.api.etcd.auth.Reservation;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.TcpAddress;
 import dev.keelson.api.etcd.config.TlsSettings;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,24 +13,32 @@ import java.util.Optional;
  * whoever can use its etcd API can read and change every object, including Secrets and roles.
  */
 record StoreExposure(Settings settings) {
+  /** The objects, and the key through which API servers agree on what to compact. */
+  private static final List<String> KUBERNETES_KEYS = List.of("/registry/", "compact_rev_key");
+
+  /**
+   * What other machines cannot use through plain client URLs.
+   *
+   * @param accepted whether the operator has opened these URLs completely
+   */
+  static Reservation reservation(boolean accepted) {
+    return accepted ? Reservation.NONE : Reservation.of(KUBERNETES_KEYS);
+  }
+
   /**
    * The warnings for the log.
    *
-   * @param accepted whether the operator has allowed plain client URLs that others can reach
-   * @throws IOException if there are some without that
+   * @param accepted whether the operator has opened plain client URLs completely
    */
-  List<String> warnings(boolean accepted) throws IOException {
+  List<String> warnings(boolean accepted) {
     var warnings = new ArrayList<String>();
-    var plain = reached(settings.client().places(), false);
-    if (plain.isPresent()) {
-      var given = "--listen-client-urls has http://" + plain.get() + ": whoever reaches it reads and changes all"
-          + " objects of the cluster, Secrets too, past all rights of Kubernetes";
-      if (!accepted) {
-        throw new IOException(given + "; listen on 127.0.0.1 alone, or use https:// with --trusted-ca-file, or accept"
-            + " it with --insecure-client-urls");
-      }
-      warnings.add(given);
-    }
+    reached(settings.client().places(), false).ifPresent(plain -> warnings.add("--listen-client-urls has http://"
+        + plain + (accepted
+            ? ": whoever reaches it reads and changes all objects of the cluster, Secrets too, past all rights of"
+                + " Kubernetes"
+            : ": other machines are refused keys under /registry, snapshots, compaction, and changes of members and"
+                + " users there; use https:// with --trusted-ca-file, or allow everything with"
+                + " --insecure-client-urls")));
     var anonymous = reached(settings.client().places(), true);
     if (anonymous.isPresent() && !asksForCertificates(settings.client().tls())) {
       warnings.add("--listen-client-urls has https://" + anonymous.get() + " without --trusted-ca-file: whoever reaches"

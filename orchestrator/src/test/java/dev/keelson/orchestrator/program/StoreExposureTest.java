@@ -2,12 +2,10 @@ package dev.keelson.orchestrator.program;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.api.etcd.config.ConfigException;
 import dev.keelson.api.etcd.config.Settings;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -32,12 +30,12 @@ final class StoreExposureTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"http://10.89.0.11:2379", "http://0.0.0.0:2379", "http://127.0.0.1:1,http://[::]:2379"})
-  void what_others_reach_is_refused_unless_it_is_asked_for(String urls) throws Exception {
-    var refused = String.valueOf(
-        assertThrows(IOException.class, () -> listening(urls).warnings(false)).getMessage());
-    assertTrue(refused.contains("past all rights of Kubernetes"), refused);
+  void what_others_reach_is_restricted_unless_it_is_asked_for(String urls) throws Exception {
+    var refused = listening(urls).warnings(false).getFirst();
+    assertTrue(refused.contains("other machines are refused keys under /registry"), refused);
     assertTrue(refused.contains("--insecure-client-urls"), refused);
     assertEquals(1, listening(urls).warnings(true).size());
+    assertTrue(listening(urls).warnings(true).getFirst().contains("past all rights of Kubernetes"));
   }
 
   @Test

@@ -23,13 +23,16 @@ public final class Auth implements AutoCloseable {
   private final ServerServiceDefinition service;
   private final AuthInterceptor interceptor;
   private final RootRights rootRights;
+  private final RemoteGuard remoteGuard;
 
   private Auth(
-      Passwords passwords, ServerServiceDefinition service, AuthInterceptor interceptor, RootRights rootRights) {
+      Passwords passwords, ServerServiceDefinition service, AuthInterceptor interceptor, RootRights rootRights,
+      RemoteGuard remoteGuard) {
     this.passwords = passwords;
     this.service = service;
     this.interceptor = interceptor;
     this.rootRights = rootRights;
+    this.remoteGuard = remoteGuard;
   }
 
   /**
@@ -37,7 +40,8 @@ public final class Auth implements AutoCloseable {
    *
    * @throws IOException when a key for tokens cannot be read, with its name
    */
-  public static Auth open(AuthSettings settings, Accounts accounts, Backend backend, WallTime time)
+  public static Auth open(
+      AuthSettings settings, Reservation reservation, Accounts accounts, Backend backend, WallTime time)
       throws IOException {
     Tokens tokens = switch (settings.tokens()) {
       case SIMPLE -> new SimpleTokens(settings.tokenIdleMax(), time);
@@ -45,9 +49,10 @@ public final class Auth implements AutoCloseable {
     };
     var passwords = new Passwords(settings.bcryptCost());
     var identification = new Identification(accounts, tokens, settings.certificateNames());
+    var remoteGuard = new RemoteGuard(reservation, backend.store(), backend.reads());
     return new Auth(passwords, new AuthService(backend, accounts, passwords, tokens).define(),
-        new AuthInterceptor(accounts, identification, backend.store(), backend.reads()),
-        new RootRights(accounts, identification, passwords, backend.reads()));
+        new AuthInterceptor(accounts, identification, backend.store(), backend.reads(), remoteGuard),
+        new RootRights(accounts, identification, passwords, backend.reads()), remoteGuard);
   }
 
   private static Tokens jwt(AuthSettings settings, WallTime time) throws IOException {
@@ -81,6 +86,11 @@ public final class Auth implements AutoCloseable {
   /** For pages that are no services. */
   public RootRights rootRights() {
     return rootRights;
+  }
+
+  /** For pages that are no services. */
+  public RemoteGuard remoteGuard() {
+    return remoteGuard;
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.keelson.api.etcd.answer.EtcdError;
 import dev.keelson.api.etcd.call.PermittedCall;
 import dev.keelson.api.etcd.call.Reads;
 import dev.keelson.api.etcd.call.Unary;
+import dev.keelson.api.etcd.lease.RenewalCheck;
 import dev.keelson.api.etcd.metrics.GoCode;
 import dev.keelson.api.etcd.watch.Admission;
 import dev.keelson.api.proto.election.ElectionGrpc;
@@ -26,8 +27,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Authenticates every call while authentication is enabled. */
-public final class AuthInterceptor implements ServerInterceptor, Admission {
+/** Authenticates every call while authentication is enabled, and applies the {@link RemoteGuard}. */
+public final class AuthInterceptor implements ServerInterceptor, Admission, RenewalCheck {
   /**
    * Services that check permissions themselves: watches send refusals within the stream, and locks and elections
    * consist of calls that are checked for the same caller. Health needs no permission.
@@ -42,21 +43,23 @@ public final class AuthInterceptor implements ServerInterceptor, Admission {
   private final Identification identification;
   private final Rules rules;
   private final Reads reads;
+  private final RemoteGuard remoteGuard;
 
-  AuthInterceptor(Accounts accounts, Identification identification, Store store, Reads reads) {
+  AuthInterceptor(Accounts accounts, Identification identification, Store store, Reads reads, RemoteGuard remoteGuard) {
     this.accounts = accounts;
     this.identification = identification;
     this.rules = new Rules(store, reads);
     this.reads = reads;
+    this.remoteGuard = remoteGuard;
   }
 
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    if (!accounts.now().enabled()) {
+    boolean talks = call.getMethodDescriptor().getType() == MethodDescriptor.MethodType.BIDI_STREAMING;
+    if (!accounts.now().enabled() && (talks || !remoteGuard.restricts(call.getAttributes()))) {
       return next.startCall(call, headers);
     }
-    boolean talks = call.getMethodDescriptor().getType() == MethodDescriptor.MethodType.BIDI_STREAMING;
     if (talks && identification.caller(headers, call.getAttributes()) instanceof Caller.Later) {
       var late = new DeferredListener<>(call);
       var _ = reads.confirmed().whenComplete((_, _) -> late.begin(() -> checked(call, headers, next)));
@@ -74,8 +77,15 @@ public final class AuthInterceptor implements ServerInterceptor, Admission {
     if (method.getType() == MethodDescriptor.MethodType.BIDI_STREAMING) {
       return identified(call, headers, next);
     }
-    return new PermittedCall<>(call, next.startCall(call, headers), request -> checkPermission(request, headers,
+    return new PermittedCall<>(call, next.startCall(call, headers), request -> check(request, headers,
         call.getAttributes()));
+  }
+
+  @Override
+  public CompletableFuture<Void> check(Object request, Metadata headers, Attributes connection) {
+    return remoteGuard.restricts(connection)
+        ? remoteGuard.check(request).thenCompose(_ -> checkPermission(request, headers, connection))
+        : checkPermission(request, headers, connection);
   }
 
   private static boolean isExempt(MethodDescriptor<?, ?> method) {
@@ -83,7 +93,7 @@ public final class AuthInterceptor implements ServerInterceptor, Admission {
         || PASSED_METHODS.contains(method.getFullMethodName());
   }
 
-  /** A stream of requests that any authenticated user may send. */
+  /** A stream that any authenticated user may open. Its service has each request checked. */
   private <Q, A> ServerCall.Listener<Q> identified(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     Optional<EtcdError> refusal = refusal(identification.caller(headers, call.getAttributes()));
@@ -103,6 +113,9 @@ public final class AuthInterceptor implements ServerInterceptor, Admission {
   }
 
   private CompletableFuture<Void> checkPermission(Object request, Metadata headers, Attributes connection) {
+    if (!accounts.now().enabled()) {
+      return CompletableFuture.completedFuture(null);
+    }
     return switch (identification.caller(headers, connection)) {
       case Caller.Later _ -> reads.confirmed()
           .thenCompose(_ -> checkPermission(request, identification.caller(headers, connection)));
@@ -124,7 +137,11 @@ public final class AuthInterceptor implements ServerInterceptor, Admission {
   /** Reasons are worded as Go words a status, which clients search for the part they know. */
   @Override
   public Function<KeyRange, Optional<String>> of(Metadata headers, Attributes connection) {
+    boolean restricted = remoteGuard.restricts(connection);
     return range -> {
+      if (restricted && remoteGuard.isReserved(range)) {
+        return Optional.of(inGoWords(RemoteGuard.REFUSED));
+      }
       if (!accounts.now().enabled()) {
         return Optional.empty();
       }
@@ -139,7 +156,10 @@ public final class AuthInterceptor implements ServerInterceptor, Admission {
   }
 
   private static String toException(EtcdError error) {
-    Status status = error.status();
-    return "rpc error: code = " + GoCode.name(status.getCode()) + " desc = " + error.text();
+    return inGoWords(error.status());
+  }
+
+  private static String inGoWords(Status status) {
+    return "rpc error: code = " + GoCode.name(status.getCode()) + " desc = " + status.getDescription();
   }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Tells whether a caller is the root user of the v3 API. The v2 API has its own users, but while authentication of the
- * v3 API is enabled, only its root may change members through v2, or change the v2 tree without being a v2 user.
+ * v3 API is enabled, only its root may change members through v2, or enable the users of v2.
  */
 public final class RootRights {
   private static final CompletableFuture<Boolean> NO = CompletableFuture.completedFuture(false);

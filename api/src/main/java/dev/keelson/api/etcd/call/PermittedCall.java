@@ -3,6 +3,7 @@ package dev.keelson.api.etcd.call;
 import dev.keelson.api.etcd.answer.Errors;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
+import io.grpc.Status;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ public final class PermittedCall<Q> extends ServerCall.Listener<Q> {
   private final ServerCall.Listener<Q> service;
   private final Function<Q, CompletableFuture<Void>> checkPermission;
   private @Nullable Q request;
+  private boolean tooMany;
 
   /** @param checkPermission fails when the request is not permitted */
   public PermittedCall(ServerCall<Q, ?> call, ServerCall.Listener<Q> service, Function<Q,
@@ -22,19 +24,22 @@ public final class PermittedCall<Q> extends ServerCall.Listener<Q> {
     this.checkPermission = checkPermission;
   }
 
-  /** A second one would be a mistake, which the service answers. */
+  /** A second one is a mistake. The service must not see either, because neither has been checked. */
   @Override
   public void onMessage(Q message) {
     if (request == null) {
       request = message;
     } else {
-      service.onMessage(request);
-      service.onMessage(message);
+      tooMany = true;
+      call.close(Status.INTERNAL.withDescription("Too many requests"), new Metadata());
     }
   }
 
   @Override
   public void onHalfClose() {
+    if (tooMany) {
+      return;
+    }
     Q whole = request;
     if (whole == null) {
       service.onHalfClose();

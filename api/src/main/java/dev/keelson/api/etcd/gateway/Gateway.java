@@ -11,6 +11,7 @@ import dev.keelson.api.http.HttpCall;
 import dev.keelson.api.http.HttpHandler;
 import dev.keelson.api.http.WebSocket;
 import io.grpc.Attributes;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
@@ -110,7 +111,7 @@ public final class Gateway implements HttpHandler {
     var metadata = metadata(call);
     var started = new CompletableFuture<InProcessCall<Q, R>>();
     var slot = slots.of(own -> {
-      var inner = services.start(definition, metadata, Attributes.EMPTY, answer);
+      var inner = services.start(definition, metadata, attributes(call), answer);
       inner.whenOver(own::leave);
       limitNanos.ifPresent(inner::limit);
       requests.forEach(inner::sendObject);
@@ -169,6 +170,13 @@ public final class Gateway implements HttpHandler {
 
   private static IllegalStateException noProtobuf(MethodDescriptor<?, ?> method) {
     return new IllegalStateException(method.getFullMethodName() + " was not made from a .proto file");
+  }
+
+  /** A call with an address and without a TLS session counts as plain, so one over TLS gets no address. */
+  private static Attributes attributes(HttpCall call) {
+    return call.scheme().equals("https")
+        ? Attributes.EMPTY
+        : Attributes.newBuilder().set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, call.remoteAddress()).build();
   }
 
   /** What a gRPC client would send as metadata: the token, and whatever is marked as such. */

@@ -12,6 +12,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * One {@code Lease.LeaseKeepAlive} stream. Each request gets one response, in order; several may be on their way to the
@@ -25,6 +26,7 @@ final class KeepAliveStream extends ServerCall.Listener<LeaseKeepAliveRequest> {
   private final Backend backend;
   private final Duration timeout;
   private final LeaderLoss leaderLoss;
+  private final Function<LeaseKeepAliveRequest, CompletableFuture<Void>> checkPermission;
   private final Runnable leaderLost;
   private final OrderedSteps order = new OrderedSteps();
   private int answered;
@@ -34,11 +36,13 @@ final class KeepAliveStream extends ServerCall.Listener<LeaseKeepAliveRequest> {
       ServerCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> call,
       Backend backend,
       Duration timeout,
-      LeaderLoss leaderLoss) {
+      LeaderLoss leaderLoss,
+      Function<LeaseKeepAliveRequest, CompletableFuture<Void>> checkPermission) {
     this.call = call;
     this.backend = backend;
     this.timeout = timeout;
     this.leaderLoss = leaderLoss;
+    this.checkPermission = checkPermission;
     this.leaderLost = () -> end(EtcdError.NO_LEADER.status());
   }
 
@@ -56,7 +60,8 @@ final class KeepAliveStream extends ServerCall.Listener<LeaseKeepAliveRequest> {
         .setHeader(headers.at(backend.store().revision()))
         .setID(request.getID());
     byte[] question = LeaseQuestion.encode(new LeaseQuestion.Renew(request.getID()));
-    CompletableFuture<byte[]> answer = backend.replica().askLeader(question, timeout);
+    CompletableFuture<byte[]> answer =
+        checkPermission.apply(request).thenCompose(_ -> backend.replica().askLeader(question, timeout));
     order.add(answer, () -> answer(response, answer));
   }
 

@@ -30,7 +30,7 @@ public final class LeaseService {
    */
   public static ServerServiceDefinition define(
       Backend backend, SpaceGuard space, LeaderLoss leaderLoss, LeaseSettings settings, LeaseKeeper keeper,
-      LongSupplier chance) {
+      LongSupplier chance, RenewalCheck renewals) {
     long ttlSecondsMin = Limits.ttlSecondsMin(settings.electionTimeout());
     return ServerServiceDefinition.builder(LeaseGrpc.SERVICE_NAME)
         .addMethod(Unary.method(LeaseGrpc.getLeaseGrantMethod(),
@@ -42,7 +42,8 @@ public final class LeaseService {
             _ -> backend.reads().serializable(() -> leases(backend)).thenCompose(keeper::inOrder)
                 .thenApply(leases -> list(backend, leases))))
         .addMethod(ServerMethodDefinition.create(LeaseGrpc.getLeaseKeepAliveMethod(), (call, metadata) ->
-            new KeepAliveStream(call, backend, settings.requestTimeout(), leaderLoss).start(metadata)))
+            new KeepAliveStream(call, backend, settings.requestTimeout(), leaderLoss,
+                request -> renewals.check(request, metadata, call.getAttributes())).start(metadata)))
         .build();
   }
 

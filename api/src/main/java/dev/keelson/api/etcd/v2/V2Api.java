@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd.v2;
 
 import dev.keelson.api.etcd.auth.Auth;
+import dev.keelson.api.etcd.auth.RemoteGuard;
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.cluster.MemberChanges;
 import dev.keelson.api.etcd.page.Page;
@@ -12,6 +13,7 @@ import dev.keelson.api.etcd.v2.auth.V2Guard;
 import dev.keelson.api.etcd.v2.keys.KeysPage;
 import dev.keelson.api.etcd.v2.members.MachinesPage;
 import dev.keelson.api.etcd.v2.members.MembersPage;
+import dev.keelson.api.etcd.v2.text.Answers;
 import dev.keelson.api.http.HttpCall;
 import dev.keelson.api.http.HttpHandler;
 import java.util.LinkedHashMap;
@@ -20,7 +22,10 @@ import java.util.Map;
 /** Finds the handler for a path below {@code /v2/}. */
 public final class V2Api implements HttpHandler {
   private static final String MACHINES = "/v2/machines";
+  private static final String AUTH_STATUS = "/v2/auth/enable";
 
+  private final V2Guard guard;
+  private final RemoteGuard remoteGuard;
   private final KeysPage keys;
   private final MembersPage members;
   private final AuthPage auth;
@@ -38,13 +43,24 @@ public final class V2Api implements HttpHandler {
   public V2Api(Backend backend, MemberChanges changes, TreeService tree, Map<String, Page> pages, AuthTree users,
       Auth v3) {
     var clusterId = Long.toHexString(backend.headers().clusterId());
-    var guard = new V2Guard(users, v3.passwords(), v3.rootRights());
+    this.remoteGuard = v3.remoteGuard();
+    this.guard = new V2Guard(users, v3.passwords(), v3.rootRights());
     this.keys = new KeysPage(tree, guard, clusterId, backend.replica()::status);
     this.members = new MembersPage(changes, guard, () -> backend.replica().status().leaderId(), clusterId);
     this.auth = new AuthPage(users, tree, v3.passwords(), guard, clusterId);
     var all = new LinkedHashMap<>(pages);
-    all.put(MACHINES, new MachinesPage(changes, guard));
+    all.put(MACHINES, new MachinesPage(changes));
     this.pages = Map.copyOf(all);
+  }
+
+  /** Logs what the operator should know. To be called when this member has applied its log. */
+  public void warnOfOpenKeys() {
+    guard.warnIfOnlyV3IsProtected();
+  }
+
+  private static boolean isAdministration(String method, String path) {
+    boolean reads = method.equals("GET") || method.equals("HEAD");
+    return MembersPage.serves(path) ? !reads : AuthPage.serves(path) && !(reads && path.equals(AUTH_STATUS));
   }
 
   @Override
@@ -52,6 +68,9 @@ public final class V2Api implements HttpHandler {
     var path = call.pathOctets();
     if (KeysPage.serves(path)) {
       keys.handle(call);
+    } else if (isAdministration(call.method(), path) && call.scheme().equals("http")
+        && remoteGuard.restricts(call.remoteAddress())) {
+      Answers.message(call, 403, RemoteGuard.REFUSAL, Map.of());
     } else if (MembersPage.serves(path)) {
       members.handle(call);
     } else if (AuthPage.serves(path)) {

@@ -87,7 +87,8 @@ class LeaseServiceTest {
     var space = new SpaceGuard(
         new Quota(-1), () -> new Space(0, Long.MAX_VALUE), () -> true, () -> CompletableFuture.completedFuture(null));
     var leaderLoss = new LeaderLoss(loop, () -> replica.status().leads(), Duration.ofSeconds(1));
-    service = LeaseService.define(backend, space, leaderLoss, SETTINGS, keeper, () -> -77);
+    service = LeaseService.define(backend, space, leaderLoss, SETTINGS, keeper, () -> -77,
+        (_, _, _) -> CompletableFuture.allOf());
   }
 
   @BeforeEach

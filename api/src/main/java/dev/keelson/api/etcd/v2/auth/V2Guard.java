@@ -12,16 +12,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Authorizes requests below {@code /v2}.
  *
- * <p>While v2 authentication is enabled, the users of the v2 API decide, as in etcd. But v2 must not allow what the
- * users of the v3 API are denied. So while v3 authentication is enabled, a caller who is not a v2 user can change
- * nothing unless it is the v3 root. Changing members needs the v3 root in any case, because a new member receives all
- * data.
+ * <p>As in etcd, only the users of the v2 API protect the v2 keys. Unlike in etcd, while v3 authentication is enabled,
+ * changing members needs the v3 root, because a new member receives all data. So does enabling v2 authentication.
  */
 public final class V2Guard {
+  private static final Logger LOG = LoggerFactory.getLogger(V2Guard.class);
   private static final Set<String> READS = Set.of("GET", "HEAD");
   private static final CompletableFuture<Boolean> YES = CompletableFuture.completedFuture(true);
   private static final CompletableFuture<Boolean> NO = CompletableFuture.completedFuture(false);
@@ -54,9 +55,18 @@ public final class V2Guard {
     return tree.hasSwitch();
   }
 
-  /** Whether authentication is disabled. */
+  /** Whether v2 authentication is disabled. */
   public boolean isOpen() {
-    return !tree.isEnabled() && !v3.areAsked();
+    return !tree.isEnabled();
+  }
+
+  /** An operator who has enabled v3 authentication may believe that it protects the v2 keys too. */
+  public void warnIfOnlyV3IsProtected() {
+    if (isOpen() && v3.areAsked()) {
+      LOG.warn("authentication is enabled for the v3 API but not for the v2 API: clients without a user can read and"
+          + " write /v2/keys; enable v2 users (ETCDCTL_API=2 etcdctl -u root user add root, then auth enable), or start"
+          + " with --enable-v2=false");
+    }
   }
 
   /**
@@ -68,7 +78,7 @@ public final class V2Guard {
   public CompletableFuture<Boolean> mayUse(HttpCall call, String key, boolean all) {
     boolean writes = !READS.contains(call.method());
     if (!tree.isEnabled()) {
-      return writes ? isRootOfV3(call) : YES;
+      return YES;
     }
     return has(call, user -> user.roles().list().stream()
         .flatMap(role -> tree.role(role).stream())
@@ -77,11 +87,10 @@ public final class V2Guard {
 
   /** As in etcd, the patterns of the role guest need not cover everything below the key. */
   private boolean mayGuest(String key, boolean writes) {
-    return !(writes && v3.areAsked())
-        && tree.role(Role.GUEST.name()).filter(role -> role.value().permits(key, writes, false)).isPresent();
+    return tree.role(Role.GUEST.name()).filter(role -> role.value().permits(key, writes, false)).isPresent();
   }
 
-  /** Answers a request to {@code /v2/members} or {@code /v2/machines} by {@code then}, or refuses it. */
+  /** Answers a request to {@code /v2/members} by {@code then}, or refuses it. */
   public void admitToMembers(HttpCall call, Runnable then) {
     decide(call, maySeeOrChangeMembers(call), admitted -> {
       if (admitted) {
@@ -93,10 +102,10 @@ public final class V2Guard {
   }
 
   private CompletableFuture<Boolean> maySeeOrChangeMembers(HttpCall call) {
-    if (v3.areAsked()) {
-      return isRootOfV3(call);
+    if (READS.contains(call.method())) {
+      return YES;
     }
-    return READS.contains(call.method()) || !tree.isEnabled() ? YES : isRoot(call);
+    return v3.areAsked() || isOpen() ? isRootOfV3(call) : isRoot(call);
   }
 
   /** Whether a request to {@code /v2/auth} may go on. */
