@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * One container and its probes. Owned by the thread of {@link ProbeLoop}.
  *
  * <p>The startup probe runs alone; the others start when it has succeeded. After a startup or liveness probe has
- * failed, no probe runs any more, because the container will be stopped.
+ * failed, the container is stopped, and only its readiness is probed until it has ended.
  */
 final class ProbedContainer {
   private static final String UNHEALTHY = "Unhealthy";
@@ -137,7 +137,7 @@ final class ProbedContainer {
       return true;
     }
     if (!well) {
-      end();
+      ending();
       signals.accept(new Signal.ProbeFailed(name, probe.kind().text(), answer.text(), probe.grace()));
       return false;
     }

@@ -106,6 +106,16 @@ final class ProberTest {
   }
 
   @Test
+  void readiness_is_probed_while_a_container_is_stopped_for_its_liveness() {
+    exitCodes.put("liveness", 1);
+    begin(prober(), pod(probe("liveness", ", 'failureThreshold': 1") + ","
+        + probe("readiness", ", 'failureThreshold': 1")), drive.now());
+    assertTrue(received(5).contains("failing liveness"));
+    exitCodes.put("readiness", 1);
+    assertEquals("10 readiness, Unhealthy: Readiness probe failed: exit 1, ready false", received(10));
+  }
+
+  @Test
   void the_others_wait_for_the_startup_probe() {
     exitCodes.put("startup", 1);
     begin(prober(), pod(probe("startup", ", 'periodSeconds': 1") + "," + probe("liveness", "") + ","
