@@ -1,6 +1,7 @@
 package dev.keelson.agent.pod;
 
 import java.time.Instant;
+import java.util.Optional;
 
 /** The states of a container, which follow one another unless something fails. */
 public sealed interface ContainerState {
@@ -16,8 +17,12 @@ public sealed interface ContainerState {
   /** The image is asked for again at {@code until}. */
   record FetchDelayed(String message, Instant until) implements ContainerState {}
 
-  /** The runtime was asked to start it. */
-  record Creating() implements ContainerState {}
+  /**
+   * The runtime was asked to start it.
+   *
+   * @param startedAt present while its process runs and its postStart hook has not ended
+   */
+  record Creating(Optional<Instant> startedAt) implements ContainerState {}
 
   /** It could not be started; this is shown until {@code until}. */
   record CreateFailed(String reason, String message, Instant until) implements ContainerState {}

@@ -63,6 +63,7 @@ public final class PodMachine {
         Starting.beginRefused(mutableRun, refused);
         SpecUpdate.catchUp(mutableRun, refused.container());
       }
+      case Signal.PostStartBegan(var container) -> Starting.hookBegan(mutableRun, container);
       case Signal.PostStartFailed failed -> {
         Starting.hookFailed(mutableRun, failed);
         SpecUpdate.catchUp(mutableRun, failed.container());

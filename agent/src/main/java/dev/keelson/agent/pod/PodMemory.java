@@ -90,8 +90,7 @@ public final class PodMemory {
       // A container that had not started yet was not ready either; without a probe, nothing would set it to ready
       // later.
       boolean ready = reported.path("ready").asBoolean() || !asked.json().has("readinessProbe");
-      return new Live(
-          Times.parse(running.path("startedAt").asText()), reported.path("started").asBoolean(true), ready);
+      return new Live(time(running.path("startedAt")), reported.path("started").asBoolean(true), ready);
     }
     boolean stays = ended.isPresent()
         && !asked.role().startsAgain(ended.get().exitCode(), spec.restartPolicy());

@@ -37,8 +37,16 @@ public sealed interface Signal {
    *
    * @param reason as status has it: {@code CreateContainerConfigError}, {@code CreateContainerError} or {@code
    *     RunContainerError}
+   * @param instance present if it was created, so that it has an id and a log
    */
-  record StartFailed(String container, String reason, String message) implements Signal {}
+  record StartFailed(String container, String reason, String message, Optional<Instance> instance) implements Signal {
+    public StartFailed(String container, String reason, String message) {
+      this(container, reason, message, Optional.empty());
+    }
+  }
+
+  /** The container's process runs, and its postStart hook begins. The container counts as running after the hook. */
+  record PostStartBegan(String container) implements Signal {}
 
   /** The container ran, but its postStart hook failed, so it was stopped. Comes instead of {@link Started}. */
   record PostStartFailed(String container, String message, Instance instance, End end) implements Signal {}

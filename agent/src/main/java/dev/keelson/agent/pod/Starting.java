@@ -9,6 +9,7 @@ import dev.keelson.agent.pod.ContainerState.Halting;
 import dev.keelson.agent.pod.ContainerState.Live;
 import dev.keelson.gotext.GoDuration;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
@@ -45,7 +46,7 @@ final class Starting {
     mutableRun.container(fetched.container()).filter(run -> run.state() instanceof Fetching).ifPresent(run -> {
       mutableRun.event(run, "Pulled", fetched.pull().map(pull -> pulled(run, pull)).orElseGet(() ->
           "Container image \"" + run.spec().image() + "\" already present on machine"));
-      mutableRun.put(run.in(new Creating()));
+      mutableRun.put(run.in(new Creating(Optional.empty())));
       mutableRun.actions.add(new Action.StartContainer(run.spec(),
           run.last().isPresent() ? run.restarts() + 1 : run.restarts()));
     });
@@ -77,13 +78,19 @@ final class Starting {
     mutableRun.container(refused.container()).filter(run -> run.state() instanceof Creating).ifPresent(run -> {
       if (refused.reason().equals(RUN_FAILED)) {
         mutableRun.event(run, "Created", "Created container: " + run.name());
-        var how = Termination.stillborn(refused.message(), mutableRun.now);
-        ends(mutableRun, run.stillborn(how, Optional.empty()), RUN_FAILED, refused.message());
+        var how = Termination.stillborn(refused.message(), mutableRun.now,
+            refused.instance().map(Instance::id).orElse(""));
+        ends(mutableRun, run.stillborn(how, refused.instance()), RUN_FAILED, refused.message());
       } else {
         mutableRun.put(run.in(new CreateFailed(refused.reason(), refused.message(), mutableRun.now.plus(RETRY))));
       }
       mutableRun.warn(run, "Failed", "Error: " + refused.message());
     });
+  }
+
+  static void hookBegan(MutableRun mutableRun, String container) {
+    mutableRun.container(container).filter(run -> run.state() instanceof Creating)
+        .ifPresent(run -> mutableRun.put(run.in(new Creating(Optional.of(recordStarted(mutableRun, run))))));
   }
 
   static void hookFailed(MutableRun mutableRun, Signal.PostStartFailed failed) {
@@ -119,14 +126,18 @@ final class Starting {
     mutableRun.container(began.container()).filter(run -> run.state() instanceof Creating).ifPresent(run -> {
       var ready = !run.spec().json().has("readinessProbe");
       var started = !run.spec().json().has("startupProbe");
-      recordStarted(mutableRun, run);
-      mutableRun.put(run.began(new Live(mutableRun.now, started, ready), began.instance()));
+      mutableRun.put(run.began(new Live(recordStarted(mutableRun, run), started, ready), began.instance()));
     });
   }
 
-  private static void recordStarted(MutableRun mutableRun, ContainerRun run) {
+  /** Records the events of a start, unless that was done before its postStart hook. Returns when it started. */
+  private static Instant recordStarted(MutableRun mutableRun, ContainerRun run) {
+    if (run.state() instanceof Creating(var startedAt) && startedAt.isPresent()) {
+      return startedAt.get();
+    }
     mutableRun.event(run, "Created", "Created container: " + run.name());
     mutableRun.event(run, "Started", "Started container " + run.name());
+    return mutableRun.now;
   }
 
   static void started(MutableRun mutableRun, String container) {

@@ -32,8 +32,8 @@ public record Termination(
   }
 
   /** For a container that was created but could not be started, as containerd reports it. */
-  static Termination stillborn(String message, Instant now) {
-    return new Termination(NEVER_STARTED, "StartError", message, now, now, "");
+  static Termination stillborn(String message, Instant now, String id) {
+    return new Termination(NEVER_STARTED, "StartError", message, now, now, id);
   }
 
   /** Of a container that should have run and did not when its pod ended (kubelet's status manager). */

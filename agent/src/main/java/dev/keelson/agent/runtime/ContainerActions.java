@@ -2,7 +2,6 @@ package dev.keelson.agent.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cri.CriFailure;
-import dev.keelson.agent.hook.HookFailure;
 import dev.keelson.agent.pod.ContainerRun;
 import dev.keelson.agent.pod.ContainerState;
 import dev.keelson.agent.pod.End;
@@ -16,12 +15,9 @@ import dev.keelson.agent.runtime.container.ContainerWork;
 import dev.keelson.agent.runtime.container.Inventory;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 
 /** Starts and stops the containers of pods, and notices their end. Owned by the loop; what blocks runs elsewhere. */
 final class ContainerActions {
@@ -29,6 +25,7 @@ final class ContainerActions {
   private static final Duration FIRST_LOOK = Duration.ofMillis(200);
 
   private final ContainerWork containers;
+  private final ContainerStops stops;
   private final Prober prober;
   /** What ran before this process started. */
   private final Inventory before;
@@ -38,6 +35,7 @@ final class ContainerActions {
   ContainerActions(
       ContainerWork containers, Prober prober, Inventory before, SignalSender signalSender, Executor threads) {
     this.containers = containers;
+    this.stops = new ContainerStops(containers, prober, signalSender, threads);
     this.prober = prober;
     this.before = before;
     this.signalSender = signalSender;
@@ -75,7 +73,7 @@ final class ContainerActions {
       signalSender.soon(pod, new Signal.Exited(name, End.of(0)));
       return;
     }
-    pod.attempts.put(name, found.map(before::attempt).orElse(attempt)); // the name of its log has the real attempt
+    found.ifPresent(id -> pod.attempts.put(name, before.attempt(id))); // the name of its log has the real attempt
     var sandboxId = pod.sandboxId;
     pod.lane.then(() -> {
       try {
@@ -83,37 +81,45 @@ final class ContainerActions {
             () -> new ContainerWork.StartFailure("CreateContainerError", "the pod's sandbox is gone"));
         var begun = found.isPresent() ? containers.found(container.json(), found.get())
             : containers.begin(object, container.json(), attempt, sandbox, target,
-                id -> signalSender.then(() -> starts(pod, id)));
-        var since = signalSender.now();
+                id -> signalSender.then(() -> starts(pod, container, id, attempt)));
         if (begun.hookFailure().isPresent()) {
           failedHook(pod, object, container, begun, sandbox.address());
         } else {
-          signalSender.then(() -> began(pod, container, begun, since));
+          signalSender.then(() -> began(pod, container, begun));
         }
       } catch (ContainerWork.StartFailure failed) {
         found.ifPresent(id -> signalSender.then(() -> findAgain(pod, sandboxId, name, id)));
-        signalSender.post(pod, new Signal.StartFailed(name, failed.reason(), failed.text()));
+        signalSender.then(() -> startFailed(pod, name, attempt, failed));
       } catch (RuntimeException | Error broken) {
         // Otherwise the state machine would wait for it forever, even when the pod is deleted.
-        signalSender.post(pod, new Signal.StartFailed(name, "CreateContainerError", broken.toString()));
+        var failed = new ContainerWork.StartFailure("CreateContainerError", broken.toString());
+        signalSender.then(() -> startFailed(pod, name, attempt, failed));
       }
     });
+  }
+
+  private void startFailed(RuntimePod pod, String name, int attempt, ContainerWork.StartFailure failed) {
+    pod.starting = Optional.empty();
+    failed.instance().ifPresent(_ -> pod.attempts.put(name, attempt));
+    signalSender.handle(pod, new Signal.StartFailed(name, failed.reason(), failed.text(), failed.instance()));
   }
 
   /** Stops it like any other container, as kubelet does: with its preStop hook and its grace period. Blocks. */
   private void failedHook(RuntimePod pod, ObjectNode object, ContainerSpec container, ContainerWork.Started begun,
       String address) throws InterruptedException {
-    containers.halt(object, container.json(), begun.id(), address, PodSpec.of(object).grace(), warning(pod, container));
+    var grace = PodSpec.of(object).grace();
+    if (pod.stopping.add(begun.id())) {
+      containers.halt(object, container.json(), begun.id(), address, grace, stops.warning(pod, container));
+    } else {
+      containers.end(begun.id(), grace);
+    }
     var failed = new Signal.PostStartFailed(container.name(), begun.hookFailure().orElseThrow(), begun.instance(),
         containers.collect(object, container.json(), begun.id()));
     signalSender.then(() -> {
-      pod.starting = "";
+      pod.starting = Optional.empty();
+      pod.stopping.remove(begun.id());
       signalSender.handle(pod, failed);
     });
-  }
-
-  private Consumer<HookFailure> warning(RuntimePod pod, ContainerSpec container) {
-    return failed -> signalSender.warn(pod, container, failed.reason(), failed.summary());
   }
 
   /** It runs, but the runtime could not be asked about it. The next attempt must not start a second one. */
@@ -132,29 +138,27 @@ final class ContainerActions {
         each -> each.spec().role() == ContainerRole.MAIN && pod.found.containsKey(each.name()));
   }
 
-  private void starts(RuntimePod pod, String id) {
-    pod.starting = id;
-    abandon(pod);
+  private void starts(RuntimePod pod, ContainerSpec container, String id, int attempt) {
+    pod.starting = Optional.of(new RuntimePod.Starting(container, id, Instant.MAX));
+    pod.attempts.put(container.name(), attempt);
+    if (container.json().path("lifecycle").has("postStart")) {
+      signalSender.handle(pod, new Signal.PostStartBegan(container.name()));
+    }
+    stops.follow(pod);
   }
 
-  /** A pod that is being deleted does not wait for a postStart hook: the hook ends with its container. */
-  void abandon(RuntimePod pod) {
-    var id = pod.starting;
-    var spec = PodSpec.of(pod.pod());
-    if (!id.isEmpty() && (pod.isGone || spec.deleting())) {
-      pod.starting = "";
-      var grace = pod.isGone ? Duration.ZERO : spec.grace();
-      threads.execute(() -> PodTasks.run(() -> containers.end(id, grace)));
-    }
+  /** The pod may be terminating now, or have less time for it. */
+  void changed(RuntimePod pod) {
+    signalSender.later(Duration.ZERO, () -> stops.follow(pod)); // after the state machine has seen the change
   }
 
   /** The container is registered before the signal, because the state machine may stop it at once. */
-  private void began(RuntimePod pod, ContainerSpec container, ContainerWork.Started begun, Instant since) {
+  private void began(RuntimePod pod, ContainerSpec container, ContainerWork.Started begun) {
     if (pod.isGone) {
       return; // The task that removes the pod comes after it.
     }
-    pod.starting = "";
-    runs(pod, container, begun.id(), since);
+    pod.starting = Optional.empty();
+    runs(pod, container, begun.id(), begun.startedAt());
     signalSender.handle(pod, new Signal.Started(container.name(), begun.instance()));
     reportImage(pod, container.name(), begun.id());
     var object = pod.pod();
@@ -174,51 +178,12 @@ final class ContainerActions {
       return; // It has ended, and the signal for that is on its way.
     }
     var object = pod.pod();
-    var address = pod.run().address();
-    prober.ending(id);
-    boolean first = pod.stopping.add(id);
-    var hook = pod.preStops.get(id);
-    runSidecarHooks(pod);
+    var stop = stops.stop(pod, container, id, grace);
+    stops.follow(pod);
     threads.execute(() -> PodTasks.run(() -> {
-      if (hook != null) {
-        containers.endAfter(hook, id, grace);
-      } else if (first) {
-        containers.halt(object, container.json(), id, address, grace, warning(pod, container));
-      } else {
-        containers.end(id, grace); // It has less time now; its hook runs already, or has run.
-      }
+      stop.run();
       look(pod, object, container, id);
     }));
-  }
-
-  /**
-   * When a pod ends, all preStop hooks begin at once, and only the signals come in order. A main container may wait for
-   * what a sidecar's hook does, or use up all the time.
-   */
-  private void runSidecarHooks(RuntimePod pod) {
-    var killAt = pod.run().killAt();
-    if (killAt.isEmpty()) {
-      return;
-    }
-    for (var each : pod.run().containers()) {
-      var id = pod.running.get(each.name());
-      if (id != null && each.is(ContainerRole.SIDECAR) && each.spec().json().path("lifecycle").has("preStop")
-          && !pod.stopping.contains(id) && !pod.preStops.containsKey(id)) {
-        runPreStop(pod, each.spec(), id, Duration.between(signalSender.now(), killAt.get()));
-      }
-    }
-  }
-
-  private void runPreStop(RuntimePod pod, ContainerSpec container, String id, Duration grace) {
-    var object = pod.pod();
-    var address = pod.run().address();
-    var through = new CountDownLatch(1);
-    pod.preStops.put(id, through);
-    prober.ending(id);
-    threads.execute(() -> {
-      PodTasks.run(() -> containers.preStop(object, container.json(), id, address, grace, warning(pod, container)));
-      through.countDown();
-    });
   }
 
   /** Finds out whether a container has ended, and how. */
@@ -243,7 +208,7 @@ final class ContainerActions {
 
   /** Compares with what the runtime has now: missing containers may have ended. */
   void observe(RuntimePod pod, Inventory inventory) {
-    runSidecarHooks(pod); // No container is asked to stop while all others are still starting, or stopping already.
+    stops.follow(pod); // No container is asked to stop while all others are still starting, or stopping already.
     var object = pod.pod();
     for (var running : Map.copyOf(pod.running).entrySet()) {
       if (!inventory.runs(running.getValue())) {
@@ -258,27 +223,8 @@ final class ContainerActions {
         .findFirst();
   }
 
-  /**
-   * The API has the pod no more. Returns the task that stops all containers at the same time. As in kubelet, deleting a
-   * pod without waiting does not shorten its grace period.
-   */
+  /** The API has the pod no more: stops its containers, and returns the task that waits for their end. */
   PodTasks.Work forget(RuntimePod pod) {
-    abandon(pod);
-    var running = List.copyOf(pod.running.values());
-    running.forEach(prober::end);
-    pod.running.clear();
-    var grace = PodSpec.of(pod.pod()).grace();
-    return () -> end(running, grace);
-  }
-
-  private void end(List<String> ids, Duration grace) throws InterruptedException {
-    var left = new CountDownLatch(ids.size());
-    for (var id : ids) {
-      threads.execute(() -> {
-        PodTasks.run(() -> containers.end(id, grace));
-        left.countDown();
-      });
-    }
-    left.await();
+    return stops.stopAll(pod);
   }
 }

@@ -105,7 +105,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   public void changed(RuntimePod pod) {
     var object = pod.pod();
     threads.execute(() -> podDependencies.volumes().refresh(object));
-    containers.abandon(pod);
+    containers.changed(pod);
   }
 
   @Override

@@ -10,12 +10,10 @@ import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.runtime.container.RuntimeSettings;
-import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -36,8 +34,7 @@ public final class PodNode implements AutoCloseable {
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("pods-", 0).factory());
   private final PodDependencies podDependencies;
-  private final SandboxWork sandboxes;
-  private final Inventory before;
+  private final Leftovers leftovers;
   private final Loop loop;
   private final PodLifecycle<RuntimePod> lifecycle;
   private final CriRuntime runtime;
@@ -45,9 +42,8 @@ public final class PodNode implements AutoCloseable {
   private PodNode(PodDependencies podDependencies, RuntimeSettings settings, Inventory before,
       Dependencies dependencies) {
     this.podDependencies = podDependencies;
-    this.before = before;
-    this.sandboxes = new SandboxWork(podDependencies, settings);
     var clock = dependencies.clock();
+    this.leftovers = new Leftovers(podDependencies, settings, before, threads, clock);
     var timers = new Timers(clock.instant());
     this.loop = new Loop(timers, clock, dependencies.fault());
     var made = new CompletableFuture<CriRuntime>();
@@ -88,23 +84,8 @@ public final class PodNode implements AutoCloseable {
   public void complete() {
     loop.post(() -> {
       var known = lifecycle.pods().stream().map(RuntimePod::uid).toList();
-      threads.execute(() -> PodTasks.run(() -> sweep(known)));
+      threads.execute(() -> PodTasks.run(() -> leftovers.remove(known)));
     });
-  }
-
-  private void sweep(List<String> known) throws InterruptedException {
-    for (var sandbox : before.sandboxes()) {
-      var uid = Inventory.podUid(sandbox);
-      boolean useless = before.sandbox(uid).filter(sandbox::equals).isEmpty();
-      if (!known.contains(uid) || useless) {
-        LOG.info("removing what is left of pod {}", sandbox.getMetadata().getName());
-        sandboxes.clear(sandbox.getId());
-      }
-      if (!known.contains(uid)) {
-        sandboxes.release(uid);
-      }
-    }
-    podDependencies.volumes().removeOthers(known);
   }
 
   /** Ends a pod that the node cannot keep. */

@@ -1,6 +1,8 @@
 package dev.keelson.agent.runtime;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +31,16 @@ final class PodTasks {
   /** Whether every piece has ended. */
   boolean isIdle() {
     return last.isDone();
+  }
+
+  /** Runs these at the same time, and returns when all have ended. Any thread but the loop. */
+  static void runAll(List<Work> works, Executor threads) throws InterruptedException {
+    var left = new CountDownLatch(works.size());
+    works.forEach(work -> threads.execute(() -> {
+      run(work);
+      left.countDown();
+    }));
+    left.await();
   }
 
   static void run(Work work) {

@@ -1,12 +1,16 @@
 package dev.keelson.agent.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.cri.CriFailure;
+import dev.keelson.agent.cri.proto.ContainerState;
 import dev.keelson.agent.pod.ContainerRun;
 import dev.keelson.agent.runtime.config.ContainerRequest;
 import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.agent.server.NodePods;
+import dev.keelson.agent.server.NodePods.NodePod;
+import dev.keelson.agent.server.NodePods.PodContainer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -18,9 +22,11 @@ import java.util.Optional;
 public final class RuntimePods implements NodePods {
   private final PodNode node;
   private final SandboxWork sandboxes;
+  private final PodDependencies podDependencies;
 
   public RuntimePods(PodNode node, PodDependencies podDependencies, RuntimeSettings settings) {
     this.node = node;
+    this.podDependencies = podDependencies;
     this.sandboxes = new SandboxWork(podDependencies, settings);
   }
 
@@ -37,12 +43,26 @@ public final class RuntimePods implements NodePods {
     return node.ask(lifecycle -> lifecycle.pods().stream().map(RuntimePod::current).toList());
   }
 
+  @Override
+  public boolean isRunning(String containerId) {
+    try {
+      return podDependencies.cri().containers().status(containerId).getState() == ContainerState.CONTAINER_RUNNING;
+    } catch (CriFailure gone) {
+      return false;
+    }
+  }
+
+  private static Optional<String> runningId(RuntimePod pod, String name) {
+    return Optional.ofNullable(pod.running.get(name)).or(() ->
+        pod.starting.filter(starting -> starting.container().name().equals(name)).map(RuntimePod.Starting::id));
+  }
+
   private Map<String, PodContainer> containers(RuntimePod pod) {
     var logs = sandboxes.logs(pod.pod());
     var containers = new HashMap<String, PodContainer>();
     for (var container : pod.run().containers()) {
       var name = container.name();
-      var id = Optional.ofNullable(pod.running.get(name))
+      var id = runningId(pod, name)
           .or(() -> container.instance().map(each -> each.id().substring(each.id().lastIndexOf('/') + 1)));
       id.ifPresent(known -> containers.put(name, container(pod, container, known, logs)));
     }
@@ -54,7 +74,7 @@ public final class RuntimePods implements NodePods {
     // What ended before this process began is known by the pod's status only.
     int attempt = pod.attempts.getOrDefault(name, container.restarts());
     var previous = Optional.of(logs.resolve(ContainerRequest.log(name, attempt - 1))).filter(Files::exists);
-    return new PodContainer(id, pod.running.containsKey(name), logs.resolve(ContainerRequest.log(name, attempt)),
+    return new PodContainer(id, runningId(pod, name).isPresent(), logs.resolve(ContainerRequest.log(name, attempt)),
         previous, container.spec().json().path("tty").asBoolean(false));
   }
 }

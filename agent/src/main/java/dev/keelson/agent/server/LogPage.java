@@ -56,8 +56,10 @@ final class LogPage {
     var id = then.newest().map(PodContainer::id).orElse("");
     var metadata = then.pod().path("metadata");
     return nodePods.pod(metadata.path("namespace").asText(), metadata.path("name").asText())
+        .filter(now -> now.pod().path("metadata").path("uid").equals(metadata.path("uid")))
         .map(NodePod::containers).map(containers -> containers.get(then.container()))
-        .filter(now -> now.id().equals(id) && now.running()).isPresent();
+        .map(now -> now.id().equals(id) && now.running())
+        .orElseGet(() -> nodePods.isRunning(id)); // A pod that was deleted by force writes until it has stopped.
   }
 
   private static Path current(ContainerReference containerReference) {
@@ -76,7 +78,13 @@ final class LogPage {
   }
 
   private static Refusal waiting(ContainerReference containerReference) {
-    var reason = containerReference.status().path("state").path("waiting").path("reason").asText("ContainerCreating");
+    var status = containerReference.status();
+    boolean rejected = status.isMissingNode() && containerReference.pod().at("/status/phase").asText().equals("Failed");
+    if (rejected || status.path("state").has("terminated")) {
+      return Refusals.badRequest("container \"%s\" in pod \"%s\" is %s".formatted(
+          containerReference.container(), containerReference.podName(), rejected ? "not available" : "terminated"));
+    }
+    var reason = status.path("state").path("waiting").path("reason").asText("ContainerCreating");
     var why = switch (reason) {
       case "ErrImagePull" -> "image can't be pulled";
       case "ImagePullBackOff" -> "trying and failing to pull image";

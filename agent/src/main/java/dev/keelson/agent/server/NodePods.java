@@ -10,6 +10,9 @@ import java.util.Optional;
 public interface NodePods {
   Optional<NodePod> pod(String namespace, String name);
 
+  /** Asks the container runtime; for containers whose pod is no longer listed. */
+  boolean isRunning(String containerId);
+
   /** All of them, with their status. */
   List<ObjectNode> pods();
 

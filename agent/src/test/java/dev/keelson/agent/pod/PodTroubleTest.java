@@ -250,4 +250,17 @@ final class PodTroubleTest {
     assertTrue(story.asked().endsWith("halt e 30"));
     assertEquals("Succeeded c=Completed0", story.exits("e", 137).shown());
   }
+
+  @Test
+  void a_container_has_run_since_before_its_post_start_hook() {
+    var story = Story.single("Always").sandboxed().receives(new Signal.ImagePulled("c", Optional.empty()))
+        .receives(new Signal.PostStartBegan("c")).after(20);
+    assertEquals("Pending c=ContainerCreating", story.shown());
+    assertEquals("Started: Started container c", story.events.getLast());
+
+    story.events.clear();
+    story.starts("c");
+    assertEquals(Story.START.toString(), story.status().at("/containerStatuses/0/state/running/startedAt").asText());
+    assertEquals(List.of(), story.events);
+  }
 }

@@ -7,6 +7,8 @@ import dev.keelson.agent.cri.proto.ContainerStatusRequest;
 import dev.keelson.agent.cri.proto.ContainerStatusResponse;
 import dev.keelson.agent.cri.proto.CreateContainerRequest;
 import dev.keelson.agent.cri.proto.CreateContainerResponse;
+import dev.keelson.agent.cri.proto.ExecSyncRequest;
+import dev.keelson.agent.cri.proto.ExecSyncResponse;
 import dev.keelson.agent.cri.proto.Image;
 import dev.keelson.agent.cri.proto.ImageServiceGrpc;
 import dev.keelson.agent.cri.proto.ImageStatusRequest;
@@ -67,6 +69,7 @@ final class FakeRuntime implements AutoCloseable {
   private final Random random;
   private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final Server server;
+  private final List<String> commands = new ArrayList<>();
   private double failureRate;
   private int made;
   private boolean startIsUnanswered;
@@ -128,6 +131,15 @@ final class FakeRuntime implements AutoCloseable {
   /** How many seconds each container had that was told to end. */
   synchronized List<Long> graces() {
     return List.copyOf(graces);
+  }
+
+  /** The commands that were run in containers, once there are so many. */
+  synchronized List<String> awaitCommands(int count, Duration max) throws InterruptedException {
+    long end = System.nanoTime() + max.toNanos();
+    while (commands.size() < count && System.nanoTime() < end) {
+      wait(max.toMillis());
+    }
+    return List.copyOf(commands);
   }
 
   /** Sandboxes and containers, also those that do not run. */
@@ -269,6 +281,9 @@ final class FakeRuntime implements AutoCloseable {
     public void startContainer(StartContainerRequest request, StreamObserver<StartContainerResponse> caller) {
       answer(caller, () -> {
         var id = request.getContainerId();
+        if (found(containers, id).getMetadata().getName().equals("unstartable")) {
+          throw Status.UNKNOWN.withDescription("executable file not found").asRuntimeException();
+        }
         containers.put(
             id, found(containers, id).toBuilder().setState(ContainerState.CONTAINER_RUNNING).build());
         if (startIsUnanswered) {
@@ -277,6 +292,20 @@ final class FakeRuntime implements AutoCloseable {
         }
         return StartContainerResponse.getDefaultInstance();
       });
+    }
+
+    /** Knows two programs: {@code true} succeeds, and {@code hang} never answers. */
+    @Override
+    public void execSync(ExecSyncRequest request, StreamObserver<ExecSyncResponse> caller) {
+      synchronized (FakeRuntime.this) {
+        commands.add(String.join(" ", request.getCmdList()));
+        FakeRuntime.this.notifyAll();
+      }
+      switch (request.getCmd(0)) {
+        case "true" -> answer(caller, ExecSyncResponse::getDefaultInstance);
+        case "hang" -> { }
+        default -> caller.onError(Status.UNKNOWN.withDescription("no such program").asRuntimeException());
+      }
     }
 
     @Override

@@ -20,6 +20,7 @@ import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.agent.server.NodePods;
 import dev.keelson.agent.volume.Volumes;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.value.Quantity;
@@ -310,16 +311,99 @@ final class PodNodeTest {
   }
 
   @Test
-  void a_pod_that_is_deleted_at_once_has_its_time_to_end() throws Exception {
+  void a_pod_that_is_deleted_by_force_runs_its_hook_and_has_two_seconds_to_end() throws Exception {
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
-      var pod = pod(1);
+      var pod = withHook(pod(1), "preStop", "true");
       node.podChanged(Optional.empty(), Optional.of(pod));
       await(List.of(pod), "Running");
       node.podChanged(Optional.of(pod), Optional.empty());
       assertEquals("", runtime.awaitEmpty(PATIENCE));
-      assertEquals(List.of(30L, 30L), runtime.graces());
+      assertEquals(List.of("true"), runtime.awaitCommands(1, PATIENCE));
+      assertEquals(List.of(2L, 2L), runtime.graces());
     }
+  }
+
+  private static ObjectNode withHook(ObjectNode pod, String hook, String program) {
+    pod.withObject("/spec/containers/0/lifecycle/" + hook + "/exec").putArray("command").add(program);
+    return pod;
+  }
+
+  @Test
+  void a_pod_that_was_deleted_while_no_agent_ran_gets_its_hook_and_its_signal() throws Exception {
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock"))) {
+      var pod = withHook(pod(1), "preStop", "true");
+      try (var node = node(cri)) {
+        node.podChanged(Optional.empty(), Optional.of(pod));
+        await(List.of(pod), "Running");
+      }
+      try (var node = node(cri)) {
+        node.complete();
+        assertEquals("", runtime.awaitEmpty(PATIENCE));
+        assertEquals(List.of("true"), runtime.awaitCommands(1, PATIENCE));
+        assertEquals(List.of(2L, 2L), runtime.graces());
+      }
+    }
+  }
+
+  @Test
+  void during_its_post_start_hook_a_container_takes_commands_and_is_stopped_like_any_other() throws Exception {
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
+      var pod = withHook(withHook(pod(1), "postStart", "hang"), "preStop", "true");
+      node.podChanged(Optional.empty(), Optional.of(pod));
+      assertEquals(List.of("hang"), runtime.awaitCommands(1, PATIENCE));
+      var found = new RuntimePods(node, equipment(cri), settings()).pod("ns", "p1").orElseThrow();
+      assertEquals(List.of(true), found.containers().values().stream().map(NodePods.PodContainer::running).toList());
+      assertTrue(events.contains("spec.containers{a} Started: Started container a"), events::toString);
+
+      node.refuse("u1", "Evicted", "The node was low on memory.");
+      assertEquals(List.of("hang", "true"), runtime.awaitCommands(2, PATIENCE));
+      assertEquals(List.of(), runtime.awaitOnly("none", PATIENCE));
+    }
+  }
+
+  @Test
+  void a_container_that_could_not_be_started_has_an_id_and_a_log() throws Exception {
+    var statuses = new LinkedBlockingQueue<ObjectNode>();
+    try (var _ = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock"));
+        var node = node(cri, (_, report) -> statuses.add(report.status()))) {
+      var pod = pod(1);
+      pod.withObject("/spec").put("restartPolicy", "Never").withObject("/containers/1").put("name", "unstartable");
+      node.podChanged(Optional.empty(), Optional.of(pod));
+      var ended = "/containerStatuses/1/state/terminated";
+      assertTrue(until(statuses, ended).at(ended + "/containerID").asText().startsWith("fake://"));
+      var found = new RuntimePods(node, equipment(cri), settings()).pod("ns", "p1").orElseThrow();
+      assertEquals(Optional.of(directory.resolve("logs/ns_p1_u1/unstartable/0.log")),
+          Optional.ofNullable(found.containers().get("unstartable")).map(NodePods.PodContainer::log));
+    }
+  }
+
+  @Test
+  void a_container_that_cannot_be_created_again_keeps_the_log_of_its_last_run() throws Exception {
+    shelf.with(ResourceTypes.SECRETS, "{'metadata': {'name': 's', 'namespace': 'ns'}}");
+    var statuses = new LinkedBlockingQueue<ObjectNode>();
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock"));
+        var node = node(cri, (_, report) -> statuses.add(report.status()))) {
+      node.podChanged(Optional.empty(), Optional.of(withSecret(pod(1))));
+      until(statuses, "/containerStatuses/0/state/running");
+      shelf.without(ResourceTypes.SECRETS, "ns", "s");
+      runtime.endOne();
+      until(statuses, "/containerStatuses/0/state/waiting");
+      var found = new RuntimePods(node, equipment(cri), settings()).pod("ns", "p1").orElseThrow();
+      assertEquals(List.of(directory.resolve("logs/ns_p1_u1/a/0.log")),
+          found.containers().values().stream().map(NodePods.PodContainer::log).toList());
+    }
+  }
+
+  /** With only its first container, which needs the Secret {@code s}. */
+  private static ObjectNode withSecret(ObjectNode pod) {
+    pod.withArray("/spec/containers").remove(1);
+    pod.withArray("/spec/containers/0/envFrom").add(FakeApi.json("{'secretRef': {'name': 's'}}"));
+    return pod;
   }
 
   @Test

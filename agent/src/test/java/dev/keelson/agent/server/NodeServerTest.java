@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.server.NodePods.NodePod;
 import dev.keelson.agent.server.NodePods.PodContainer;
+import dev.keelson.api.http.Answer;
+import dev.keelson.api.http.Request;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
@@ -80,6 +82,11 @@ final class NodeServerTest {
       @Override
       public Optional<NodePod> pod(String namespace, String name) {
         return Optional.of(nodePod()).filter(_ -> namespace.equals("default") && name.equals("p"));
+      }
+
+      @Override
+      public boolean isRunning(String containerId) {
+        return false;
       }
 
       @Override

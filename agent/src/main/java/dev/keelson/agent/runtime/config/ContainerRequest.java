@@ -54,6 +54,12 @@ public record ContainerRequest(
         .setStdinOnce(container.path("stdinOnce").asBoolean(false))
         .setTty(container.path("tty").asBoolean(false))
         .setLinux(LinuxContainerConfig.newBuilder().setSecurityContext(security).setResources(limits(resources)));
+    if (container.path("lifecycle").has("preStop")) {
+      config.putAnnotations(Labels.PRE_STOP, container.path("lifecycle").path("preStop").toString());
+      if (container.has("ports")) {
+        config.putAnnotations(Labels.PORTS, container.path("ports").toString());
+      }
+    }
     environment.forEach((key, value) -> config.addEnvs(
         KeyValue.newBuilder().setKey(key).setValue(ByteString.copyFromUtf8(value))));
     mounts.forEach(each -> config.addMounts(mount(each)));

@@ -10,5 +10,9 @@ public final class Labels {
   /** Our own annotation of a container: its image as the pod named it. The runtime knows only the image's id. */
   public static final String IMAGE = "keelson.dev/image";
 
+  /** Annotations, in JSON: with them a container's hook can run when nothing else is known of its pod. */
+  public static final String PRE_STOP = "io.kubernetes.container.preStopHandler";
+  public static final String PORTS = "io.kubernetes.container.ports";
+
   private Labels() {}
 }

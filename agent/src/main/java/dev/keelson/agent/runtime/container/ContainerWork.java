@@ -25,12 +25,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,18 +61,33 @@ public final class ContainerWork {
     this.files = new PodFiles(settings);
   }
 
-  /** A container that was started, and why its postStart hook failed if it did; then it has to be stopped. */
-  public record Started(String id, Instance instance, Optional<String> hookFailure) {}
+  /**
+   * A container that was started, and why its postStart hook failed if it did; then it has to be stopped.
+   *
+   * @param startedAt before the hook; the initial delays of probes count from then
+   */
+  public record Started(String id, Instance instance, Instant startedAt, Optional<String> hookFailure) {}
 
   /** It does not run; {@code reason} as status has it. */
   public static final class StartFailure extends Exception {
     private static final long serialVersionUID = 1;
 
     private final String reason;
+    private final transient @Nullable Instance instance;
 
     public StartFailure(String reason, String message) {
+      this(reason, message, null);
+    }
+
+    private StartFailure(String reason, String message, @Nullable Instance instance) {
       super(message);
       this.reason = reason;
+      this.instance = instance;
+    }
+
+    /** Present if the container was created, and its process could not be started. */
+    public Optional<Instance> instance() {
+      return Optional.ofNullable(instance);
     }
 
     public String reason() {
@@ -92,15 +109,17 @@ public final class ContainerWork {
       Consumer<String> starting) throws StartFailure, InterruptedException {
     var image = image(container);
     var id = create(new Place(pod, attempt, sandbox, target), container, image);
-    start(id);
+    var instance = instance(id, container, image);
+    start(id, instance);
+    var startedAt = clock.instant();
     link(pod, container.path("name").asText(), id, attempt, sandbox);
     starting.accept(id);
     try {
       podDependencies.hooks().postStart(pod, container, id, sandbox.address());
     } catch (HookFailure failed) {
-      return new Started(id, instance(id, container, image), Optional.of(String.valueOf(failed.getMessage())));
+      return new Started(id, instance, startedAt, Optional.of(String.valueOf(failed.getMessage())));
     }
-    return new Started(id, instance(id, container, image), Optional.empty());
+    return new Started(id, instance, startedAt, Optional.empty());
   }
 
   private void link(ObjectNode pod, String container, String id, int attempt, Sandbox sandbox) {
@@ -112,7 +131,7 @@ public final class ContainerWork {
     }
   }
 
-  private void start(String id) throws StartFailure, InterruptedException {
+  private void start(String id, Instance instance) throws StartFailure, InterruptedException {
     try {
       podDependencies.cri().containers().start(id);
     } catch (CriFailure failed) {
@@ -121,7 +140,8 @@ public final class ContainerWork {
       }
       remove(id);
       // A runtime that was away has tried nothing: that must not count as a start and an end.
-      throw new StartFailure(failed.isTransient() ? "CreateContainerError" : "RunContainerError", failed.text());
+      throw failed.isTransient() ? new StartFailure("CreateContainerError", failed.text())
+          : new StartFailure("RunContainerError", failed.text(), instance);
     }
   }
 
@@ -135,7 +155,7 @@ public final class ContainerWork {
 
   /** One that runs since before this process did. */
   public Started found(JsonNode container, String id) throws StartFailure {
-    return new Started(id, instance(id, container, image(container)), Optional.empty());
+    return new Started(id, instance(id, container, image(container)), clock.instant(), Optional.empty());
   }
 
   private Image image(JsonNode container) throws StartFailure {
@@ -246,7 +266,8 @@ public final class ContainerWork {
 
   /** Without its hook. Returns when it has ended. */
   public void end(String id, Duration grace) throws InterruptedException {
-    var time = grace.compareTo(GRACE_MIN) < 0 ? GRACE_MIN : grace;
+    // The runtime counts whole seconds, and a container must not get less time than it was promised.
+    var time = grace.compareTo(GRACE_MIN) < 0 ? GRACE_MIN : grace.plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
     Retries.until("stop a container", () -> podDependencies.cri().containers().stop(id, time));
   }
 

@@ -1,0 +1,136 @@
+package dev.keelson.agent.runtime;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.hook.HookFailure;
+import dev.keelson.agent.pod.spec.ContainerRole;
+import dev.keelson.agent.pod.spec.ContainerSpec;
+import dev.keelson.agent.probe.Prober;
+import dev.keelson.agent.runtime.container.ContainerWork;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** Stops containers, after their preStop hooks. Owned by the loop; what blocks runs elsewhere. */
+final class ContainerStops {
+  /** What a pod has that was deleted by force: this long for its hooks, and again after the signal. */
+  static final Duration GRACE_FORCED = Duration.ofSeconds(2);
+
+  private final ContainerWork containers;
+  private final Prober prober;
+  private final SignalSender signalSender;
+  private final Executor threads;
+
+  ContainerStops(ContainerWork containers, Prober prober, SignalSender signalSender, Executor threads) {
+    this.containers = containers;
+    this.prober = prober;
+    this.signalSender = signalSender;
+    this.threads = threads;
+  }
+
+  /** Returns the task that stops a container. It may be asked for again, with less time. */
+  PodTasks.Work stop(RuntimePod pod, ContainerSpec container, String id, Duration grace) {
+    prober.ending(id);
+    boolean first = pod.stopping.add(id);
+    var hook = pod.preStops.get(id);
+    var object = pod.pod();
+    var address = pod.run().address();
+    var time = withTimeForHook(object, grace);
+    return () -> {
+      if (hook != null) {
+        containers.endAfter(hook, id, time);
+      } else if (first) {
+        containers.halt(object, container.json(), id, address, time, warning(pod, container));
+      } else {
+        containers.end(id, grace); // It has less time now; its hook runs already, or has run.
+      }
+    };
+  }
+
+  /** Only a pod that asks for no grace period at all does without its hooks. */
+  private static Duration withTimeForHook(ObjectNode pod, Duration grace) {
+    boolean wantsNone = pod.path("spec").path("terminationGracePeriodSeconds").asLong(1) == 0;
+    return wantsNone || grace.compareTo(GRACE_FORCED) > 0 ? grace : GRACE_FORCED;
+  }
+
+  Consumer<HookFailure> warning(RuntimePod pod, ContainerSpec container) {
+    return failed -> signalSender.warn(pod, container, failed.reason(), failed.summary());
+  }
+
+  /** If the pod is terminating, does what cannot wait until the state machine stops each container. */
+  void follow(RuntimePod pod) {
+    if (pod.isGone) {
+      interruptStart(pod, signalSender.now());
+      return;
+    }
+    pod.run().killAt().ifPresent(killAt -> {
+      pod.running.values().forEach(prober::ending);
+      interruptStart(pod, killAt);
+      runSidecarHooks(pod, killAt);
+    });
+  }
+
+  /** A pod that is terminating does not wait for a postStart hook: the hook ends with its container. */
+  private void interruptStart(RuntimePod pod, Instant killAt) {
+    pod.starting.filter(starting -> killAt.isBefore(starting.killAt())).ifPresent(starting -> {
+      pod.starting = Optional.of(new RuntimePod.Starting(starting.container(), starting.id(), killAt));
+      var stop = stop(pod, starting.container(), starting.id(), Duration.between(signalSender.now(), killAt));
+      threads.execute(() -> PodTasks.run(stop));
+    });
+  }
+
+  /**
+   * When a pod ends, all preStop hooks begin at once, and only the signals come in order. A main container may wait for
+   * what a sidecar's hook does, or use up all the time.
+   */
+  private void runSidecarHooks(RuntimePod pod, Instant killAt) {
+    for (var each : pod.run().containers()) {
+      var id = pod.running.get(each.name());
+      if (id != null && each.is(ContainerRole.SIDECAR) && each.spec().json().path("lifecycle").has("preStop")
+          && !pod.stopping.contains(id) && !pod.preStops.containsKey(id)) {
+        runPreStop(pod, each.spec(), id, withTimeForHook(pod.pod(), Duration.between(signalSender.now(), killAt)));
+      }
+    }
+  }
+
+  private void runPreStop(RuntimePod pod, ContainerSpec container, String id, Duration grace) {
+    var object = pod.pod();
+    var address = pod.run().address();
+    var through = new CountDownLatch(1);
+    pod.preStops.put(id, through);
+    threads.execute(() -> {
+      PodTasks.run(() -> containers.preStop(object, container.json(), id, address, grace, warning(pod, container)));
+      through.countDown();
+    });
+  }
+
+  /**
+   * Stops the containers of a pod that the API no longer has, sidecars last. Such a pod was deleted with a grace period
+   * of zero, which replaces any longer one.
+   *
+   * @return the task that waits until all have ended
+   */
+  PodTasks.Work stopAll(RuntimePod pod) {
+    follow(pod);
+    runSidecarHooks(pod, signalSender.now());
+    var mains = new ArrayList<PodTasks.Work>();
+    var sidecars = new ArrayList<PodTasks.Work>();
+    for (var each : pod.run().containers()) {
+      var id = pod.running.remove(each.name());
+      if (id != null) {
+        prober.end(id);
+        (each.is(ContainerRole.SIDECAR) ? sidecars : mains).add(stop(pod, each.spec(), id, Duration.ZERO));
+      }
+    }
+    var ended = new CountDownLatch(1);
+    threads.execute(() -> {
+      PodTasks.run(() -> PodTasks.runAll(mains, threads));
+      PodTasks.run(() -> PodTasks.runAll(sidecars, threads));
+      ended.countDown();
+    });
+    return ended::await;
+  }
+}

@@ -1,0 +1,102 @@
+package dev.keelson.agent.runtime;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.cri.CriFailure;
+import dev.keelson.agent.cri.proto.PodSandbox;
+import dev.keelson.agent.runtime.config.Labels;
+import dev.keelson.agent.runtime.container.ContainerWork;
+import dev.keelson.agent.runtime.container.Inventory;
+import dev.keelson.agent.runtime.container.PodDependencies;
+import dev.keelson.agent.runtime.container.RuntimeSettings;
+import dev.keelson.agent.runtime.container.SandboxWork;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Removes what an earlier agent left of pods that were deleted by force while no agent ran. Blocks. */
+final class Leftovers {
+  private static final Logger LOG = LoggerFactory.getLogger(Leftovers.class);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final PodDependencies podDependencies;
+  private final RuntimeSettings settings;
+  private final SandboxWork sandboxes;
+  private final ContainerWork containers;
+  private final Inventory before;
+  private final Executor threads;
+
+  Leftovers(PodDependencies podDependencies, RuntimeSettings settings, Inventory before, Executor threads,
+      InstantSource clock) {
+    this.podDependencies = podDependencies;
+    this.settings = settings;
+    this.sandboxes = new SandboxWork(podDependencies, settings);
+    this.containers = new ContainerWork(podDependencies, settings, clock);
+    this.before = before;
+    this.threads = threads;
+  }
+
+  /** @param known the uids of the pods that still exist */
+  void remove(List<String> known) throws InterruptedException {
+    var byPod = before.sandboxes().stream().collect(Collectors.groupingBy(Inventory::podUid));
+    PodTasks.runAll(byPod.entrySet().stream()
+        .<PodTasks.Work>map(pod -> () -> remove(pod.getKey(), pod.getValue(), known.contains(pod.getKey()))).toList(),
+        threads);
+    podDependencies.volumes().removeOthers(known);
+  }
+
+  /** Of a pod that exists, only sandboxes that are of no use are removed. */
+  private void remove(String uid, List<PodSandbox> all, boolean exists) throws InterruptedException {
+    for (var sandbox : all) {
+      if (!exists) {
+        PodTasks.runAll(before.running(sandbox.getId()).values().stream()
+            .<PodTasks.Work>map(id -> () -> stop(sandbox, id)).toList(), threads);
+      }
+      if (!exists || before.sandbox(uid).filter(sandbox::equals).isEmpty()) {
+        LOG.info("removing what is left of pod {}", sandbox.getMetadata().getName());
+        sandboxes.clear(sandbox.getId());
+      }
+    }
+    if (!exists) {
+      sandboxes.release(uid);
+    }
+  }
+
+  private void stop(PodSandbox sandbox, String id) throws InterruptedException {
+    var metadata = sandbox.getMetadata();
+    var pod = JSON.createObjectNode();
+    pod.putObject("metadata").put("name", metadata.getName()).put("namespace", metadata.getNamespace())
+        .put("uid", metadata.getUid());
+    try {
+      containers.halt(pod, specification(id), id, address(sandbox), ContainerStops.GRACE_FORCED,
+          failed -> LOG.warn("{}", failed.getMessage()));
+    } catch (CriFailure | JsonProcessingException failed) {
+      LOG.warn("Stopping a container of pod {} without its preStop hook: {}", metadata.getName(), failed.getMessage());
+      containers.end(id, ContainerStops.GRACE_FORCED);
+    }
+  }
+
+  /** As much of the container's specification as its preStop hook needs. */
+  private ObjectNode specification(String id) throws JsonProcessingException {
+    var container = requireNonNull(before.containerById().get(id));
+    var specification = JSON.createObjectNode().put("name", container.getMetadata().getName());
+    if (container.containsAnnotations(Labels.PRE_STOP)) {
+      var hook = JSON.readTree(container.getAnnotationsOrThrow(Labels.PRE_STOP));
+      specification.putObject("lifecycle").set("preStop", hook);
+      specification.set("ports", JSON.readTree(container.getAnnotationsOrDefault(Labels.PORTS, "[]")));
+    }
+    return specification;
+  }
+
+  /** A pod in the node's network has no address of its own. */
+  private String address(PodSandbox sandbox) throws CriFailure {
+    var address = podDependencies.cri().sandboxes().status(sandbox.getId()).getNetwork().getIp();
+    return address.isEmpty() ? settings.nodeAddresses().getFirst() : address;
+  }
+}
