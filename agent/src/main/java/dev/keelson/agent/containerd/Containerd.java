@@ -1,6 +1,7 @@
 package dev.keelson.agent.containerd;
 
 import dev.keelson.agent.linux.OomScore;
+import dev.keelson.agent.readiness.Worker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ public final class Containerd implements AutoCloseable {
     this.config = config;
     this.log = log;
     this.process = process;
-    this.keeper = Thread.ofVirtual().name("containerd").unstarted(this::keep);
+    this.keeper = Worker.thread("containerd", this::keep);
   }
 
   /**
@@ -112,15 +113,15 @@ public final class Containerd implements AutoCloseable {
         if (hasEnded()) {
           LOG.warn("containerd has ended; starting it again");
           Thread.sleep(PAUSE);
-          relaunch();
+          Worker.attempt("restart containerd", this::relaunch);
         } else {
-          log.rotate();
+          Worker.attempt("rotate the log of containerd", log::rotate);
         }
       }
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException broken) {
-      LOG.error("containerd is gone: {}", broken.getMessage());
+      throw new IllegalStateException("cannot wait for containerd", broken);
     }
   }
 

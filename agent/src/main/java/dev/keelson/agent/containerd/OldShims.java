@@ -1,5 +1,6 @@
 package dev.keelson.agent.containerd;
 
+import dev.keelson.agent.readiness.Worker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ public final class OldShims implements AutoCloseable {
   private final Path socket;
   private final Sandboxes sandboxes;
   private final InstantSource clock;
-  private final Thread thread = Thread.ofVirtual().name("old shims").unstarted(this::run);
+  private final Thread thread = Worker.thread("old shims", this::run);
 
   /** The ids of sandboxes that were removed since the last look. */
   private final BlockingQueue<String> removed = new ArrayBlockingQueue<>(REMOVED_MAX);
@@ -87,7 +88,7 @@ public final class OldShims implements AutoCloseable {
         if (!gone.isEmpty()) {
           Thread.sleep(ENDING);
         }
-        look(gone);
+        Worker.attempt("look for old shims", () -> look(gone));
       }
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();

@@ -19,6 +19,7 @@ import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -38,6 +39,9 @@ public final class Cri implements AutoCloseable {
    * two cores so busy that calls ran out of time.
    */
   private static final int MAKING_MAX = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
+
+  /** A call that takes longer is stuck, and no longer counts: a few such pods would hold up all others. */
+  private static final Duration TURN_MAX = Duration.ofSeconds(20);
 
   private final Semaphore making = new Semaphore(MAKING_MAX, true);
   private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -104,10 +108,12 @@ public final class Cri implements AutoCloseable {
   /** For what makes the machine work: few of these run at once, and waiting does not count as their time. */
   <Q, A> A callThrottled(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
     making.acquireUninterruptibly();
+    var turn = new CompletableFuture<Boolean>().completeOnTimeout(false, TURN_MAX.toSeconds(), TimeUnit.SECONDS);
+    var _ = turn.thenRun(making::release);
     try {
       return call(method, request, limit);
     } finally {
-      making.release();
+      turn.complete(true);
     }
   }
 

@@ -17,7 +17,7 @@ import java.util.Map;
  */
 public final class Environment {
   /** The API's own service, whose variables every pod gets. */
-  private static final ObjectKey API_SERVICE = new ObjectKey("default", "kubernetes");
+  static final ObjectKey API_SERVICE = new ObjectKey("default", "kubernetes");
 
   private final Objects objects;
   private final Map<String, String> allocatable;
@@ -71,11 +71,11 @@ public final class Environment {
   private List<ObjectNode> known(ObjectNode pod) throws InterruptedException {
     try {
       return services(pod);
-    } catch (Unreachable silence) {
-      if (pod.path("metadata").path("annotations").has("kubernetes.io/config.source")) {
+    } catch (Unreachable | Refusal failed) {
+      if (Objects.isOutage(failed) && pod.path("metadata").path("annotations").has("kubernetes.io/config.source")) {
         return List.of();
       }
-      throw silence;
+      throw failed;
     }
   }
 

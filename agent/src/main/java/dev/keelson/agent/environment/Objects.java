@@ -1,5 +1,7 @@
 package dev.keelson.agent.environment;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -13,12 +15,16 @@ import dev.keelson.orchestrator.status.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
@@ -27,8 +33,14 @@ import java.util.function.Supplier;
  * the last known version is used, so containers can restart without it. Any thread.
  */
 public final class Objects {
-  /** Of the objects read last; a node has about a hundred pods. */
-  private static final int REMEMBERED_MAX = 256;
+  public static final ResourceType RUNTIME_CLASSES =
+      new ResourceType("node.k8s.io", "v1", "runtimeclasses", "RuntimeClass");
+
+  /** How long a container waits for a newer version of a known object. Requests that are lost take a minute to fail. */
+  private static final Duration WAIT = Duration.ofSeconds(5);
+  /** The same while no request has been answered since the last one timed out; a pod may need many objects. */
+  private static final Duration WAIT_IN_OUTAGE = Duration.ofMillis(500);
+  private static final Executor REQUESTS = task -> Thread.ofVirtual().name("objects").start(task);
 
   /** From here on, HTTP's codes say that the server is to blame. */
   private static final int SERVER_ERRORS = 500;
@@ -38,16 +50,10 @@ public final class Objects {
       List.of(Duration.ofMillis(20), Duration.ofMillis(80), Duration.ofMillis(300));
 
   private final ApiClient client;
-  private final Map<Key, List<ObjectNode>> remembered = new LinkedHashMap<>(16, 0.75f, true) {
-    private static final long serialVersionUID = 1;
-
-    @Override
-    protected boolean removeEldestEntry(Map.Entry<Key, List<ObjectNode>> eldest) {
-      return size() > REMEMBERED_MAX;
-    }
-  };
-
-  private record Key(ResourceType type, ObjectKey object) {}
+  private final KnownObjects known = new KnownObjects();
+  /** Pods share most of their objects, so one at a time looks for what is missing. */
+  private final ReentrantLock fetching = new ReentrantLock();
+  private volatile boolean outage;
 
   public Objects(ApiClient client) {
     this.client = client;
@@ -77,40 +83,80 @@ public final class Objects {
 
   /** All of a namespace. */
   public List<ObjectNode> services(String namespace) throws InterruptedException {
-    return read(new Key(ResourceTypes.SERVICES, new ObjectKey(namespace, "")),
-        () -> client.list(ResourceTypes.SERVICES, Selection.of(namespace)).items());
+    return read(new Reference(ResourceTypes.SERVICES, new ObjectKey(namespace, "")));
   }
 
   /** Empty when there is none. Throws {@link Refusal} and {@link Unreachable}. */
   public Optional<ObjectNode> object(ResourceType type, ObjectKey key) throws InterruptedException {
-    return read(new Key(type, key), () -> single(type, key)).stream().findFirst();
+    return key.name().isEmpty() ? Optional.empty() : read(new Reference(type, key)).stream().findFirst();
   }
 
-  private List<ObjectNode> single(ResourceType type, ObjectKey key) {
-    return client.find(type, key).stream().toList();
+  /** Remembers the objects of this pod's variables and images until it is released, however many others are read. */
+  public void keep(ObjectNode pod) {
+    known.keep(pod.path("metadata").path("uid").asText(), Reference.allOf(pod));
   }
 
-  private List<ObjectNode> read(Key key, Supplier<List<ObjectNode>> request) throws InterruptedException {
+  public void release(String podUid) {
+    known.release(podUid);
+  }
+
+  /** Reads those of a pod's objects that were never read. Returns false if the API is unavailable. */
+  public boolean fetchMissing(ObjectNode pod) throws InterruptedException {
+    fetching.lockInterruptibly();
     try {
-      var answer = retry(request);
-      synchronized (remembered) {
-        remembered.put(key, answer);
+      for (var reference : Reference.allOf(pod)) {
+        if (known.get(reference).isEmpty() && !tryToFetch(reference)) {
+          return false;
+        }
       }
-      return answer;
-    } catch (Unreachable silence) {
-      return known(key).orElseThrow(() -> silence);
-    } catch (Refusal refusal) {
-      if (refusal.code() < SERVER_ERRORS) {
-        throw refusal;
-      }
-      return known(key).orElseThrow(() -> refusal); // it has lost its store, and knows less than we do
+      return true;
+    } finally {
+      fetching.unlock();
     }
   }
 
-  private Optional<List<ObjectNode>> known(Key key) {
-    synchronized (remembered) {
-      return Optional.ofNullable(remembered.get(key));
+  private boolean tryToFetch(Reference reference) throws InterruptedException {
+    try {
+      fetch(reference);
+      return true;
+    } catch (Refusal | Unreachable failed) {
+      return !isOutage(failed);
     }
+  }
+
+  /** Whether a failure says nothing about the object: a server that has lost its store knows less than we do. */
+  static boolean isOutage(Throwable failure) {
+    return failure instanceof Unreachable || (failure instanceof Refusal refusal
+        && (refusal.code() >= SERVER_ERRORS || refusal.reason() == Reason.TOO_MANY_REQUESTS));
+  }
+
+  private List<ObjectNode> read(Reference reference) throws InterruptedException {
+    var last = known.get(reference);
+    if (last.isEmpty()) {
+      return fetch(reference);
+    }
+    var request = new FutureTask<>(() -> fetch(reference));
+    REQUESTS.execute(request);
+    try {
+      return request.get((outage ? WAIT_IN_OUTAGE : WAIT).toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException silence) {
+      outage = true; // The request goes on: a late answer is remembered, and ends the outage.
+      return last.get();
+    } catch (ExecutionException failed) {
+      if (isOutage(requireNonNull(failed.getCause()))) {
+        return last.get();
+      }
+      throw failed.getCause() instanceof RuntimeException refusal ? refusal : new IllegalStateException(failed);
+    }
+  }
+
+  private List<ObjectNode> fetch(Reference reference) throws InterruptedException {
+    var key = reference.key();
+    var answer = retry(() -> key.name().isEmpty() ? client.list(reference.type(), Selection.of(key.namespace())).items()
+        : client.find(reference.type(), key).stream().toList());
+    outage = false;
+    known.put(reference, answer);
+    return answer;
   }
 
   private static List<ObjectNode> retry(Supplier<List<ObjectNode>> request) throws InterruptedException {

@@ -1,5 +1,6 @@
 package dev.keelson.agent.lifecycle;
 
+import dev.keelson.agent.readiness.Worker;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ public final class Loop implements AutoCloseable {
   /**
    * The loop starts with {@link #begin}, because objects that it calls may need it in their constructors.
    *
-   * @param fault is called after an error in a task, which stops the loop
+   * @param fault is called after an {@link Error}, which stops the loop; a task that throws an exception is only logged
    */
   public Loop(Timers timers, InstantSource clock, Consumer<Throwable> fault) {
     this.timers = timers;
@@ -64,14 +65,14 @@ public final class Loop implements AutoCloseable {
           inbox.drainTo(batch);
         }
         timers.advance(clock.instant());
-        batch.forEach(Runnable::run);
+        batch.forEach(task -> Worker.attempt("run a task of the pod lifecycle", task));
         batch.clear();
         timers.advance(clock.instant());
         afterwards.run();
       }
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
-    } catch (RuntimeException | AssertionError broken) {
+    } catch (RuntimeException | Error broken) {
       fault.accept(broken);
     }
   }

@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Drives the life cycle of every pod: passes events of the API and the runtime to {@link
@@ -25,6 +27,8 @@ import java.util.function.Function;
  * the loop.
  */
 public final class PodLifecycle<S extends TrackedPod> {
+  private static final Logger LOG = LoggerFactory.getLogger(PodLifecycle.class);
+
   private final Map<String, S> podByUid = new HashMap<>();
   private final Set<S> touched = new LinkedHashSet<>();
   private final Timers timers;
@@ -46,15 +50,26 @@ public final class PodLifecycle<S extends TrackedPod> {
   /** Called by an informer. */
   public void podChanged(Optional<ObjectNode> before, Optional<ObjectNode> after) {
     var uid = after.map(PodLifecycle::uid).orElse("");
-    before.map(PodLifecycle::uid).filter(old -> !old.equals(uid)).ifPresent(this::gone);
-    after.ifPresent(this::pod);
+    before.filter(old -> !uid(old).equals(uid)).ifPresent(old -> guarded(old, () -> gone(uid(old))));
+    after.ifPresent(pod -> guarded(pod, () -> pod(pod)));
+  }
+
+  /** Runs work for one pod, so that its failure affects no other. */
+  public void guarded(ObjectNode pod, Runnable work) {
+    try {
+      work.run();
+    } catch (RuntimeException failed) {
+      LOG.atError().addKeyValue("pod", ObjectKey.of(pod)).setCause(failed).log("Failed to sync pod");
+      runtime.failed(pod, failed);
+    }
   }
 
   private void pod(ObjectNode pod) {
     var tracked = podByUid.get(uid(pod));
     if (tracked != null) {
+      // After a restore of the store, the API has an older status than the one that was reported.
+      tracked.overruled |= Report.isOverruled(pod) || version(pod) < version(tracked.pod);
       tracked.pod = pod;
-      tracked.overruled = Report.isOverruled(pod);
       runtime.changed(tracked);
       handle(tracked, new Signal.SpecChanged(PodSpec.of(pod)));
       return;
@@ -72,13 +87,13 @@ public final class PodLifecycle<S extends TrackedPod> {
   /** Called on the loop. If the API has removed the pod since, the signal is ignored. */
   public void handle(S tracked, Signal signal) {
     if (tracked.equals(podByUid.get(tracked.uid()))) {
-      take(tracked, PodMachine.on(tracked.run, signal, timers.now()));
+      guarded(tracked.pod, () -> take(tracked, PodMachine.on(tracked.run, signal, timers.now())));
     }
   }
 
   private void take(S tracked, Step step) {
     tracked.run = step.run();
-    step.actions().forEach(action -> runtime.act(tracked, action));
+    step.actions().forEach(action -> guarded(tracked.pod, () -> runtime.act(tracked, action)));
     touched.add(tracked);
     tracked.run.wakeAt().filter(tracked.wakeAt::isAfter).ifPresent(time -> wake(tracked, time));
   }
@@ -104,7 +119,7 @@ public final class PodLifecycle<S extends TrackedPod> {
 
   /** Hands over what has changed since the last time, of each pod the newest. */
   public void flush() {
-    touched.forEach(this::report);
+    touched.forEach(tracked -> guarded(tracked.pod, () -> report(tracked)));
     touched.clear();
   }
 
@@ -121,6 +136,10 @@ public final class PodLifecycle<S extends TrackedPod> {
 
   public Collection<S> pods() {
     return Collections.unmodifiableCollection(podByUid.values());
+  }
+
+  private static long version(ObjectNode pod) {
+    return pod.path("metadata").path("resourceVersion").asLong();
   }
 
   private static String uid(ObjectNode pod) {

@@ -26,6 +26,9 @@ public interface PodRuntime<S extends TrackedPod> {
   /** The API has the pod no more. */
   void gone(S tracked);
 
+  /** Work for this pod has failed unexpectedly. That has been logged, and all other pods go on. */
+  default void failed(ObjectNode pod, RuntimeException cause) {}
+
   /** Of the node that the pod is on. */
   List<String> hostAddresses(S tracked);
 }

@@ -1,5 +1,6 @@
 package dev.keelson.agent.lifecycle;
 
+import dev.keelson.agent.readiness.Worker;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -28,7 +29,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Reports implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Reports.class);
-  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30));
+  /** Short, so that the status of pods is current within seconds after an outage. */
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
   private static final Duration CATCH_UP_PAUSE = Duration.ofMillis(50);
   private static final int CATCH_UP_LOOKS = 600;
 
@@ -70,8 +72,9 @@ public final class Reports implements AutoCloseable {
       ApiClient client, int inFlightMax, InstantSource clock, Optional<UnsentReports> unsent) {
     var reports = new Reports(client, clock, unsent);
     for (int i = 0; i < inFlightMax; i++) {
-      reports.workers.add(Thread.ofVirtual().name("reports-" + i).start(reports::work));
+      reports.workers.add(Worker.thread("reports-" + i, reports::work));
     }
+    reports.workers.forEach(Thread::start);
     return reports;
   }
 
@@ -121,7 +124,7 @@ public final class Reports implements AutoCloseable {
     try {
       write(key, report);
       delivered(key, report);
-    } catch (Refusal | Unreachable failed) {
+    } catch (RuntimeException failed) {
       retry(key, report, failed);
     }
   }
@@ -143,7 +146,8 @@ public final class Reports implements AutoCloseable {
       delivered(key, report);
       return;
     }
-    LOG.atWarn().addKeyValue("pod", key).log("cannot report: {}", failed.getMessage());
+    LOG.atWarn().addKeyValue("pod", key).log("Failed to update the pod's status; will retry: {}",
+        failed instanceof Refusal || failed instanceof Unreachable ? failed.getMessage() : failed);
     newest.putIfAbsent(key, report);
     keys.addAfterFailure(key);
   }

@@ -1,5 +1,6 @@
 package dev.keelson.agent.lifecycle;
 
+import dev.keelson.agent.readiness.Worker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -48,7 +49,7 @@ public final class Timers {
     for (var next = entries.peek(); next != null && !next.at().isAfter(time); next = entries.peek()) {
       entries.remove();
       now = next.at().isAfter(now) ? next.at() : now;
-      next.action().run();
+      Worker.attempt("run a timer of the pod lifecycle", next.action());
     }
     now = time.isAfter(now) ? time : now;
   }

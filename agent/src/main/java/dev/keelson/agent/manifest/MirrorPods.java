@@ -2,6 +2,7 @@ package dev.keelson.agent.manifest;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.lifecycle.Report;
+import dev.keelson.agent.readiness.Worker;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -27,6 +28,8 @@ import org.slf4j.LoggerFactory;
 public final class MirrorPods implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MirrorPods.class);
   private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(30));
+  /** Does not grow, so that mirrors appear soon after an outage. */
+  private static final Duration OUTAGE_RETRY = Duration.ofSeconds(3);
   private static final String MIRROR = "kubernetes.io/config.mirror";
 
   private final ApiClient client;
@@ -36,7 +39,7 @@ public final class MirrorPods implements AutoCloseable {
   private final Map<ObjectKey, ObjectNode> pods = new ConcurrentHashMap<>();
   private final Map<ObjectKey, Report> newest = new ConcurrentHashMap<>();
   private final Map<ObjectKey, ObjectNode> mirrors = new ConcurrentHashMap<>();
-  private final Thread thread = Thread.ofVirtual().name("mirror-pods").unstarted(this::work);
+  private final Thread thread = Worker.thread("mirror-pods", this::work);
 
   private MirrorPods(ApiClient client, Supplier<Optional<ObjectNode>> node, BiConsumer<ObjectKey, Report> reports,
       InstantSource clock) {
@@ -110,8 +113,13 @@ public final class MirrorPods implements AutoCloseable {
       } else {
         due.addAfterFailure(key);
       }
-    } catch (Refusal | Unreachable failed) {
+    } catch (Unreachable away) {
+      due.addAfter(key, OUTAGE_RETRY);
+    } catch (Refusal failed) {
       LOG.atInfo().addKeyValue("pod", key).log("no mirror yet: {}", failed.getMessage());
+      due.addAfterFailure(key);
+    } catch (RuntimeException broken) {
+      LOG.atError().addKeyValue("pod", key).setCause(broken).log("Failed to update the mirror pod; will retry");
       due.addAfterFailure(key);
     } finally {
       due.done(key);

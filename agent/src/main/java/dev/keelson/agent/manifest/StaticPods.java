@@ -2,6 +2,7 @@ package dev.keelson.agent.manifest;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.lifecycle.Report;
+import dev.keelson.agent.readiness.Worker;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.value.Times;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ public final class StaticPods implements AutoCloseable {
   /** Set before the thread starts, and not again. */
   private Runner runner = (_, _) -> { };
 
-  private final Thread thread = Thread.ofVirtual().name("static-pods").unstarted(this::follow);
+  private final Thread thread = Worker.thread("static-pods", this::follow);
 
   /** Runs pods. Receives static pods in the same way as pods from an informer. */
   @FunctionalInterface
@@ -71,7 +72,7 @@ public final class StaticPods implements AutoCloseable {
   public void start(Runner runner) {
     this.runner = runner;
     manifests.ifPresent(files -> {
-      settle(files.look());
+      look(files);
       thread.start();
     });
   }
@@ -83,11 +84,15 @@ public final class StaticPods implements AutoCloseable {
         if (gone != null) {
           forget(gone);
         }
-        settle(manifests.orElseThrow().look());
+        look(manifests.orElseThrow());
       }
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private void look(ManifestDirectory files) {
+    Worker.attempt("read the manifests of static pods", () -> settle(files.look()));
   }
 
   /** Starts and ends pods as far as possible now, so that {@code wanted} runs. */

@@ -1,6 +1,7 @@
 package dev.keelson.agent.node;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.readiness.Worker;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -65,8 +66,9 @@ public final class Heartbeats implements AutoCloseable {
     var heartbeats = new Heartbeats(client, nodes, clock, random);
     nodes.forEach(node -> heartbeats.due.add(node.info().name()));
     for (int i = 0; i < Math.min(inFlightMax, nodes.size()); i++) {
-      heartbeats.workers.add(Thread.ofVirtual().name("heartbeats-" + i).start(heartbeats::work));
+      heartbeats.workers.add(Worker.thread("heartbeats-" + i, heartbeats::work));
     }
+    heartbeats.workers.forEach(Thread::start);
     return heartbeats;
   }
 
@@ -114,6 +116,9 @@ public final class Heartbeats implements AutoCloseable {
       }
     } catch (Refusal | Unreachable failed) {
       LOG.atWarn().addKeyValue("node", name).log("cannot report: {}", failed.getMessage());
+      due.addAfterFailure(name);
+    } catch (RuntimeException broken) {
+      LOG.atError().addKeyValue("node", name).setCause(broken).log("Failed to update the node; will retry");
       due.addAfterFailure(name);
     } finally {
       due.done(name);

@@ -178,7 +178,7 @@ public final class AgentCommand implements Callable<Integer> {
         new AgentSettings.Cluster(credentials, dns, domain, proxyMode, chains()),
         Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels,
         Limits.of(podsMax, podPidsMax, reserved, thresholds, sysctls));
-    var broken = new NodeAgent(settings, new RestClient(transport), new RestClient(everywhere), parts).start().join();
+    var broken = new NodeAgent(settings, new RestClient(transport), new RestClient(everywhere), parts).run();
     throw new IOException("the agent cannot go on: " + broken, broken);
   }
 

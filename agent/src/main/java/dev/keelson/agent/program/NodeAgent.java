@@ -1,5 +1,7 @@
 package dev.keelson.agent.program;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.containerd.Containerd;
@@ -21,6 +23,7 @@ import dev.keelson.agent.machine.MachinePaths;
 import dev.keelson.agent.machine.Reserve;
 import dev.keelson.agent.manifest.MirrorPods;
 import dev.keelson.agent.manifest.StaticPods;
+import dev.keelson.agent.network.FormerNetworks;
 import dev.keelson.agent.node.Heartbeats;
 import dev.keelson.agent.node.LiveNode;
 import dev.keelson.agent.node.NodeInfo;
@@ -28,6 +31,7 @@ import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.probe.Prober;
 import dev.keelson.agent.readiness.Readiness;
+import dev.keelson.agent.readiness.Worker;
 import dev.keelson.agent.runtime.CriCommands;
 import dev.keelson.agent.runtime.CriContents;
 import dev.keelson.agent.runtime.CriStreams;
@@ -61,6 +65,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -94,8 +99,27 @@ final class NodeAgent {
     this.parts = parts;
   }
 
-  /** Returns what ends it: an error that it cannot go on with. */
-  CompletableFuture<Throwable> start() throws IOException, InterruptedException, CriFailure {
+  /** Returns what ends it: an error that it cannot go on with, also while its start still waits for the API. */
+  Throwable run() throws IOException {
+    Thread.setDefaultUncaughtExceptionHandler(Worker.onDeath(fault::complete));
+    Thread.ofPlatform().name("start").daemon().start(() -> {
+      try {
+        start();
+      } catch (IOException refused) {
+        fault.completeExceptionally(refused);
+      } catch (InterruptedException | CriFailure | RuntimeException | Error broken) {
+        LOG.error("Failed to start the agent", broken);
+        fault.complete(broken);
+      }
+    });
+    try {
+      return fault.join();
+    } catch (CompletionException refused) {
+      throw new IOException(requireNonNull(refused.getCause()).getMessage(), refused);
+    }
+  }
+
+  private void start() throws IOException, InterruptedException, CriFailure {
     OomScore.protect(Path.of("/proc/self"), "the agent");
     var socket = socket();
     var cri = parts.add(Cri.open(socket));
@@ -127,6 +151,7 @@ final class NodeAgent {
     var node = parts.add(PodNode.start(equipment, place,
         new PodNode.Dependencies(statics.reports(reports::offer), events, gate(nodes, pressures::get),
             SystemTime.CLOCK, fault::complete)));
+    followPodNetwork(nodes, node);
     statics.start(node::podChanged);
 
     // From here on the cluster is needed. It may be one of the static pods that serves it.
@@ -144,7 +169,6 @@ final class NodeAgent {
       heartbeats.reportNow();
     }, parts);
     startServer(cri, pods, upkeep.figures(machine));
-    return fault;
   }
 
   /** Only of our own containerd: where another one is used, its shims are no concern of the agent. */
@@ -209,6 +233,13 @@ final class NodeAgent {
         .or(() -> settings.limits().sysctls().refusal(pod))
         .or(() -> AppArmor.refusal(confines, pod))
         .map(refusal -> new Signal.PodRejected(refusal.reason(), refusal.message()));
+  }
+
+  /** A node that was deleted and registers again may get another pod network. Before the network is configured. */
+  private void followPodNetwork(Informer nodes, PodNode node) {
+    var before = FormerNetworks.configured(Connections.NETWORKS);
+    var _ = nodes.listen((_, after) -> after.filter(object -> ObjectKey.of(object).name().equals(settings.name()))
+        .ifPresent(own -> node.leaveNetworks(FormerNetworks.among(before, own)))); // ends with the informer
   }
 
   private void follow(PodNode node, MirrorPods mirrors) {

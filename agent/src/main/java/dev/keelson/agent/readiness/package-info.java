@@ -2,7 +2,8 @@
  * Collects which parts of the agent cannot do their work, so that the node is not Ready meanwhile.
  *
  * <p>Enter at {@link dev.keelson.agent.readiness.Readiness}. Each part reports to its own {@link
- * dev.keelson.agent.readiness.PartHealth}, from any thread.
+ * dev.keelson.agent.readiness.PartHealth}, from any thread. {@link dev.keelson.agent.readiness.Worker} keeps the death
+ * of a thread from going unnoticed.
  *
  * <p>Must not know: any other package of the agent, the API.
  */

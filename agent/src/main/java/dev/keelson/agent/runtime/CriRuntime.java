@@ -13,6 +13,7 @@ import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.agent.runtime.image.ImageWork;
 import dev.keelson.agent.runtime.image.PullCredentials;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +32,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   private final SandboxActions sandboxes;
   private final ContainerActions containers;
   private final ImageWork images;
+  private final KeptReferences references;
   private final AdmittedPods admittedPods;
 
   /** What was there before this process was. */
@@ -53,6 +55,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
     this.signalSender = signalSender;
     this.sandboxes =
         new SandboxActions(new SandboxWork(podDependencies, settings), admittedPods, signalSender, threads);
+    this.references = new KeptReferences(podDependencies.objects(), signalSender, threads);
     this.containers = new ContainerActions(
         new ContainerWork(podDependencies, settings, clock), podDependencies.prober(), before, signalSender, threads);
     this.images = new ImageWork(podDependencies.cri(), new PullCredentials(podDependencies.objects()), clock);
@@ -84,6 +87,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
       return;
     }
     admittedPods.keep(pod);
+    references.keep(pod, Duration.ZERO);
     if (!pod.run().isSandboxed()) {
       return;
     }
@@ -111,24 +115,42 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   @Override
   public void act(RuntimePod pod, Action action) {
     switch (action) {
-      case Action.CreateSandbox _ -> sandboxes.prepare(pod);
+      case Action.CreateSandbox _ -> {
+        sandboxes.prepare(pod);
+        references.keep(pod, KeptReferences.AFTER_START);
+      }
       case Action.PullImage(var container) -> fetch(pod, container);
       case Action.StartContainer(var container, int attempt) -> containers.begin(pod, container, attempt);
       case Action.StopContainer(var container, var grace) -> containers.halt(pod, container, grace);
-      case Action.RemoveSandbox _ -> sandboxes.clearAll(pod);
+      case Action.RemoveSandbox _ -> {
+        sandboxes.clearAll(pod);
+        references.release(pod);
+      }
       case Action.RecordEvent event -> signalSender.record(pod, event);
     }
   }
 
   private void fetch(RuntimePod pod, ContainerSpec container) {
     var object = pod.pod();
-    threads.execute(() -> PodTasks.run(
-        () -> images.fetch(object, container, signal -> signalSender.post(pod, signal))));
+    threads.execute(() -> PodTasks.run(() -> {
+      try {
+        images.fetch(object, container, signal -> signalSender.post(pod, signal));
+      } catch (RuntimeException broken) {
+        // Otherwise the state machine would wait for the image forever.
+        signalSender.post(pod, new Signal.PullFailed(container.name(), "ErrImagePull", broken.toString()));
+      }
+    }));
+  }
+
+  @Override
+  public void failed(ObjectNode pod, RuntimeException cause) {
+    signalSender.warn(pod, "FailedSync", "Error syncing pod: " + cause);
   }
 
   /** Compares with what the runtime has now: what is missing there may have ended. */
-  void observe(RuntimePod pod, Inventory inventory) {
+  void observe(RuntimePod pod, Inventory inventory, List<String> formerNetworks) {
     containers.observe(pod, inventory);
+    sandboxes.renewIfIn(pod, formerNetworks);
     sandboxes.observe(pod, inventory);
   }
 
@@ -136,6 +158,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   @Override
   public void gone(RuntimePod pod) {
     pod.isGone = true;
+    references.release(pod);
     sandboxes.forget(pod, containers.forget(pod));
     clearing.values().removeIf(PodTasks::isIdle);
     clearing.put(pod.uid(), pod.lane);

@@ -7,6 +7,7 @@ import dev.keelson.agent.lifecycle.PodLifecycle;
 import dev.keelson.agent.lifecycle.Report;
 import dev.keelson.agent.lifecycle.Timers;
 import dev.keelson.agent.pod.Signal;
+import dev.keelson.agent.readiness.Worker;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.runtime.container.RuntimeSettings;
@@ -14,6 +15,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -33,11 +35,14 @@ public final class PodNode implements AutoCloseable {
 
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("pods-", 0).factory());
+  private final Thread watcher = Worker.thread("runtime events", this::watch);
   private final PodDependencies podDependencies;
   private final Leftovers leftovers;
   private final Loop loop;
   private final PodLifecycle<RuntimePod> lifecycle;
   private final CriRuntime runtime;
+  /** Owned by the loop. */
+  private List<String> formerNetworks = List.of();
 
   private PodNode(PodDependencies podDependencies, RuntimeSettings settings, Inventory before,
       Dependencies dependencies) {
@@ -71,7 +76,7 @@ public final class PodNode implements AutoCloseable {
       throws CriFailure {
     var node = new PodNode(podDependencies, settings, Inventory.read(podDependencies.cri()), dependencies);
     node.loop.begin(node.lifecycle::flush);
-    node.threads.execute(node::watch);
+    node.watcher.start();
     return node;
   }
 
@@ -88,6 +93,11 @@ public final class PodNode implements AutoCloseable {
     });
   }
 
+  /** Gives a new sandbox to each pod with an address in these networks, which the node no longer has. */
+  public void leaveNetworks(List<String> networks) {
+    loop.post(() -> formerNetworks = List.copyOf(networks));
+  }
+
   /** Ends a pod that the node cannot keep. */
   public void refuse(String uid, String reason, String message) {
     loop.post(() -> lifecycle.pods().stream().filter(pod -> pod.uid().equals(uid)).findFirst()
@@ -96,9 +106,7 @@ public final class PodNode implements AutoCloseable {
 
   /** On the loop, for threads that wait for the answer. */
   <T> T ask(Function<PodLifecycle<RuntimePod>, T> question) {
-    var answer = new CompletableFuture<T>();
-    loop.post(() -> answer.complete(question.apply(lifecycle)));
-    return answer.join();
+    return CompletableFuture.supplyAsync(() -> question.apply(lifecycle), loop::post).join();
   }
 
   /** Containers terminate without notification, so they are checked regularly. */
@@ -106,7 +114,7 @@ public final class PodNode implements AutoCloseable {
     try {
       while (true) {
         Thread.sleep(LOOK_PERIOD);
-        look();
+        Worker.attempt("list the containers of the runtime", this::look);
       }
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
@@ -119,7 +127,8 @@ public final class PodNode implements AutoCloseable {
         return;
       }
       var now = Inventory.read(podDependencies.cri());
-      loop.post(() -> lifecycle.pods().forEach(pod -> runtime.observe(pod, now)));
+      loop.post(() -> lifecycle.pods().forEach(
+          pod -> lifecycle.guarded(pod.pod(), () -> runtime.observe(pod, now, formerNetworks))));
     } catch (CriFailure absent) {
       LOG.debug("the runtime does not answer: {}", absent.text());
     }
@@ -128,6 +137,7 @@ public final class PodNode implements AutoCloseable {
   /** The containers run on. */
   @Override
   public void close() {
+    watcher.interrupt();
     loop.close(); // First: it gives work to the threads.
     threads.shutdownNow();
   }

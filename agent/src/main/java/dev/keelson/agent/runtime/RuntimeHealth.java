@@ -7,6 +7,7 @@ import dev.keelson.agent.node.NodeHealth;
 import dev.keelson.agent.node.NodeImage;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.readiness.Readiness;
+import dev.keelson.agent.readiness.Worker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -37,7 +38,7 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
     this.readiness = readiness;
     this.cri = cri;
     this.pressures = pressures;
-    this.thread = Thread.ofVirtual().name("vitals").unstarted(this::run);
+    this.thread = Worker.thread("vitals", this::run);
   }
 
   /** Asks once: a node that is well when its agent comes back never ceased to be. */
@@ -82,6 +83,8 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
           image.getSize())).filter(image -> !image.names().isEmpty()).toList();
     } catch (CriFailure silent) {
       problems = List.of("container runtime is down: " + silent.text());
+    } catch (RuntimeException broken) {
+      problems = List.of("container runtime status check failed: " + broken);
     }
   }
 

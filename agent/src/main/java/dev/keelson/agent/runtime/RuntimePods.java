@@ -9,8 +9,6 @@ import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.agent.server.NodePods;
-import dev.keelson.agent.server.NodePods.NodePod;
-import dev.keelson.agent.server.NodePods.PodContainer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

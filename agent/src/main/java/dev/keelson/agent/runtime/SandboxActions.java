@@ -4,7 +4,9 @@ import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.container.Sandbox;
 import dev.keelson.agent.runtime.container.SandboxWork;
+import dev.keelson.orchestrator.value.IpSyntax;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -113,6 +115,18 @@ final class SandboxActions {
         }
       });
     }
+  }
+
+  /** Other nodes route a former network of this node elsewhere, so an address in it is of no use. */
+  void renewIfIn(RuntimePod pod, List<String> formerNetworks) {
+    if (!pod.sandboxId.isEmpty() && !pod.run().spec().hostNetwork() && formerNetworks.stream().anyMatch(
+        network -> pod.run().addresses().stream().anyMatch(address -> isIn(network, address)))) {
+      lost(pod, pod.sandboxId);
+    }
+  }
+
+  private static boolean isIn(String network, String address) {
+    return IpSyntax.contains(network, address + (IpSyntax.isV6(address) ? "/128" : "/32"));
   }
 
   private void lost(RuntimePod pod, String id) {

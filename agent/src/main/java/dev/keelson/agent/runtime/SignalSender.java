@@ -1,5 +1,6 @@
 package dev.keelson.agent.runtime;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.lifecycle.Loop;
 import dev.keelson.agent.lifecycle.Timers;
 import dev.keelson.agent.pod.Action;
@@ -63,7 +64,11 @@ final class SignalSender {
   }
 
   void warn(RuntimePod pod, String reason, String message) {
-    events.record(pod.pod(), EventType.WARNING, reason, message);
+    warn(pod.pod(), reason, message);
+  }
+
+  void warn(ObjectNode pod, String reason, String message) {
+    events.record(pod, EventType.WARNING, reason, message);
   }
 
   void warn(RuntimePod pod, ContainerSpec about, String reason, String message) {

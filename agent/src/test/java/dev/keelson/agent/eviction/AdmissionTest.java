@@ -9,7 +9,6 @@ import dev.keelson.agent.node.Pressure;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import jnr.ffi.annotations.In;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

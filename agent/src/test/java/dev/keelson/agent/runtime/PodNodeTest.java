@@ -16,7 +16,6 @@ import dev.keelson.agent.lifecycle.Report;
 import dev.keelson.agent.probe.Prober;
 import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.runtime.container.RuntimeSettings;
-import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.agent.server.NodePods;
 import dev.keelson.agent.volume.Volumes;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -88,6 +87,7 @@ final class PodNodeTest {
   void nothing_has_broken() {
     volumes.close();
     assertEquals("no fault", fault.getNow(new Throwable("no fault")).getMessage());
+    assertEquals(List.of(), events.stream().filter(event -> event.contains("FailedSync")).toList());
   }
 
   private PodNode node(Cri cri) throws CriFailure {
@@ -163,7 +163,7 @@ final class PodNodeTest {
 
   @Test
   void a_pod_runs_as_its_runtime_class_says() throws Exception {
-    shelf.with(SandboxWork.RUNTIME_CLASSES, "{'metadata': {'name': 'confined'}, 'handler': 'runsc'}");
+    shelf.with(Objects.RUNTIME_CLASSES, "{'metadata': {'name': 'confined'}, 'handler': 'runsc'}");
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
       var pod = pod(1);
@@ -565,6 +565,21 @@ final class PodNodeTest {
         status = next(statuses);
       }
       return pod(1).set("status", status);
+    }
+  }
+
+  @Test
+  void a_pod_with_an_address_of_a_former_network_gets_a_new_sandbox() throws Exception {
+    try (var _ = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
+      node.podChanged(Optional.empty(), Optional.of(pod(1)));
+      await(List.of(pod(1)), "Running");
+      node.leaveNetworks(List.of("10.0.0.0/24"));
+      String event;
+      do {
+        event = events.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        assertNotNull(event);
+      } while (!event.contains("SandboxChanged"));
     }
   }
 }

@@ -7,11 +7,11 @@ import dev.keelson.agent.cri.proto.PodSandbox;
 import dev.keelson.agent.cri.proto.PodSandboxConfig;
 import dev.keelson.agent.cri.proto.PodSandboxState;
 import dev.keelson.agent.environment.DnsConfig;
+import dev.keelson.agent.environment.Objects;
 import dev.keelson.agent.environment.PodDns;
 import dev.keelson.agent.runtime.config.SandboxConfig;
 import dev.keelson.agent.volume.VolumeFailure;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +24,6 @@ import org.slf4j.LoggerFactory;
 
 /** Creates and removes the sandboxes of pods. Blocks. */
 public final class SandboxWork {
-  public static final ResourceType RUNTIME_CLASSES =
-      new ResourceType("node.k8s.io", "v1", "runtimeclasses", "RuntimeClass");
 
   private static final Logger LOG = LoggerFactory.getLogger(SandboxWork.class);
 
@@ -78,7 +76,7 @@ public final class SandboxWork {
     if (name.isEmpty()) {
       return "";
     }
-    return podDependencies.objects().object(RUNTIME_CLASSES, ObjectKey.of(name))
+    return podDependencies.objects().object(Objects.RUNTIME_CLASSES, ObjectKey.of(name))
         .map(found -> found.path("handler").asText())
         .orElseThrow(() -> new SandboxFailure("FailedCreatePodSandBox",
             "Failed to create pod sandbox: RuntimeClass \"" + name + "\" not found"));
