@@ -12,6 +12,7 @@ final class CpuRates {
   private static final Duration BETWEEN_MIN = Duration.ofSeconds(5);
 
   private static final Duration KEPT = Duration.ofMinutes(10);
+  private static final double MILLIS_PER_SECOND = 1e3;
 
   /** The id of the whole node. */
   static final String NODE = "/";
@@ -40,7 +41,9 @@ final class CpuRates {
       if (samples.containsKey(id) && between.compareTo(BETWEEN_MIN) < 0) {
         return last.perSecond();
       }
-      long perSecond = Math.max(0, cpuNanos - last.cpuNanos()) / Math.max(1, between.toSeconds());
+      // Start times are known to a second only, so a first interval cannot be taken as shorter than that.
+      double seconds = Math.max(1, between.toMillis() / MILLIS_PER_SECOND);
+      long perSecond = Math.round(Math.max(0, cpuNanos - last.cpuNanos()) / seconds);
       samples.put(id, new Sample(now, cpuNanos, perSecond));
       return perSecond;
     } finally {

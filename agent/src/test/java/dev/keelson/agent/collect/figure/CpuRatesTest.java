@@ -20,4 +20,11 @@ final class CpuRatesTest {
     rates.forgetOld(later);
     assertEquals(SECOND / 10, rates.rate(CpuRates.NODE, before + 100 * SECOND, START, later));
   }
+
+  @Test
+  void fractions_of_a_second_count() {
+    var rates = new CpuRates(0);
+    assertEquals(SECOND, rates.rate("pod", 19 * SECOND / 10, START, START.plusMillis(1_900)));
+    assertEquals(SECOND, rates.rate("pod", 78 * SECOND / 10, START, START.plusMillis(7_800)));
+  }
 }
