@@ -26,6 +26,9 @@ public final class VolumeAnnotations {
   /** On a claim whose volume waits for its pod: the pod's node. */
   public static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
 
+  /** The name of the provisioner that the agents of nodes run. */
+  public static final String LOCAL_PROVISIONER = "local.keelson.dev";
+
   static final String OLD_CLASS = "volume.beta.kubernetes.io/storage-class";
 
   private VolumeAnnotations() {}

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads a PersistentVolume. */
 public record VolumeView(JsonNode object) {
@@ -26,6 +27,15 @@ public record VolumeView(JsonNode object) {
   /** The claim that it belongs to; missing for none. */
   public JsonNode claim() {
     return object.path("spec").path("claimRef");
+  }
+
+  /** The node whose agent has provisioned the volume and has to delete it now; empty if there is none. */
+  public Optional<String> nodeToDeleteIt() {
+    boolean due = VolumeAnnotations.get(object, VolumeAnnotations.PROVISIONED_BY)
+        .equals(VolumeAnnotations.LOCAL_PROVISIONER) && phase().equals("Released")
+        && object.path("spec").path("persistentVolumeReclaimPolicy").asText("").equals("Delete");
+    var node = object.at("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values/0").asText("");
+    return due && !node.isEmpty() ? Optional.of(node) : Optional.empty();
   }
 
   public boolean isFree() {

@@ -33,6 +33,7 @@ public final class BinderController implements Controller {
   private final Indexer volumes;
   private final Indexer classes;
   private final BindingWriter bindingWriter;
+  private final DeletedNodes deletedNodes;
 
   public BinderController(ControllerContext context) {
     client = context.client();
@@ -41,6 +42,7 @@ public final class BinderController implements Controller {
     volumes = context.informers().of(ResourceTypes.PERSISTENT_VOLUMES);
     classes = context.informers().of(ResourceTypes.STORAGE_CLASSES);
     bindingWriter = new BindingWriter(client);
+    deletedNodes = new DeletedNodes(client, context.informers().of(ResourceTypes.NODES), events);
   }
 
   @Override
@@ -59,6 +61,18 @@ public final class BinderController implements Controller {
       return Stream.concat(Stream.of(ObjectKey.of(volume)), view.isFree() ? unbound() : Stream.of(claim(view)));
     });
     sources.on(ResourceTypes.STORAGE_CLASSES, _ -> unbound());
+    sources.on(ResourceTypes.NODES, (before, after) -> {
+      if (after.isEmpty()) {
+        before.map(Metadata::name).ifPresent(node -> waitingFor(node).forEach(sources::wake));
+      }
+    });
+  }
+
+  /** The volumes that a node has to delete, and the claims whose volumes it has to create. */
+  private Stream<ObjectKey> waitingFor(String node) {
+    return Stream.concat(
+        volumes.all().stream().filter(volume -> new VolumeView(volume).nodeToDeleteIt().equals(Optional.of(node))),
+        claims.all().stream().filter(claim -> new ClaimView(claim).selectedNode().equals(node))).map(ObjectKey::of);
   }
 
   private Stream<ObjectKey> unbound() {
@@ -115,6 +129,9 @@ public final class BinderController implements Controller {
   }
 
   private void ask(ObjectNode claim, String provisioner) {
+    if (deletedNodes.reschedule(claim, provisioner)) {
+      return;
+    }
     var asked = claim.deepCopy();
     VolumeAnnotations.put(asked, VolumeAnnotations.OLD_PROVISIONER, provisioner);
     VolumeAnnotations.put(asked, VolumeAnnotations.PROVISIONER, provisioner);
@@ -138,7 +155,12 @@ public final class BinderController implements Controller {
       step = VolumePlan.of(view, find(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, key));
     }
     switch (step) {
-      case VolumeStep.Phase(var phase) -> bindingWriter.phase(volume, phase, "");
+      case VolumeStep.Phase(var phase) -> {
+        bindingWriter.phase(volume, phase, "");
+        if (phase.equals("Released")) {
+          deletedNodes.deleteIfAbandoned(volume);
+        }
+      }
       case VolumeStep.Free _ -> bindingWriter.unbind(volume);
       case VolumeStep.Fail(var reason, var message) -> {
         if (!view.phase().equals("Failed")) {
