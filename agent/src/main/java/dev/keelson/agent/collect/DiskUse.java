@@ -11,20 +11,39 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Measures the disk usage of pods. It counts every file, so use it only when needed. */
 public record DiskUse(Volumes volumes, RuntimeContents stock) {
-  /** Of each of these pods, in the same order. */
-  public List<PodDiskUse> written(List<ObjectNode> pods) throws IOException {
-    var containers = stock.containers();
-    var layers = stock.layers();
+  private static final Logger LOG = LoggerFactory.getLogger(DiskUse.class);
+
+  /** A measurement that may fail. */
+  private interface Measurement<T> {
+    T take() throws IOException;
+  }
+
+  /** Of each of these pods, in the same order. What cannot be measured counts as nothing, and the rest still counts. */
+  public List<PodDiskUse> written(List<ObjectNode> pods) {
+    List<KeptContainer> containers = measure("containers", stock::containers, List.of());
+    Map<String, Footprint> layers = measure("writable layers", stock::layers, Map.of());
     var written = new ArrayList<PodDiskUse>();
     for (var pod : pods) {
       var uid = pod.path("metadata").path("uid").asText();
       var own = containers.stream().filter(container -> container.podUid().equals(uid)).toList();
-      written.add(new PodDiskUse(written(own, layers), volumes.footprint(uid)));
+      written.add(new PodDiskUse(measure("the containers of pod " + uid, () -> written(own, layers), Map.of()),
+          measure("the directory of pod " + uid, () -> volumes.footprint(uid), Footprint.NONE)));
     }
     return written;
+  }
+
+  private static <T> T measure(String what, Measurement<T> measurement, T nothing) {
+    try {
+      return measurement.take();
+    } catch (IOException | RuntimeException failed) {
+      LOG.warn("Failed to measure the disk usage of {}: {}", what, failed.toString());
+      return nothing;
+    }
   }
 
   /** Of the containers of one pod; there may be several of a name, of which all but one have ended. */

@@ -7,7 +7,7 @@ import java.util.Map;
  * The disk usage of a pod.
  *
  * @param containers what each has written to its own layer and to its logs, by its name
- * @param volumes all that live and go with the pod
+ * @param volumes the pod's directory, with all volumes that live and go with the pod
  */
 public record PodDiskUse(Map<String, Footprint> containers, Footprint volumes) {
   public static final PodDiskUse NOTHING = new PodDiskUse(Map.of(), Footprint.NONE);

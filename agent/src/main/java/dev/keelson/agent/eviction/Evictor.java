@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Monitors the node's resources, and chooses the pods to evict, one at a time. */
+/** Monitors the node's resources, and chooses the pods to evict. */
 public final class Evictor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Evictor.class);
 
@@ -75,9 +75,9 @@ public final class Evictor implements AutoCloseable {
 
   private void look() {
     try {
-      podEviction.look(clock.instant()).ifPresent(this::evict);
-    } catch (IOException | RuntimeException unreadable) { // a directory that is removed while it is read throws either
-      LOG.atWarn().log("cannot see what the node is short of: {}", unreadable.toString());
+      podEviction.look(clock.instant()).forEach(this::evict);
+    } catch (IOException | RuntimeException | Error failed) { // the worker has to survive for the next round
+      LOG.warn("Failed to check the node's resources: {}", failed.toString());
     }
     var now = podEviction.pressures(clock.instant());
     if (!now.equals(pressures)) {

@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The node that this program runs on.
@@ -29,6 +31,8 @@ import java.util.stream.IntStream;
  */
 public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUse disk, GarbageCollector housekeeper,
     Supplier<Collection<ObjectNode>> running) implements NodeView {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalNodeView.class);
+
   /** What pods have together can be less than what the machine has. */
   @Override
   public Map<Resource, Capacity> capacities() throws IOException {
@@ -50,7 +54,7 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUse disk, Garba
   }
 
   @Override
-  public List<Victim> victims(Resource resource) throws IOException {
+  public List<Victim> victims(Resource resource) {
     return switch (resource) {
       case MEMORY -> usedBy(usage -> usage.memory().workingSetBytes());
       case PROCESSES -> usedBy(Usage::pids);
@@ -59,10 +63,15 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUse disk, Garba
     };
   }
 
-  private List<Victim> usedBy(ToLongFunction<Usage> amount) throws IOException {
+  private List<Victim> usedBy(ToLongFunction<Usage> amount) {
     var victims = new ArrayList<Victim>();
     for (var pod : pods()) {
-      victims.add(new Victim(pod, used(pod, amount)));
+      try {
+        victims.add(new Victim(pod, used(pod, amount)));
+      } catch (IOException | RuntimeException failed) {
+        LOG.atWarn().addKeyValue("pod", pod.path("metadata").path("uid").asText())
+            .log("Failed to read the pod's usage, so it is not considered for eviction: {}", failed.toString());
+      }
     }
     return victims;
   }
@@ -85,7 +94,7 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUse disk, Garba
     return id.substring(id.lastIndexOf('/') + 1);
   }
 
-  private List<Victim> writtenBy(ToLongFunction<Footprint> amount) throws IOException {
+  private List<Victim> writtenBy(ToLongFunction<Footprint> amount) {
     var pods = List.copyOf(pods());
     var written = written(pods);
     return IntStream.range(0, pods.size())
@@ -104,7 +113,7 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUse disk, Garba
   }
 
   @Override
-  public List<PodDiskUse> written(List<ObjectNode> pods) throws IOException {
+  public List<PodDiskUse> written(List<ObjectNode> pods) {
     return disk.written(pods);
   }
 

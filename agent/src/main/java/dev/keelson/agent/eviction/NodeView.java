@@ -18,13 +18,13 @@ interface NodeView {
   Collection<ObjectNode> pods();
 
   /** What each of them uses. Costly: asked only when one has to go. */
-  List<Victim> victims(Resource resource) throws IOException;
+  List<Victim> victims(Resource resource);
 
   /** Frees what it can without ending anything. */
   void reclaimDisk();
 
   /** What each of these has written, in the same order. */
-  List<PodDiskUse> written(List<ObjectNode> pods) throws IOException;
+  List<PodDiskUse> written(List<ObjectNode> pods);
 
   /** Why a pod must go because of one of its volumes, if there is such a reason. */
   Optional<String> volumeExcess(ObjectNode pod) throws IOException;

@@ -7,25 +7,32 @@ import dev.keelson.agent.node.Pressure;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Checks the node regularly, and decides which pod to evict. Used by one thread at a time. */
+/** Checks the node regularly, and decides which pods to evict. Used by one thread at a time. */
 final class PodEviction {
+  private static final Logger LOG = LoggerFactory.getLogger(PodEviction.class);
+
   /**
-   * For that long no other pod is evicted: the last one may not have ended yet, and still uses its resources (the same
-   * as in kubelet).
+   * For that long no other pod is evicted for a shortage: the last one may not have ended yet, and still uses its
+   * resources (the same as in kubelet).
    */
   static final Duration CLEARING = Duration.ofSeconds(30);
 
   private final NodeView nodeView;
   private final PressureTracker pressureTracker;
-  private Optional<Leaving> leaving = Optional.empty();
 
-  /** The pod that was evicted last. */
-  private record Leaving(String podUid, Instant until) {}
+  /** Pods that were evicted and have not ended, by uid, with the time until which they are waited for. */
+  private final Map<String, Instant> leaving = new HashMap<>();
 
   /** A pod to evict, with the message for its status. */
   record Eviction(String podUid, String message) {}
@@ -35,46 +42,58 @@ final class PodEviction {
     this.pressureTracker = new PressureTracker(thresholds);
   }
 
-  /** One pod at most, or none when all is well. */
-  Optional<Eviction> look(Instant now) throws IOException {
-    var due = pressureTracker.note(nodeView.capacities(), now);
+  /** All pods that exceed their own limits, or one pod if the node is short of a resource. */
+  List<Eviction> look(Instant now) throws IOException {
+    var due = pressureTracker.note(nodeView.capacities(), now).stream().findFirst();
     var pods = nodeView.pods();
-    if (leaving.filter(one -> isLeaving(one, pods, now)).isPresent()) {
-      return Optional.empty();
+    leaving.keySet().retainAll(pods.stream().map(PodEviction::uid).collect(Collectors.toSet()));
+    leaving.values().removeIf(until -> !now.isBefore(until));
+    var evictions = new ArrayList<Eviction>();
+    // Counting files can take long, and a shortage of memory or processes must not wait for it.
+    if (leaving.isEmpty() && due.isPresent() && !isOfDisk(due.get())) {
+      shortage(due.get()).ifPresent(evictions::add);
     }
-    var eviction = excess(pods);
-    if (eviction.isEmpty() && !due.isEmpty()) {
-      eviction = shortage(due.getFirst());
+    if (evictions.isEmpty()) {
+      evictions.addAll(excess(pods));
     }
-    leaving = eviction.map(one -> new Leaving(one.podUid(), now.plus(CLEARING)));
-    return eviction;
+    if (evictions.isEmpty() && leaving.isEmpty() && due.isPresent() && isOfDisk(due.get())) {
+      shortage(due.get()).ifPresent(evictions::add);
+    }
+    evictions.forEach(eviction -> leaving.put(eviction.podUid(), now.plus(CLEARING)));
+    return evictions;
   }
 
   Set<Pressure> pressures(Instant now) {
     return pressureTracker.pressures(now);
   }
 
-  private static boolean isLeaving(Leaving leaving, Collection<ObjectNode> pods, Instant now) {
-    return now.isBefore(leaving.until()) && pods.stream().anyMatch(pod -> uid(pod).equals(leaving.podUid()));
+  private static boolean isOfDisk(Threshold threshold) {
+    return threshold.resource() != Resource.MEMORY && threshold.resource() != Resource.PROCESSES;
   }
 
-  private Optional<Eviction> excess(Collection<ObjectNode> pods) throws IOException {
-    var limited = pods.stream().filter(pod -> StorageLimits.concern(pod) && !Importance.isCritical(pod)).toList();
+  private List<Eviction> excess(Collection<ObjectNode> pods) {
+    var limited = pods.stream()
+        .filter(pod -> !leaving.containsKey(uid(pod)) && StorageLimits.concern(pod) && !Importance.isCritical(pod))
+        .toList();
     var written = limited.isEmpty() ? List.<PodDiskUse>of() : nodeView.written(limited);
+    var evictions = new ArrayList<Eviction>();
     for (int i = 0; i < written.size(); i++) {
       var pod = limited.get(i);
-      var own = StorageLimits.excess(pod, written.get(i));
-      var message = own.isPresent() ? own : nodeView.volumeExcess(pod);
-      if (message.isPresent()) {
-        return Optional.of(new Eviction(uid(pod), message.get()));
+      try {
+        var own = StorageLimits.excess(pod, written.get(i));
+        var message = own.isPresent() ? own : nodeView.volumeExcess(pod);
+        message.ifPresent(text -> evictions.add(new Eviction(uid(pod), text)));
+      } catch (IOException | RuntimeException failed) {
+        LOG.atWarn().addKeyValue("pod", uid(pod)).log("Failed to check the pod's storage limits: {}",
+            failed.toString());
       }
     }
-    return Optional.empty();
+    return evictions;
   }
 
   private Optional<Eviction> shortage(Threshold threshold) throws IOException {
     var resource = threshold.resource();
-    if (resource != Resource.MEMORY && resource != Resource.PROCESSES) {
+    if (isOfDisk(threshold)) {
       nodeView.reclaimDisk();
     }
     var resourceCapacity = nodeView.capacities().get(resource);

@@ -1,7 +1,6 @@
 package dev.keelson.agent.eviction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.Pods;
@@ -70,7 +69,10 @@ final class PodEvictionTest {
     }
 
     @Override
-    public Optional<String> volumeExcess(ObjectNode pod) {
+    public Optional<String> volumeExcess(ObjectNode pod) throws IOException {
+      if (pod.at("/metadata/uid").asText().equals("unreadable")) {
+        throw new IOException("Input/output error");
+      }
       return pod.at("/spec/volumes").isMissingNode() ? Optional.empty() : Optional.of("a volume is full");
     }
   }
@@ -84,14 +86,14 @@ final class PodEvictionTest {
 
   private Optional<String> victimAfter(Duration time) throws IOException {
     now = now.plus(time);
-    return podEviction.look(now).map(Eviction::podUid);
+    return podEviction.look(now).stream().map(Eviction::podUid).reduce((first, second) -> first + "," + second);
   }
 
   @Test
   void while_there_is_room_nobody_goes() throws IOException {
     pod("p", 4_000, "0");
     node.capacities.put(Resource.MEMORY, new Capacity(100 * MEBI, 4_000 * MEBI));
-    assertEquals(Optional.empty(), podEviction.look(now));
+    assertEquals(List.of(), podEviction.look(now));
     assertEquals(Set.of(), podEviction.pressures(now));
   }
 
@@ -103,7 +105,7 @@ final class PodEvictionTest {
     pod("greedier", 300, "100Mi");
     pod("important", 2_000, "100Mi").withObject("/spec").put("priority", 5);
     pod("critical", 2_000, "0").withObject("/spec").put("priority", 2_000_000_000);
-    assertEquals(Optional.of(new Eviction("greedier", "The node was low on resource: memory. Threshold quantity: 100Mi,"
+    assertEquals(List.of(new Eviction("greedier", "The node was low on resource: memory. Threshold quantity: 100Mi,"
         + " available: 99Mi. Container c0 was using 300Mi, request is 100Mi, has larger consumption of memory. ")),
         podEviction.look(now));
     node.pods.removeIf(pod -> pod.at("/metadata/uid").asText().startsWith("greed"));
@@ -152,17 +154,38 @@ final class PodEvictionTest {
     var patient = new PodEviction(node, soft);
     pod("p", 10, "0");
     node.capacities.put(Resource.MEMORY, new Capacity(1, 100));
-    assertEquals(Optional.empty(), patient.look(now));
-    assertEquals(Optional.empty(), patient.look(now.plusSeconds(89)));
-    assertTrue(patient.look(now.plusSeconds(90)).isPresent());
+    assertEquals(List.of(), patient.look(now));
+    assertEquals(List.of(), patient.look(now.plusSeconds(89)));
+    assertEquals(1, patient.look(now.plusSeconds(90)).size());
   }
 
   @Test
   void who_writes_more_than_he_may_goes_even_when_there_is_room() throws IOException {
     var pod = pod("p", 3, "0");
-    assertEquals(Optional.empty(), podEviction.look(now));
+    assertEquals(List.of(), podEviction.look(now));
     pod.withObject("/spec").putArray("volumes")
         .add(Pods.json("{'name': 'cache', 'emptyDir': {'sizeLimit': '2Mi'}}"));
-    assertEquals(Optional.of(new Eviction("p", "a volume is full")), podEviction.look(now));
+    assertEquals(List.of(new Eviction("p", "a volume is full")), podEviction.look(now));
+  }
+
+  private void limited(String uid) {
+    pod(uid, 3, "0").withObject("/spec").putArray("volumes")
+        .add(Pods.json("{'name': 'cache', 'emptyDir': {'sizeLimit': '2Mi'}}"));
+  }
+
+  @Test
+  void all_pods_over_their_limits_go_at_once_although_one_cannot_be_measured() throws IOException {
+    List.of("unreadable", "a", "b").forEach(this::limited);
+    assertEquals(Optional.of("a,b"), victimAfter(Duration.ZERO));
+    limited("c");
+    assertEquals(Optional.of("c"), victimAfter(Duration.ofSeconds(10)));
+  }
+
+  @Test
+  void a_shortage_of_memory_does_not_wait_for_files_to_be_counted() throws IOException {
+    limited("writer");
+    pod("greedy", 900, "0");
+    node.capacities.put(Resource.MEMORY, new Capacity(0, 4_000 * MEBI));
+    assertEquals(Optional.of("greedy"), victimAfter(Duration.ZERO));
   }
 }
