@@ -1,9 +1,11 @@
 package dev.keelson.agent.cgroup;
 
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,18 +53,24 @@ final class ControlFiles {
 
   static Set<String> children(Path directory) throws IOException {
     var names = new TreeSet<String>();
-    if (Files.isDirectory(directory)) {
-      try (var entries = Files.newDirectoryStream(directory, Files::isDirectory)) {
-        entries.forEach(entry -> names.add(entry.getFileName().toString()));
-      }
-    }
+    groups(directory).forEach(group -> names.add(group.getFileName().toString()));
     return names;
   }
 
-  /** Its files go with it: the kernel knows no other way. */
+  private static List<Path> groups(Path directory) throws IOException {
+    var groups = new ArrayList<Path>();
+    try (var entries = Files.newDirectoryStream(directory, Files::isDirectory)) {
+      entries.forEach(groups::add);
+    } catch (NoSuchFileException | DirectoryIteratorException removed) {
+      // A group that is gone has no children.
+    }
+    return groups;
+  }
+
+  /** Its files go with it: the kernel knows no other way. Containers may have added groups, with any bytes as names. */
   static void remove(Path directory) throws IOException {
-    for (var child : children(directory)) {
-      remove(directory.resolve(child));
+    for (var child : groups(directory)) {
+      remove(child);
     }
     Files.deleteIfExists(directory);
   }

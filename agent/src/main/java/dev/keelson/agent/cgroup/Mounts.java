@@ -1,5 +1,6 @@
 package dev.keelson.agent.cgroup;
 
+import dev.keelson.agent.linux.Mount;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
 /** Finds where control groups are mounted, from the kernel's list of mounts. */
 final class Mounts {
   /** Whose tree is not this program's own; what it sees there begins above its own top. */
-  private static final String FOREIGN = "/..";
+  private static final Path FOREIGN = Path.of("/..");
 
   private static final Path USUAL = Path.of("/sys/fs/cgroup");
   private static final Set<String> CONTROLLERS =
@@ -20,23 +21,20 @@ final class Mounts {
 
   private Mounts() {}
 
-  /** Of the lines of {@code /proc/self/mountinfo}; what is mounted later covers what was there. */
-  static GroupTree tree(List<String> lines) throws IOException {
+  /** A later mount covers an earlier one. Mounts in the usual place win, because a pod's subPath may repeat them. */
+  static GroupTree tree(List<Mount> mounts) throws IOException {
     var split = new LinkedHashMap<String, Path>();
     var unified = false;
-    for (var line : lines) {
-      int middle = line.indexOf(" - ");
-      var mount = List.of(line.substring(0, Math.max(0, middle)).split(" ", -1));
-      var kind = List.of(line.substring(middle + 3).split(" ", -1));
-      if (mount.size() < 5 || kind.size() < 3 || mount.get(3).startsWith(FOREIGN)) {
+    for (var mount : mounts) {
+      if (mount.root().startsWith(FOREIGN)) {
         continue;
       }
-      var place = Path.of(mount.get(4));
-      if (place.equals(USUAL)) {
-        unified = kind.getFirst().equals("cgroup2");
+      if (mount.target().equals(USUAL)) {
+        unified = mount.type().equals("cgroup2");
       }
-      if (kind.getFirst().equals("cgroup")) {
-        Stream.of(kind.get(2).split(",", -1)).filter(CONTROLLERS::contains).forEach(name -> split.put(name, place));
+      if (mount.type().equals("cgroup")) {
+        Stream.of(mount.options().split(",", -1)).filter(CONTROLLERS::contains).forEach(name ->
+            split.merge(name, mount.target(), (earlier, later) -> later.startsWith(USUAL) ? later : earlier));
       }
     }
     return unified ? new UnifiedTree(USUAL) : split(split);

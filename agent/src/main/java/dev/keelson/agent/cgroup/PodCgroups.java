@@ -1,9 +1,9 @@
 package dev.keelson.agent.cgroup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.linux.Mount;
 import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,7 +41,7 @@ public final class PodCgroups {
    */
   public static PodCgroups open(Path proc, Map<String, String> allocatable, Quantity memoryFree, long podPidsMax)
       throws IOException {
-    return open(Mounts.tree(Files.readAllLines(proc.resolve("self/mountinfo"))), allocatable, memoryFree, podPidsMax);
+    return open(Mounts.tree(Mount.table(proc.resolve("self/mountinfo"))), allocatable, memoryFree, podPidsMax);
   }
 
   static PodCgroups open(GroupTree tree, Map<String, String> allocatable, Quantity memoryFree, long podPidsMax)

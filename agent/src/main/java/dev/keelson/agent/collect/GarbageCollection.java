@@ -7,7 +7,6 @@ import dev.keelson.agent.machine.Resource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -44,11 +43,6 @@ final class GarbageCollection {
     this.clock = clock;
   }
 
-  /** What can fail for one item and still be done for the next. */
-  private interface Step<T> {
-    void run(T item) throws IOException;
-  }
-
   void run(CleanupTask cleanupTask) {
     lock.lock();
     try {
@@ -58,7 +52,7 @@ final class GarbageCollection {
         case CONTAINERS -> removeContainers();
         case IMAGES -> removeImages(settings.imageDisk().bytesToFree(disk()));
       }
-    } catch (IOException | RuntimeException failed) { // a directory that is removed while it is read throws either
+    } catch (IOException | RuntimeException | Error failed) { // the worker has to survive for the next task
       LOG.atWarn().addKeyValue("chore", cleanupTask).log("cannot tidy up: {}", failed.toString());
     } finally {
       lock.unlock();
@@ -81,7 +75,8 @@ final class GarbageCollection {
   private void rotateLogs() throws IOException {
     var now = clock.instant();
     var running = runtimeContents.containers().stream().filter(KeptContainer::running).toList();
-    each(running, "rotate a log", container -> settings.rotation().rotate(container, runtimeContents, now));
+    Cleanup.each(running, "rotate a log",
+        container -> settings.rotation().rotate(container, runtimeContents, now));
   }
 
   private void removeContainers() throws IOException {
@@ -89,11 +84,11 @@ final class GarbageCollection {
     var containers = runtimeContents.containers();
     var grouped = groups.podUids();
     var uids = podUids.get();
-    each(DeadContainers.superfluous(containers, uids), "remove a container",
+    Cleanup.each(DeadContainers.superfluous(containers, uids), "remove a container",
         container -> runtimeContents.removeContainer(container.id()));
+    groups.remove(grouped, uids);
     OldLogs.remove(settings.logs(), podUids);
     LogLinks.of(settings.logs()).removeDead();
-    groups.remove(grouped, uids);
   }
 
   private void removeImages(long bytesToFree) throws IOException {
@@ -106,7 +101,7 @@ final class GarbageCollection {
     }
     ages.note(images, used, now);
     var unneeded = ages.unneeded(images, used, bytesToFree, now);
-    each(unneeded, "remove an image", image -> runtimeContents.removeImage(image.id()));
+    Cleanup.each(unneeded, "remove an image", image -> runtimeContents.removeImage(image.id()));
     if (!unneeded.isEmpty()) {
       LOG.atInfo().addKeyValue("images", unneeded.size()).log("images were removed: the disk is full");
     }
@@ -114,15 +109,5 @@ final class GarbageCollection {
 
   private Capacity disk() throws IOException {
     return gauge.read().getOrDefault(Resource.IMAGE_DISK, new Capacity(0, 0));
-  }
-
-  private static <T> void each(List<T> items, String what, Step<T> step) {
-    for (var item : items) {
-      try {
-        step.run(item);
-      } catch (IOException failed) {
-        LOG.atWarn().addKeyValue("of", item).log("cannot {}: {}", what, failed.getMessage());
-      }
-    }
   }
 }

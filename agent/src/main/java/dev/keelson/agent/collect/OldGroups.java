@@ -27,14 +27,10 @@ final class OldGroups {
    * @param found the pods that had a group before {@code known} was asked for
    * @param known the pods that are this node's
    */
-  void remove(Set<String> found, Set<String> known) throws IOException {
+  void remove(Set<String> found, Set<String> known) {
     var unknown = new HashSet<>(found);
     unknown.removeAll(known);
-    for (var uid : unknown) {
-      if (abandoned.contains(uid)) {
-        cgroups.remove(uid);
-      }
-    }
+    Cleanup.each(unknown.stream().filter(abandoned::contains).toList(), "remove the cgroup of a pod", cgroups::remove);
     abandoned = unknown;
   }
 }

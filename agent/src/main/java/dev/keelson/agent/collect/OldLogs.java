@@ -1,5 +1,6 @@
 package dev.keelson.agent.collect;
 
+import dev.keelson.agent.linux.Removal;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
@@ -34,22 +35,18 @@ final class OldLogs {
   static void remove(Path logs, Supplier<Set<String>> podUids) throws IOException {
     var pods = entries(logs.resolve(".")); // that one may be a link
     var uids = podUids.get();
-    for (var pod : pods) {
+    Cleanup.each(pods, "remove old logs", pod -> {
       var name = pod.getFileName().toString();
-      boolean known = uids.contains(name.substring(name.lastIndexOf('_') + 1));
+      if (!uids.contains(name.substring(name.lastIndexOf('_') + 1))) {
+        Removal.tree(pod);
+        return;
+      }
       for (var container : entries(pod)) {
-        var files = entries(container);
-        for (var file : known ? superfluous(files) : files) {
+        for (var file : superfluous(entries(container))) {
           Files.deleteIfExists(file);
         }
-        if (!known) {
-          Files.deleteIfExists(container);
-        }
       }
-      if (!known) {
-        Files.deleteIfExists(pod);
-      }
-    }
+    });
   }
 
   private static List<Path> entries(Path directory) throws IOException {

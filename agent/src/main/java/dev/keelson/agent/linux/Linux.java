@@ -29,7 +29,4 @@ public interface Linux {
    * @throws LinuxFailure with {@link LinuxFailure#LEADS_OUT} if a link leads out of the directory
    */
   Opened openBelow(Path directory, Path part) throws IOException;
-
-  /** How much of its disk a file takes; its share of that, when it has several names. */
-  long usedBytes(Path file) throws IOException;
 }

@@ -1,8 +1,14 @@
 package dev.keelson.agent.linux;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A mount point.
@@ -10,25 +16,36 @@ import java.util.Optional;
  * @param root which directory of its file system is seen there
  * @param target where
  * @param type of the file system, such as {@code tmpfs}
+ * @param options of the file system, separated by commas
  */
-public record Mount(Path root, Path target, String type) {
+public record Mount(Path root, Path target, String type, String options) {
   /** Where a line of {@code mountinfo} has what (proc_pid_mountinfo(5)). */
   private static final int ROOT = 3;
 
   private static final int TARGET = 4;
   private static final int OPTIONAL = 6;
 
-  /** Reads a line of {@code /proc/self/mountinfo}; empty when it is none. */
-  static Optional<Mount> parse(String line) {
-    var words = List.of(line.split(" "));
-    int separator = words.indexOf("-");
-    return separator < OPTIONAL || separator + 1 >= words.size() ? Optional.empty()
-        : Optional.of(new Mount(path(words.get(ROOT)), path(words.get(TARGET)), words.get(separator + 1)));
+  /** Blanks, tabs, line feeds and backslashes are written as three octal digits; all other bytes as they are. */
+  private static final Pattern ESCAPE = Pattern.compile("\\\\([0-3][0-7]{2})");
+
+  /** Reads a {@code mountinfo} file. Pods choose some of the names in it, so it need not be text in any encoding. */
+  public static List<Mount> table(Path mountinfo) throws IOException {
+    return Stream.of(Files.readString(mountinfo, StandardCharsets.ISO_8859_1).split("\n"))
+        .map(Mount::parse).flatMap(Optional::stream).toList();
   }
 
-  /** Blanks, tabs, line ends and backslashes are written as three octal digits. */
+  /** Parses a line that has one character for each byte; empty if it describes no mount. */
+  public static Optional<Mount> parse(String line) {
+    var words = List.of(line.split(" "));
+    int separator = words.indexOf("-");
+    return separator < OPTIONAL || separator + 1 >= words.size() ? Optional.empty() : Optional.of(
+        new Mount(path(words.get(ROOT)), path(words.get(TARGET)), words.get(separator + 1), words.getLast()));
+  }
+
   private static Path path(String written) {
-    return Path.of(written.replace("\\040", " ").replace("\\011", "\t").replace("\\012", "\n")
-        .replace("\\134", "\\"));
+    var bytes = ESCAPE.matcher(written)
+        .replaceAll(escape -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(escape.group(1), 8))))
+        .getBytes(StandardCharsets.ISO_8859_1);
+    return RawPath.of(bytes, 0, bytes.length).toPath();
   }
 }

@@ -1,8 +1,10 @@
 /**
- * System calls that an agent needs and Java does not offer, mostly for mounts.
+ * System calls that an agent needs and Java does not offer: mounts, and work in directories that containers can change.
  *
  * <p>Enter at {@link dev.keelson.agent.linux.Linux}; {@link dev.keelson.agent.linux.NativeLinux} uses the C library. No
- * state. Java's own {@code Files} is used for everything that it can do (modes, owners, links).
+ * state. Such directories are walked by {@link dev.keelson.agent.linux.FileTree} and deleted by {@link
+ * dev.keelson.agent.linux.Removal}, through open descriptors and with names as bytes. Java's own {@code Files} is for
+ * paths that only the agent controls.
  *
  * <p>Must not know: pods.
  */

@@ -4,9 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.environment.ConfigFailure;
 import dev.keelson.agent.environment.Objects;
-import dev.keelson.agent.volume.files.Ownership;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.selector.NodeSelector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -17,33 +18,51 @@ import java.nio.file.Path;
  * to the data; deleting the directory never follows links.
  */
 final class Claim implements VolumeKind {
-  private final Objects objects;
+  /** In names of directories. */
+  static final String KIND = "local-volume";
 
-  Claim(Objects objects) {
+  private final Objects objects;
+  private final String node;
+  private final ClaimGroups groups;
+
+  /** By the path of the data: whether a pod is the first user of a volume must not change until it has its link. */
+  private final KeyedLocks<Path> busy = new KeyedLocks<>();
+
+  Claim(Objects objects, String node, ClaimGroups groups) {
     this.objects = objects;
+    this.node = node;
+    this.groups = groups;
   }
 
   @Override
   public void prepare(PodDirectory directory, ObjectNode pod, JsonNode volume)
       throws ConfigFailure, IOException, InterruptedException {
     var link = link(directory, volume);
-    if (!Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {
-      var spec = persistentVolume(pod, volume).path("spec");
-      var data = data(spec);
-      if (!spec.has("hostPath")) { // what is the node's own keeps its owners, as with kubelet
-        share(pod, data, isReadOnly(volume));
+    if (Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {
+      return;
+    }
+    var bound = persistentVolume(pod, volume);
+    checkNode(bound);
+    var data = data(bound.path("spec"));
+    busy.lock(data);
+    try {
+      if (!bound.path("spec").has("hostPath")) { // what is the node's own keeps its owners, as with kubelet
+        groups.apply(directory, pod, Metadata.name(bound), data, isReadOnly(volume));
       }
       Files.createDirectories(link.getParent());
       Files.createSymbolicLink(link, data);
+    } finally {
+      busy.unlock(data);
     }
   }
 
-  /** A volume may have millions of files, so a pod can ask that its top directory stands for all of them. */
-  private static void share(ObjectNode pod, Path data, boolean readOnly) throws IOException {
-    var ownership = Ownership.of(pod);
-    var policy = pod.path("spec").path("securityContext").path("fsGroupChangePolicy").asText("");
-    if (!policy.equals("OnRootMismatch") || !ownership.isShared(data, readOnly)) {
-      ownership.share(data, readOnly);
+  /** A pod may name its node without the scheduler. On another node, the same path has somebody else's data. */
+  private void checkNode(JsonNode volume) throws ConfigFailure, InterruptedException {
+    var required = volume.path("spec").path("nodeAffinity").path("required");
+    if (required.isObject() && objects.object(ResourceTypes.NODES, ObjectKey.of(node))
+        .filter(found -> NodeSelector.matches(required, found)).isEmpty()) {
+      throw new ConfigFailure("the node affinity of persistentvolume \"" + Metadata.name(volume)
+          + "\" does not match node \"" + node + "\"");
     }
   }
 
@@ -54,6 +73,11 @@ final class Claim implements VolumeKind {
     var key = new ObjectKey(metadata.path("namespace").asText(), name);
     var claim = objects.object(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, key)
         .orElseThrow(() -> new ConfigFailure("persistentvolumeclaim \"" + name + "\" not found"));
+    if (volume.has("ephemeral") && claim.path("metadata").path("ownerReferences").valueStream()
+        .noneMatch(owner -> owner.path("controller").asBoolean() && owner.path("uid").equals(metadata.path("uid")))) {
+      throw new ConfigFailure("PVC " + key.namespace() + "/" + name + " was not created for pod " + key.namespace()
+          + "/" + Metadata.name(pod) + " (pod is not owner)");
+    }
     var bound = claim.path("spec").path("volumeName").asText("");
     if (bound.isEmpty() || !claim.path("status").path("phase").asText("").equals("Bound")) {
       throw new ConfigFailure("persistentvolumeclaim \"" + name + "\" is not bound yet");
@@ -90,7 +114,7 @@ final class Claim implements VolumeKind {
   }
 
   private static Path link(PodDirectory directory, JsonNode volume) {
-    return directory.volume("local-volume", volume.path("name").asText());
+    return directory.volume(KIND, volume.path("name").asText());
   }
 
   @Override

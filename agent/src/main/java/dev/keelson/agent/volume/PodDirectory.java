@@ -22,4 +22,9 @@ record PodDirectory(Path directory) {
   Path part(String volume, String container, int index) {
     return parts().resolve(volume).resolve(container).resolve(Integer.toString(index));
   }
+
+  /** The empty directory that is mounted for a {@code subPath} which a ConfigMap, Secret or the like does not have. */
+  Path absentPart(String volume, String container, int index) {
+    return directory.resolve("absent-subpaths").resolve(volume).resolve(container).resolve(Integer.toString(index));
+  }
 }

@@ -12,7 +12,6 @@ import dev.keelson.agent.volume.files.Content;
 import dev.keelson.agent.volume.files.Ownership;
 import dev.keelson.orchestrator.client.ObjectKey;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -35,7 +34,7 @@ final class Projection {
 
   /** The files of a volume of the kind {@code configMap}, {@code secret}, {@code downwardAPI} or {@code projected}. */
   SortedMap<String, Content> files(ObjectNode pod, JsonNode volume) throws ConfigFailure, InterruptedException {
-    var files = new TreeMap<String, Content>();
+    var files = new VolumeContents();
     var projected = volume.path("projected");
     if (projected.isObject()) {
       int mode = projected.path("defaultMode").asInt(MODE_USUAL);
@@ -45,10 +44,10 @@ final class Projection {
     } else {
       add(files, pod, volume, MODE_USUAL);
     }
-    return files;
+    return files.byPath();
   }
 
-  private void add(Map<String, Content> files, ObjectNode pod, JsonNode source, int mode)
+  private void add(VolumeContents files, ObjectNode pod, JsonNode source, int mode)
       throws ConfigFailure, InterruptedException {
     for (var kind : Source.values()) {
       if (source.path(kind.field()).isObject()) {
@@ -69,7 +68,7 @@ final class Projection {
     }
   }
 
-  private void addContents(Map<String, Content> files, ObjectNode pod, Source kind, JsonNode source, int usual)
+  private void addContents(VolumeContents files, ObjectNode pod, Source kind, JsonNode source, int usual)
       throws ConfigFailure, InterruptedException {
     boolean optional = source.path("optional").asBoolean(false);
     var name = source.path("secretName").asText(source.path("name").asText());
@@ -77,7 +76,9 @@ final class Projection {
     var contents = kind.contents(objects, key, optional).orElseGet(TreeMap::new);
     int mode = source.path("defaultMode").asInt(usual);
     if (source.path("items").isEmpty()) {
-      contents.forEach((file, bytes) -> files.put(file, new Content(bytes, mode)));
+      for (var file : contents.entrySet()) {
+        files.put(file.getKey(), new Content(file.getValue(), mode));
+      }
     }
     for (var item : source.path("items")) {
       var bytes = contents.get(item.path("key").asText());

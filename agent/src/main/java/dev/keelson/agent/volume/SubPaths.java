@@ -3,15 +3,17 @@ package dev.keelson.agent.volume;
 import dev.keelson.agent.environment.ConfigFailure;
 import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.linux.LinuxFailure;
+import dev.keelson.agent.linux.OpenDirectory;
 import dev.keelson.agent.linux.Opened;
+import dev.keelson.agent.linux.RawPath;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 
 /**
  * {@code subPath}: mounts a part of a volume. Containers can write to volumes, so a link in it may lead anywhere, and
@@ -28,6 +30,13 @@ final class SubPaths {
   SubPaths(Linux linux) {
     this.linux = linux;
     this.mounting = new Mounting(linux);
+  }
+
+  /** The API checks this for {@code subPath}, but cannot for the values of variables in {@code subPathExpr}. */
+  static void check(Path part) throws ConfigFailure {
+    if (part.isAbsolute() || List.of(part.toString().split("/")).contains("..")) {
+      throw new ConfigFailure("subPath " + part + " leads out of the volume: it must be relative and have no '..'");
+    }
   }
 
   /**
@@ -82,11 +91,10 @@ final class SubPaths {
 
   private void make(Path volume, Path part) throws IOException {
     var parent = part.getParent();
-    try (var above = parent == null ? linux.openBelow(volume, Path.of(".")) : openOrMake(volume, parent)) {
-      var made = Files.createDirectory(above.path().resolve(part.getFileName()));
-      Permissions.set(made, Permissions.of(volume));
-    } catch (FileAlreadyExistsException link) {
-      // It leads nowhere, or was changed meanwhile; opening it will fail.
+    try (var opened = parent == null ? linux.openBelow(volume, Path.of(".")) : openOrMake(volume, parent);
+        var above = OpenDirectory.open(opened.path())) {
+      // If the name is taken by a link that leads nowhere, opening it fails afterwards.
+      above.makeDirectory(RawPath.of(part.getFileName()), Permissions.of(volume.toRealPath()));
     }
   }
 }

@@ -3,28 +3,41 @@ package dev.keelson.agent.volume;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides when the files of a pod's volumes must be checked again: immediately when a relevant part of the pod has
  * changed, otherwise about every minute, because ConfigMaps, Secrets and tokens change independently. Any thread.
  */
 final class Updates implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Updates.class);
+
   /** As kubelet looks after its pods. */
   private static final Duration PERIOD = Duration.ofMinutes(1);
 
   private final Consumer<ObjectNode> update;
+  private final Runnable round;
   private final Thread thread = Thread.ofVirtual().name("volumes").unstarted(this::run);
 
   /** The newest that is known of each pod, by uid. */
   private final Map<String, ObjectNode> pods = new ConcurrentHashMap<>();
 
-  Updates(Consumer<ObjectNode> update) {
+  /**
+   * Does nothing until it is started.
+   *
+   * @param update is called for a pod that has changed
+   * @param round is called every minute
+   */
+  Updates(Consumer<ObjectNode> update, Runnable round) {
     this.update = update;
+    this.round = round;
   }
 
   void start() {
@@ -52,15 +65,20 @@ final class Updates implements AutoCloseable {
     pods.remove(uid);
   }
 
-  void all() {
-    pods.values().forEach(update);
+  /** The newest version of each pod. */
+  Collection<ObjectNode> pods() {
+    return pods.values();
   }
 
   private void run() {
     try {
       while (true) {
         Thread.sleep(PERIOD);
-        all();
+        try {
+          round.run();
+        } catch (RuntimeException | Error failed) {
+          LOG.error("Failed to update volumes; will retry in a minute", failed);
+        }
       }
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();

@@ -24,6 +24,11 @@ interface VolumeKind {
     return false;
   }
 
+  /** Whether its directory is a {@link dev.keelson.agent.volume.files.VersionedFiles}. */
+  default boolean isVersioned() {
+    return false;
+  }
+
   /** Updates the volume's files to the current state of the API. */
   default void refresh(PodDirectory directory, ObjectNode pod, JsonNode volume)
       throws ConfigFailure, IOException, InterruptedException {}

@@ -3,28 +3,30 @@ package dev.keelson.agent.volume;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.environment.ConfigFailure;
-import dev.keelson.agent.environment.Expansion;
 import dev.keelson.agent.environment.Objects;
+import dev.keelson.agent.linux.FileTree;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.linux.NativeLinux;
+import dev.keelson.agent.readiness.PartHealth;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Unreachable;
-import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.client.event.EventRecorder;
+import dev.keelson.orchestrator.client.event.EventType;
 import java.io.IOException;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,11 +37,14 @@ public final class Volumes implements AutoCloseable {
   private final Path pods;
   private final Tokens tokens;
   private final Map<String, VolumeKind> kinds;
-  private final Map<String, ReentrantLock> busy = new ConcurrentHashMap<>();
-  private final Updates updates = new Updates(this::update);
+  private final KeyedLocks<String> busy = new KeyedLocks<>();
+  private final Updates updates = new Updates(this::update, this::updateAll);
+  private final Reporting reporting = new Reporting();
   private final Mounting mounting;
   private final SubPaths parts;
-  private final Usage usage;
+
+  /** Uids of pods whose directories could not be removed yet. */
+  private final Set<String> leftBehind = ConcurrentHashMap.newKeySet();
 
   /** Uids of pods that had something here when the agent started. */
   private final List<String> found;
@@ -52,7 +57,6 @@ public final class Volumes implements AutoCloseable {
     }
     this.mounting = new Mounting(linux);
     this.parts = new SubPaths(linux);
-    this.usage = new Usage(linux);
     this.tokens = new Tokens(client, clock);
     this.kinds = kinds(new Objects(client), nodeName, memoryBytes, clock);
   }
@@ -66,14 +70,47 @@ public final class Volumes implements AutoCloseable {
     kinds.put("secret", new WrittenFiles("secret", projection, mounting, clock));
     kinds.put("downwardAPI", new WrittenFiles("downward-api", projection, mounting, clock));
     kinds.put("projected", new WrittenFiles("projected", projection, mounting, clock));
-    kinds.put("persistentVolumeClaim", new Claim(objects));
-    kinds.put("ephemeral", new Claim(objects));
+    var claim = new Claim(objects, nodeName, new ClaimGroups(pods, reporting));
+    kinds.put("persistentVolumeClaim", claim);
+    kinds.put("ephemeral", claim);
     return kinds;
   }
 
-  /** Looks at the files of all pods now. */
+  /** Sets who is notified of problems with running pods, and of those that affect all pods. */
+  public void reportTo(EventRecorder events, PartHealth health) {
+    reporting.to(events, health);
+  }
+
+  /** The periodic round. It passes over a pod that is busy, which may last long if the pod has many files. */
   void updateAll() {
-    updates.all();
+    checkNode();
+    for (var pod : updates.pods()) {
+      if (busy.tryLock(uid(pod))) {
+        updateAndUnlock(pod);
+      }
+    }
+    for (var uid : leftBehind) {
+      if (busy.tryLock(uid)) {
+        try {
+          if (leftBehind.contains(uid)) {
+            delete(uid);
+          }
+        } finally {
+          busy.unlock(uid);
+        }
+      }
+    }
+  }
+
+  /** Every pod needs a directory and the mount table. */
+  private void checkNode() {
+    try {
+      pods.getFileSystem().provider().checkAccess(pods, AccessMode.WRITE);
+      mounting.linux().mounts();
+      reporting.health().working();
+    } catch (IOException failed) {
+      reporting.health().failing("cannot write to " + pods + " or read the mount table: " + failed);
+    }
   }
 
   /**
@@ -97,23 +134,36 @@ public final class Volumes implements AutoCloseable {
    * tried again.
    */
   public void prepare(ObjectNode pod) throws VolumeFailure, InterruptedException {
-    var lock = lock(uid(pod));
+    busy.lock(uid(pod));
     try {
+      leftBehind.remove(uid(pod)); // a static pod returns with the same uid
       updates.making(uid(pod), pod);
       for (var volume : UsedVolumes.atStart(pod)) {
         prepare(pod, volume);
       }
     } finally {
-      lock.unlock();
+      busy.unlock(uid(pod));
     }
   }
 
   private void prepare(ObjectNode pod, JsonNode volume) throws VolumeFailure, InterruptedException {
-    var name = volume.path("name").asText();
+    attempt(volume, () -> kind(volume).prepare(directory(pod), pod, volume));
+  }
+
+  /** A piece of work for one volume. */
+  private interface Step {
+    void run() throws ConfigFailure, IOException, InterruptedException;
+  }
+
+  /** Whatever fails, even unexpectedly, is a failure of this volume or mount and of nothing else. */
+  private void attempt(JsonNode named, Step step) throws VolumeFailure, InterruptedException {
     try {
-      kind(volume).prepare(directory(pod), pod, volume);
-    } catch (ConfigFailure | IOException | Refusal | Unreachable failed) {
-      throw VolumeFailure.of(name, String.valueOf(failed.getMessage()));
+      step.run();
+    } catch (ConfigFailure | IOException | RuntimeException failed) {
+      if (failed instanceof IOException) {
+        checkNode();
+      }
+      throw VolumeFailure.of(named.path("name").asText(), failed);
     }
   }
 
@@ -124,42 +174,28 @@ public final class Volumes implements AutoCloseable {
    */
   public List<MountPoint> mounts(ObjectNode pod, JsonNode container, Map<String, String> environment)
       throws VolumeFailure, InterruptedException {
-    var mounts = new ArrayList<MountPoint>();
-    var lock = lock(uid(pod));
+    busy.lock(uid(pod));
     try {
       for (var volume : UsedVolumes.addedBy(pod, container)) {
         prepare(pod, volume);
       }
-      for (int i = 0; i < container.path("volumeMounts").size(); i++) {
-        mounts.add(mount(pod, container, i, environment));
+      var mounts = new ContainerMounts(directory(pod), parts, container.path("name").asText(), environment);
+      var wanted = container.path("volumeMounts");
+      for (var mount : wanted) {
+        attempt(mount, () -> {
+          var volume = volume(pod, mount.path("name").asText())
+              .orElseThrow(() -> new ConfigFailure("the pod has no volume of this name"));
+          mounts.add(mount, volume, kind(volume));
+        });
       }
-      return mounts;
-    } catch (ConfigFailure | IOException failed) {
-      var name = container.path("volumeMounts").path(mounts.size()).path("name").asText();
-      throw VolumeFailure.of(name, String.valueOf(failed.getMessage()));
+      for (int i = 0; i < wanted.size(); i++) {
+        int index = i;
+        attempt(wanted.get(i), () -> mounts.makeMountPoint(index));
+      }
+      return mounts.points();
     } finally {
-      lock.unlock();
+      busy.unlock(uid(pod));
     }
-  }
-
-  private MountPoint mount(ObjectNode pod, JsonNode container, int index, Map<String, String> environment)
-      throws ConfigFailure, IOException {
-    var mount = container.path("volumeMounts").path(index);
-    var name = mount.path("name").asText();
-    var volume = volume(pod, name).orElseThrow(() -> new ConfigFailure("the pod has no volume of this name"));
-    var kind = kind(volume);
-    var source = kind.place(directory(pod), volume);
-    var part = mount.path("subPath")
-        .asText(Expansion.expandWhole(mount.path("subPathExpr").asText(""), environment));
-    if (!part.isEmpty()) {
-      var target = directory(pod).part(name, container.path("name").asText(), index);
-      parts.show(source, Path.of(part), !kind.isReadOnly(volume), target);
-      source = target;
-    }
-    boolean readOnly = kind.isReadOnly(volume) || mount.path("readOnly").asBoolean(false);
-    boolean recursive = readOnly && mount.path("recursiveReadOnly").asText("").matches("Enabled|IfPossible");
-    return new MountPoint(mount.path("mountPath").asText(), source.toString(), readOnly, recursive,
-        Propagation.of(mount.path("mountPropagation").asText("")));
   }
 
   /** The pod has changed, or was found: its files are kept up to date from now on. */
@@ -168,15 +204,23 @@ public final class Volumes implements AutoCloseable {
   }
 
   private void update(ObjectNode pod) {
-    var lock = lock(uid(pod));
     try {
-      if (Files.isDirectory(directory(pod).directory())) {
+      busy.lock(uid(pod));
+      updateAndUnlock(pod);
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void updateAndUnlock(ObjectNode pod) {
+    try {
+      if (Files.isDirectory(directory(pod).directory()) && !leftBehind.contains(uid(pod))) {
         UsedVolumes.all(pod).forEach(volume -> update(pod, volume));
       } else { // it has gone meanwhile, or is not there yet
         updates.forget(uid(pod));
       }
     } finally {
-      lock.unlock();
+      busy.unlock(uid(pod));
     }
   }
 
@@ -184,37 +228,57 @@ public final class Volumes implements AutoCloseable {
   private void update(ObjectNode pod, JsonNode volume) {
     try {
       kind(volume).refresh(directory(pod), pod, volume);
+    } catch (Unreachable away) {
+      LOG.atDebug().addKeyValue("pod", uid(pod)).log("A volume was not updated: {}", away.getMessage());
     } catch (ConfigFailure | IOException | RuntimeException failed) {
-      LOG.atDebug().addKeyValue("pod", uid(pod)).log("a volume is as it was: {}", failed.getMessage());
+      var failure = VolumeFailure.of(volume.path("name").asText(), failed);
+      reporting.record(pod, EventType.WARNING, failure.reason(), failure.text());
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /** Unmounts and deletes everything that is the pod's own. */
+  /** Unmounts and deletes everything that is the pod's own. If that fails, it is retried every minute. */
   public void remove(String podUid) {
-    var lock = lock(podUid);
+    try {
+      busy.lock(podUid);
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt(); // the next agent removes it
+      return;
+    }
+    try {
+      updates.forget(podUid);
+      tokens.forget(podUid);
+      delete(podUid);
+    } finally {
+      busy.unlock(podUid);
+    }
+  }
+
+  private void delete(String podUid) {
     try {
       parts.remove(new PodDirectory(pods.resolve(podUid)));
       mounting.delete(pods.resolve(podUid));
-    } catch (IOException failed) {
-      LOG.atWarn().addKeyValue("pod", podUid).log("volumes are left behind: {}", failed.getMessage());
-    } finally {
-      lock.unlock();
+      leftBehind.remove(podUid);
+    } catch (IOException | RuntimeException failed) {
+      if (leftBehind.add(podUid)) {
+        LOG.atWarn().addKeyValue("pod", podUid).log("Failed to remove the pod's volumes; will retry: {}",
+            failed.toString());
+      }
     }
-    updates.forget(podUid);
-    tokens.forget(podUid);
-    busy.remove(podUid);
   }
 
-  /** What a pod's volumes take of the node's disk; nothing for one that is not here. */
+  /**
+   * What a pod's directory takes of the node's disk: volumes, {@code /etc/hosts} and termination messages. Volumes in
+   * memory and the data of claims are not in it. Nothing for a pod that is not here.
+   */
   public Footprint footprint(String podUid) throws IOException {
-    return usage.footprint(new PodDirectory(pods.resolve(podUid)));
+    return FileTree.footprint(pods.resolve(podUid));
   }
 
   /** Why a pod has to be evicted, when one of its {@code emptyDir}s has outgrown its limit. */
   public Optional<String> excess(ObjectNode pod) throws IOException {
-    return usage.excess(directory(pod), pod);
+    return Usage.excess(directory(pod), pod);
   }
 
   /**
@@ -224,12 +288,6 @@ public final class Volumes implements AutoCloseable {
    */
   public void removeOthers(Collection<String> uids) {
     found.stream().filter(uid -> !uids.contains(uid)).forEach(this::remove);
-  }
-
-  private ReentrantLock lock(String podUid) {
-    var lock = busy.computeIfAbsent(podUid, _ -> new ReentrantLock());
-    lock.lock();
-    return lock;
   }
 
   private VolumeKind kind(JsonNode volume) throws ConfigFailure {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 
 /** Volumes whose files come from the API: {@code configMap}, {@code secret}, {@code downwardAPI}, {@code projected}. */
 final class WrittenFiles implements VolumeKind {
@@ -37,7 +38,11 @@ final class WrittenFiles implements VolumeKind {
     if (isSecret(volume)) { // must never be on a disk, where it could be found later
       mounting.memory(place, "mode=755");
     }
-    new VersionedFiles(place, Ownership.of(pod)).write(files, clock.instant());
+    var versions = new VersionedFiles(place, Ownership.of(pod));
+    if (versions.write(files, clock.instant())) {
+      versions.removeOldVersions(
+          Files.exists(directory.parts()) ? mounting.directoriesShownIn(directory.parts()) : List.of());
+    }
   }
 
   private static boolean isSecret(JsonNode volume) {
@@ -61,6 +66,11 @@ final class WrittenFiles implements VolumeKind {
 
   @Override
   public boolean isReadOnly(JsonNode volume) {
+    return true;
+  }
+
+  @Override
+  public boolean isVersioned() {
     return true;
   }
 }

@@ -50,4 +50,15 @@ final class OldLogsTest {
     OldLogs.remove(logs.resolve("missing"), Set::of);
     assertEquals(List.of(), left());
   }
+
+  @Test
+  void odd_files_of_one_pod_do_not_keep_the_logs_of_others(@TempDir Path logs) throws IOException {
+    Files.createFile(Files.createDirectories(logs.resolve("ns_a_kept/c")).resolve("99999999999.log"));
+    Files.createDirectories(logs.resolve("ns_b_gone/c/deeper/still"));
+    Files.createFile(Files.createDirectories(logs.resolve("ns_c_gone/c")).resolve("0.log"));
+    OldLogs.remove(logs, () -> Set.of("kept"));
+    try (var left = Files.list(logs)) {
+      assertEquals(List.of(logs.resolve("ns_a_kept")), left.toList());
+    }
+  }
 }

@@ -22,14 +22,19 @@ public final class FakeLinux implements Linux {
     refusing = true;
   }
 
+  /** Ends a {@link #refuse}. */
+  public void relent() {
+    refusing = false;
+  }
+
   @Override
   public void mountMemory(Path directory, String options) throws IOException {
-    mount(new Mount(Path.of("/"), directory, "tmpfs"), options);
+    mount(new Mount(Path.of("/"), directory, "tmpfs", options), options);
   }
 
   @Override
   public void bind(Path source, Path target) throws IOException {
-    mount(new Mount(source, target, "bind"), source.toString());
+    mount(new Mount(source, target, "bind", ""), source.toString());
   }
 
   private void mount(Mount mount, String how) throws IOException {
@@ -80,10 +85,5 @@ public final class FakeLinux implements Linux {
       @Override
       public void close() {}
     };
-  }
-
-  @Override
-  public long usedBytes(Path file) throws IOException {
-    return Files.isDirectory(file) ? 0 : Files.size(file);
   }
 }

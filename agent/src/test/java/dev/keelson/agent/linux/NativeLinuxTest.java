@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -32,9 +35,33 @@ final class NativeLinuxTest {
   @Test
   void the_table_of_mounts_is_read() throws IOException {
     assertTrue(linux.mounts().stream().anyMatch(mount -> mount.target().equals(Path.of("/proc"))));
-    assertEquals(Optional.of(new Mount(Path.of("/a"), Path.of("/with blank"), "ext4")),
+    assertEquals(Optional.of(new Mount(Path.of("/a"), Path.of("/with blank"), "ext4", "rw")),
         Mount.parse("36 35 98:0 /a /with\\040blank rw,noatime shared:1 master:1 - ext4 /dev/root rw"));
     assertEquals(Optional.empty(), Mount.parse("something else"));
+  }
+
+  @Test
+  void the_table_may_have_any_bytes() throws IOException {
+    var table = Files.writeString(directory.resolve("mountinfo"), """
+        36 35 98:0 /caf\u00e9\r/x//deleted /a\\012\\134040\u00ff$ rw - ext4 /dev/root rw
+        37 35 0:4 net:[4026531840] /run/netns/a rw - nsfs nsfs rw
+        """, StandardCharsets.ISO_8859_1);
+    var mounts = Mount.table(table);
+    assertEquals(2, mounts.size());
+    assertEquals(Path.of(URI.create("file:///caf%E9%0D/x/deleted")), mounts.getFirst().root());
+    assertEquals(Path.of(URI.create("file:///a%0A%5C040%FF$")), mounts.getFirst().target());
+  }
+
+  @Test
+  void a_mount_whose_names_are_not_text_is_found_and_unmounted() throws IOException {
+    assumeTrue(Privilege.mounts(), "mounting needs CAP_SYS_ADMIN");
+    var target = Files.createDirectory(OddTrees.named(directory, "%FF%0D%20"));
+    linux.bind(Files.createDirectory(OddTrees.named(directory, "caf%E9")), target);
+    try {
+      assertTrue(linux.mounts().stream().map(Mount::target).anyMatch(target::equals));
+    } finally {
+      linux.unmount(target);
+    }
   }
 
   @Test
@@ -67,10 +94,10 @@ final class NativeLinuxTest {
       channel.write(ByteBuffer.wrap(bytes), 1L << 30);
       channel.force(true);
     }
-    long used = linux.usedBytes(file);
+    long used = FileTree.footprint(directory).bytes();
     assertTrue(used >= 2 * MEBIBYTE && used < 1 << 30, () -> used + " bytes");
     Files.createLink(directory.resolve("other"), file);
-    assertTrue(linux.usedBytes(file) <= used / 2);
+    assertEquals(used / MEBIBYTE, FileTree.footprint(directory).bytes() / MEBIBYTE);
   }
 
   @Test

@@ -6,12 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.linux.FileTree;
+import dev.keelson.agent.linux.OddTrees;
+import dev.keelson.agent.linux.OpenDirectory;
+import dev.keelson.agent.linux.Removal;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,5 +71,83 @@ final class ClaimTest {
     stage.place(pod);
     assertEquals(expected, VolumeFixture.mode(file));
     assertEquals(02770, Permissions.of(stage.elsewhere));
+  }
+
+  private ObjectNode user(String uid, int group, boolean readOnly) {
+    claim("{'local': {'path': '" + stage.elsewhere + "'}, 'claimRef': {'uid': 'c1'}}");
+    var pod = pod("{'name': 'v', 'persistentVolumeClaim': {'claimName': 'c', 'readOnly': " + readOnly + "}}");
+    pod.withObject("/metadata").put("uid", uid);
+    pod.withObject("/spec/securityContext").put("fsGroup", group);
+    return pod;
+  }
+
+  private int ownGroup() throws IOException {
+    return (int) Files.getAttribute(stage.pods, "unix:gid");
+  }
+
+  @Test
+  void a_read_only_claim_is_not_given_to_the_group() throws Exception {
+    var file = Permissions.set(Files.createFile(stage.elsewhere.resolve("key")), 0600);
+    stage.place(user("u1", ownGroup(), true));
+    assertEquals(0600, Permissions.of(file));
+  }
+
+  @Test
+  void a_claim_that_another_pod_uses_is_not_given_to_the_group() throws Exception {
+    int group = ownGroup();
+    stage.place(user("u1", group, false));
+    var file = Permissions.set(Files.createFile(stage.elsewhere.resolve("key")), 0600);
+    stage.place(user("u2", group + 1, false));
+    stage.place(user("u3", group, false));
+    assertEquals(0600, Permissions.of(file));
+    assertEquals(List.of("AlreadyMountedVolume: The requested fsGroup is " + (group + 1)
+        + ", but the volume pv has GID " + group + ". The volume may not be shareable."), stage.events);
+    List.of("u1", "u2", "u3").forEach(stage.volumes::remove);
+    stage.place(user("u4", group, false));
+    assertEquals(0660, Permissions.of(file));
+  }
+
+  @Test
+  void the_group_gets_files_of_any_name_and_depth_and_nothing_behind_links() throws Exception {
+    var odd = Permissions.set(Files.createFile(OddTrees.named(stage.elsewhere, "caf%E9")), 0600);
+    var outside = Permissions.set(Files.createFile(stage.elsewhere.resolveSibling("outside")), 0600);
+    Files.createSymbolicLink(stage.elsewhere.resolve("link"), outside);
+    var deep = Files.createDirectory(stage.elsewhere.resolve("deep"));
+    OddTrees.bury(deep, 700);
+    try (var top = OpenDirectory.open(deep)) {
+      stage.place(user("u1", ownGroup(), false));
+      FileTree.walk(top, (_, _, file) -> assertEquals(0660, file.permissions() & 0660));
+    } finally {
+      Removal.tree(deep);
+    }
+    assertEquals(0660, Permissions.of(odd));
+    assertEquals(0600, Permissions.of(outside));
+  }
+
+  @Test
+  void a_volume_of_another_node_is_not_shown() throws Exception {
+    var volume = "{'local': {'path': '" + stage.elsewhere + "'}, 'claimRef': {'uid': 'c1'}, 'nodeAffinity':"
+        + " {'required': {'nodeSelectorTerms': [{'matchExpressions': [{'key': 'k', 'operator': 'In',"
+        + " 'values': ['%s']}]}]}}}";
+    stage.api.with(ResourceTypes.NODES, "{'metadata': {'name': 'n1', 'labels': {'k': 'here'}}}");
+    var pod = pod("{'name': 'v', 'persistentVolumeClaim': {'claimName': 'c'}}");
+    claim(volume.formatted("there"));
+    var refusal = stage.refusal(pod);
+    assertTrue(refusal.endsWith("the node affinity of persistentvolume \"pv\" does not match node \"n1\""), refusal);
+    claim(volume.formatted("here"));
+    assertEquals(stage.elsewhere, stage.place(pod));
+  }
+
+  @Test
+  void an_ephemeral_volume_takes_only_the_claim_of_its_own_pod() throws Exception {
+    claim("{'local': {'path': '" + stage.elsewhere + "'}, 'claimRef': {'uid': 'c1'}}");
+    var claim = "{'metadata': {'name': 'p-v', 'namespace': 'ns', 'uid': 'c1', 'ownerReferences': [{'uid': '%s',"
+        + " 'controller': true}]}, 'spec': {'volumeName': 'pv'}, 'status': {'phase': 'Bound'}}";
+    var pod = pod("{'name': 'v', 'ephemeral': {}}");
+    stage.api.with(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, claim.formatted("earlier"));
+    var refusal = stage.refusal(pod);
+    assertTrue(refusal.endsWith("PVC ns/p-v was not created for pod ns/p (pod is not owner)"), refusal);
+    stage.api.with(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, claim.formatted("u1"));
+    assertEquals(stage.elsewhere, stage.place(pod));
   }
 }

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.environment.FakeApi;
 import dev.keelson.agent.linux.Mount;
 import dev.keelson.agent.linux.NativeLinux;
+import dev.keelson.agent.linux.OddTrees;
 import dev.keelson.agent.linux.Privilege;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.orchestrator.client.ResourceTypes;
@@ -81,12 +83,53 @@ final class MountedVolumesTest {
     assertEquals("y", Files.readString(data.resolve("made/deep/written")));
     assertEquals(List.of("tmpfs", "tmpfs"), mounts().stream().map(Mount::type).filter("tmpfs"::equals).toList());
     assertEquals(4, mounts().size());
+    var footprint = volumes().footprint("u1");
+    OddTrees.fill(places.get(1).resolve("in-memory"), 32 << 10);
+    OddTrees.fill(places.get(3).resolve("of-the-node"), 32 << 10);
+    assertEquals(footprint, volumes().footprint("u1"));
 
     volumes().remove("u1");
     assertEquals(List.of(), mounts());
     assertFalse(Files.exists(top.resolve("pods/u1")));
     assertEquals("x", Files.readString(data.resolve("precious")));
     assertEquals("y", Files.readString(data.resolve("made/deep/written")));
+  }
+
+  @Test
+  void a_part_whose_name_is_not_text_hinders_nothing() throws Exception {
+    assumeTrue(Privilege.mounts(), "mounting needs CAP_SYS_ADMIN");
+    var odd = Files.createDirectory(OddTrees.named(data, "caf%E9%0D"));
+    Files.createSymbolicLink(data.resolve("made"), odd.getFileName());
+    var pod = pod();
+    volumes().prepare(pod);
+    volumes().mounts(pod, pod.at("/spec/containers/0"), Map.of());
+    volumes().prepare(pod);
+    assertEquals(4, mounts().size());
+    volumes().remove("u1");
+    assertEquals(List.of(), mounts());
+    assertTrue(Files.isDirectory(odd.resolve("deep")));
+  }
+
+  @Test
+  void a_mounted_directory_of_a_secret_keeps_its_files_and_has_mount_points() throws Exception {
+    assumeTrue(Privilege.mounts(), "mounting needs CAP_SYS_ADMIN");
+    var pod = pod();
+    pod.withArray("/spec/volumes/0/secret/items").addObject().put("key", "word").put("path", "part/word");
+    pod.withObject("/spec/containers/0/volumeMounts/0").put("subPath", "part");
+    pod.withObject("/spec/containers/0/volumeMounts/1").put("mountPath", "/secret/memory");
+    var volumes = volumes();
+    volumes.prepare(pod);
+    var part = Path.of(volumes.mounts(pod, pod.at("/spec/containers/0"), Map.of()).getFirst().hostPath());
+    for (var word : List.of("YQ==", "Yg==")) {
+      api.with(ResourceTypes.SECRETS,
+          "{'metadata': {'name': 's', 'namespace': 'ns'}, 'data': {'word': '" + word + "'}}");
+      volumes.updateAll();
+    }
+    assertEquals("open", Files.readString(part.resolve("word")));
+    assertTrue(Files.isDirectory(part.resolve("memory")));
+    try (var names = Files.list(top.resolve("pods/u1/volumes/kubernetes.io~secret/secret"))) {
+      assertEquals(2, names.filter(name -> name.toString().contains("..1970")).count(), "the mounted and the current");
+    }
   }
 
   private List<Mount> mounts() throws IOException {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ResourceTypes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SubPathsTest {
   private VolumeFixture stage;
@@ -47,12 +49,30 @@ final class SubPathsTest {
   void a_part_may_be_a_file() throws Exception {
     var place = stage.place(part("{'name': 'v', 'configMap': {'name': 'm'}}", "subPath", "colour"));
     assertTrue(Files.isRegularFile(place));
-    var refusal = stage.refusal(part("{'name': 'v', 'configMap': {'name': 'm'}}", "subPath", "none"));
-    assertEquals("MountVolume.SetUp failed for volume \"v\" : subPath none is not in the volume", refusal);
   }
 
   @ParameterizedTest
-  @CsvSource({"out", "out/deeper", "..", "/"})
+  @ValueSource(strings = {"'configMap': {'name': 'm'}", "'configMap': {'name': 'absent', 'optional': true}",
+      "'secret': {'secretName': 'absent', 'optional': true}", "'projected': {'sources': []}", "'downwardAPI': {}"})
+  void a_key_that_is_absent_is_an_empty_directory(String source) throws Exception {
+    var mounted = stage.mounted(part("{'name': 'v', " + source + "}", "subPath", "some/none"));
+    assertTrue(mounted.readOnly());
+    try (var files = Files.list(Path.of(mounted.hostPath()))) {
+      assertEquals(0, files.count());
+    }
+  }
+
+  @Test
+  void a_key_that_comes_later_is_there_at_the_next_start() throws Exception {
+    var pod = part("{'name': 'v', 'configMap': {'name': 'late', 'optional': true}}", "subPath", "key");
+    assertTrue(Files.isDirectory(stage.place(pod)));
+    stage.api.with(ResourceTypes.CONFIG_MAPS,
+        "{'metadata': {'name': 'late', 'namespace': 'ns'}, 'data': {'key': 'x'}}");
+    assertTrue(Files.isRegularFile(stage.place(pod)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"out", "out/deeper", "..", "/", "a/../b"})
   void a_part_never_leads_out(String part) throws Exception {
     var place = stage.place(pod("{'name': 'v', 'emptyDir': {}}"));
     Files.createSymbolicLink(place.resolve("out"), stage.elsewhere);
@@ -67,6 +87,8 @@ final class SubPathsTest {
   void a_variable_that_is_missing_is_no_part() {
     var refusal = stage.refusal(part("{'name': 'v', 'emptyDir': {}}", "subPathExpr", "$(NONE)/x"));
     assertTrue(refusal.endsWith("missing value for \"NONE\" in $(NONE)/x"), refusal);
+    refusal = stage.refusal(part("{'name': 'v', 'emptyDir': {}}", "subPathExpr", "$(EMPTY)"));
+    assertTrue(refusal.endsWith("missing value for \"EMPTY\" in $(EMPTY)"), refusal);
   }
 
   @Test

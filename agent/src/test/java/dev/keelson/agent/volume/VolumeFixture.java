@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.environment.FakeApi;
 import dev.keelson.agent.linux.FakeLinux;
+import dev.keelson.agent.readiness.Readiness;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /** A node with one pod, whose volume {@code v} its container has at {@code /v}. */
@@ -20,6 +23,8 @@ final class VolumeFixture {
   final FakeApi api = new FakeApi().with(ResourceTypes.CONFIG_MAPS,
       "{'metadata': {'name': 'm', 'namespace': 'ns'}, 'data': {'colour': 'blue', 'size': '3'}}");
   final FakeLinux linux = new FakeLinux();
+  final List<String> events = new ArrayList<>();
+  final Readiness readiness = new Readiness();
   final Path pods;
 
   /** Something of the node that is not the pod's. */
@@ -32,6 +37,7 @@ final class VolumeFixture {
     pods = Files.createDirectory(directory.toRealPath().resolve("pods"));
     elsewhere = Files.createDirectory(directory.toRealPath().resolve("elsewhere"));
     volumes = restarted();
+    volumes.reportTo((_, _, reason, message) -> events.add(reason + ": " + message), readiness.part("volumes"));
   }
 
   /** As a new agent finds them. */
@@ -48,7 +54,7 @@ final class VolumeFixture {
 
   MountPoint mounted(ObjectNode pod) throws VolumeFailure, InterruptedException {
     volumes.prepare(pod);
-    return volumes.mounts(pod, pod.at("/spec/containers/0"), Map.of("NAME", "p-0")).getFirst();
+    return volumes.mounts(pod, pod.at("/spec/containers/0"), Map.of("NAME", "p-0", "EMPTY", "")).getFirst();
   }
 
   Path place(ObjectNode pod) throws VolumeFailure, InterruptedException {

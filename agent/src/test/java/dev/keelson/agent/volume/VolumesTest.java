@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.linux.Footprint;
+import dev.keelson.agent.linux.OddTrees;
 import dev.keelson.agent.volume.files.Permissions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,16 +89,46 @@ final class VolumesTest {
 
   @Test
   void what_an_empty_directory_holds_is_counted_against_its_limit() throws Exception {
-    var pod = pod("{'name': 'v', 'emptyDir': {'sizeLimit': '1Ki'}}, {'name': 'm', 'emptyDir': {'medium': 'Memory'}}");
-    pod.withArray("/spec/containers/0/volumeMounts").addObject().put("name", "m").put("mountPath", "/m");
+    var pod = pod("{'name': 'v', 'emptyDir': {'sizeLimit': '1Mi'}}");
     var place = stage.place(pod);
-    Files.write(place.resolve("a"), new byte[1000]);
-    Files.write(stage.pods.resolve("u1/volumes/kubernetes.io~empty-dir/m/not-on-disk"), new byte[5000]);
-    assertEquals(1000, stage.volumes.footprint("u1").bytes());
+    OddTrees.fill(place.resolve("a"), 900 << 10);
+    assertEquals(9, stage.volumes.footprint("u1").bytes() / (100 << 10));
     assertEquals(Optional.empty(), stage.volumes.excess(pod));
-    Files.write(place.resolve("b"), new byte[25]);
-    assertEquals(Optional.of("Usage of EmptyDir volume \"v\" exceeds the limit \"1Ki\". "), stage.volumes.excess(pod));
+    OddTrees.fill(OddTrees.named(place, "caf%E9"), 200 << 10);
+    assertEquals(Optional.of("Usage of EmptyDir volume \"v\" exceeds the limit \"1Mi\". "), stage.volumes.excess(pod));
     assertEquals(Footprint.NONE, stage.volumes.footprint("nobody"));
+  }
+
+  @Test
+  void the_whole_directory_of_a_pod_counts_and_goes_with_it() throws Exception {
+    var deep = Files.createDirectory(stage.place("{'name': 'v', 'emptyDir': {}}").resolve("deep"));
+    OddTrees.bury(deep, 700);
+    long before = stage.volumes.footprint("u1").bytes();
+    OddTrees.fill(stage.pods.resolve("u1/etc-hosts"), 1 << 20);
+    OddTrees.fill(Files.createDirectories(stage.pods.resolve("u1/containers/c")).resolve("0"), 1 << 20);
+    assertEquals(2, (stage.volumes.footprint("u1").bytes() - before) >> 20);
+    stage.volumes.remove("u1");
+    assertFalse(Files.exists(stage.pods.resolve("u1")));
+  }
+
+  @Test
+  void an_unexpected_failure_is_one_of_the_volume() {
+    var refusal = stage.refusal(pod("{'name': 'v', 'hostPath': {'path': '/a\\u0000'}}"));
+    assertTrue(refusal.startsWith("MountVolume.SetUp failed for volume \"v\" : Nul character not allowed"), refusal);
+    refusal = stage.refusal(pod("{'name': 'v', 'hostPath': {'type': 'DirectoryOrCreate', 'path': '" + stage.elsewhere
+        + ("/" + "a".repeat(200)).repeat(10_000) + "'}}"));
+    assertTrue(refusal.endsWith("File name too long") && refusal.length() < 1_000, refusal);
+    assertEquals(List.of(), stage.readiness.problems());
+  }
+
+  @Test
+  void a_node_without_a_directory_for_pods_is_not_ready() throws IOException {
+    Files.delete(stage.pods);
+    stage.volumes.updateAll();
+    assertEquals(1, stage.readiness.problems().size());
+    Files.createDirectory(stage.pods);
+    stage.volumes.updateAll();
+    assertEquals(List.of(), stage.readiness.problems());
   }
 
   @ParameterizedTest
@@ -141,6 +172,9 @@ final class VolumesTest {
     stage.linux.refuse();
     stage.volumes.remove("u1");
     assertEquals("x", Files.readString(below.resolve("data")));
+    stage.linux.relent();
+    stage.volumes.updateAll();
+    assertFalse(Files.exists(stage.pods.resolve("u1")), "the removal is retried");
   }
 
   @Test

@@ -17,6 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class WrittenFilesTest {
   private VolumeFixture stage;
@@ -69,6 +71,8 @@ final class WrittenFilesTest {
     var place = stage.place(pod);
     stage.api.without(ResourceTypes.CONFIG_MAPS, "ns", "m");
     stage.volumes.updateAll();
+    assertEquals(List.of("FailedMount: MountVolume.SetUp failed for volume \"v\" : configmap \"m\" not found"),
+        stage.events);
     stage.api.away(true);
     stage.volumes.updateAll();
     assertEquals("blue", Files.readString(place.resolve("colour")));
@@ -90,6 +94,49 @@ final class WrittenFilesTest {
     assertEquals("3", Files.readString(place.resolve("deep/er/size")));
     assertEquals("rw-------", mode(place.resolve("deep/er/size")));
     assertFalse(Files.exists(place.resolve("colour")));
+  }
+
+  private static ObjectNode items(String... paths) {
+    var pod = pod("{'name': 'v', 'configMap': {'name': 'm'}}");
+    for (var path : paths) {
+      pod.withArray("/spec/volumes/0/configMap/items").addObject().put("key", "size").put("path", path);
+    }
+    return pod;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"./size, size", "./a/./b, a/b", "a//b, a/b", "a/, a", "a/., a"})
+  void the_path_of_an_item_is_normalized(String path, String normal) throws Exception {
+    var place = stage.place(items(path));
+    assertEquals("3", Files.readString(place.resolve(normal)));
+    var version = Files.readSymbolicLink(place.resolve("..data"));
+    stage.volumes.updateAll();
+    assertEquals(version, Files.readSymbolicLink(place.resolve("..data")));
+  }
+
+  @Test
+  void a_path_that_cannot_be_written_is_refused_and_leaves_nothing() throws IOException {
+    for (var path : List.of(".", "./", "./..data", "a/".repeat(100_000))) {
+      var refusal = stage.refusal(items(path));
+      assertTrue(refusal.contains("invalid path"), refusal);
+    }
+    var refusal = stage.refusal(items("a", "a/b"));
+    assertTrue(refusal.endsWith("Not a directory"), refusal);
+    try (var left = Files.list(stage.pods.resolve("u1/volumes/kubernetes.io~configmap/v"))) {
+      assertEquals(List.of(), left.toList());
+    }
+  }
+
+  @Test
+  void a_small_pod_cannot_ask_for_gigabytes_of_files() {
+    var pod = pod("{'name': 'v', 'downwardAPI': {}}");
+    pod.withObject("/metadata/annotations").put("large", "x".repeat(250_000));
+    for (int i = 0; i < 10_000; i++) {
+      pod.withArray("/spec/volumes/0/downwardAPI/items").addObject().put("path", "f" + i)
+          .putObject("fieldRef").put("fieldPath", "metadata.annotations['large']");
+    }
+    var refusal = stage.refusal(pod);
+    assertTrue(refusal.contains("larger than 32 MiB"), refusal);
   }
 
   @Test

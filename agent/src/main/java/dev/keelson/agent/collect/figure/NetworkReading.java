@@ -1,6 +1,7 @@
 package dev.keelson.agent.collect.figure;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +20,9 @@ record NetworkReading(String name, Traffic received, Traffic sent) {
   /** What a process sees, but for the loopback; none when it has ended. */
   static List<NetworkReading> of(Path proc, long process) {
     try {
-      return parse(Files.readAllLines(proc.resolve(process + "/net/dev")));
+      // A container with NET_ADMIN chooses the names of its interfaces, which need not be UTF-8.
+      var table = new String(Files.readAllBytes(proc.resolve(process + "/net/dev")), StandardCharsets.UTF_8);
+      return parse(List.of(table.split("\n")));
     } catch (IOException ended) {
       return List.of();
     }

@@ -14,16 +14,25 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads the current resource usage of pods. */
 record PodReader(Path proc, PodCgroups cgroups) {
-  /** Those that have a cgroup; a pod may end during the call. */
-  List<PodReading> read(Collection<ObjectNode> pods) throws IOException {
+  private static final Logger LOG = LoggerFactory.getLogger(PodReader.class);
+
+  /** Those that have a cgroup. A pod that cannot be read, as when it ends during the call, is left out. */
+  List<PodReading> read(Collection<ObjectNode> pods) {
     var readings = new ArrayList<PodReading>();
     for (var pod : pods) {
-      var usage = cgroups.usage(pod);
-      if (usage.isPresent()) {
-        readings.add(new PodReading(pod, cgroups.parent(pod), usage.get(), containers(pod), interfaces(pod)));
+      try {
+        var usage = cgroups.usage(pod);
+        if (usage.isPresent()) {
+          readings.add(new PodReading(pod, cgroups.parent(pod), usage.get(), containers(pod), interfaces(pod)));
+        }
+      } catch (IOException | RuntimeException failed) {
+        LOG.atInfo().addKeyValue("pod", pod.path("metadata").path("uid").asText())
+            .log("Failed to read the pod's statistics: {}", failed.toString());
       }
     }
     return readings;

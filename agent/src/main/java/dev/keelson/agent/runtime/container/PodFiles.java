@@ -35,12 +35,16 @@ final class PodFiles {
     var taken = container.path("volumeMounts").findValuesAsText("mountPath");
     if (!taken.contains(HOSTS.toString())) {
       var hosts = Files.createDirectories(directory(pod)).resolve("etc-hosts");
-      var own = Files.exists(HOSTS) ? Files.readString(HOSTS) : "";
-      Files.writeString(hosts, HostsFile.text(pod, addresses, settings.domain(), own));
+      // The node's file may be in any encoding. ISO 8859-1 passes its bytes through, and the rest is ASCII.
+      var own = Files.exists(HOSTS) ? Files.readString(HOSTS, StandardCharsets.ISO_8859_1) : "";
+      Files.write(hosts, HostsFile.text(pod, addresses, settings.domain(), own).getBytes(StandardCharsets.ISO_8859_1));
+      Files.setPosixFilePermissions(hosts, PosixFilePermissions.fromString("rw-r--r--"));
       mounts.add(mount(HOSTS.toString(), hosts));
     }
     var message = message(pod, container.path("name").asText(), attempt);
     Files.createDirectories(message.getParent());
+    // Messages count as ephemeral storage, and those of older attempts are never read again.
+    Files.deleteIfExists(message(pod, container.path("name").asText(), attempt - 2));
     Files.write(message, new byte[0]);
     // The container may run as any user, and has to write to it.
     Files.setPosixFilePermissions(message, PosixFilePermissions.fromString("rw-rw-rw-"));

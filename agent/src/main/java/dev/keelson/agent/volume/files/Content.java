@@ -25,6 +25,10 @@ public final class Content {
     this.owner = owner;
   }
 
+  public int length() {
+    return bytes.length;
+  }
+
   byte[] bytes() {
     return bytes;
   }

@@ -2,7 +2,9 @@ package dev.keelson.agent.volume.files;
 
 import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.linux.Mount;
+import dev.keelson.agent.linux.Removal;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -29,13 +31,25 @@ public record Mounting(Linux linux) {
 
   /** Unmounts everything at and below a path, or throws: a mount may contain valuable data. */
   public void clear(Path top) throws IOException {
-    for (var target : within(top).reversed()) {
-      linux.unmount(target);
+    var mounted = within(top);
+    var cause = "";
+    for (var target : mounted.reversed()) {
+      try {
+        linux.unmount(target);
+      } catch (IOException failed) {
+        cause = ": " + failed.getMessage(); // harmless if it went away with another mount
+      }
     }
-    var left = within(top);
+    var left = mounted.isEmpty() ? mounted : within(top);
     if (!left.isEmpty()) {
-      throw new IOException(left.getFirst() + " is still mounted, so nothing in " + top + " is deleted");
+      throw new IOException(left.getFirst() + " is still mounted, so nothing in " + top + " is deleted" + cause);
     }
+  }
+
+  /** The directories that are mounted at or below a path, as paths in their own file systems. */
+  public List<Path> directoriesShownIn(Path top) throws IOException {
+    return linux.mounts().stream().filter(mount -> mount.target().startsWith(top) && Files.isDirectory(mount.target()))
+        .map(Mount::root).toList();
   }
 
   private List<Path> within(Path top) throws IOException {

@@ -2,17 +2,17 @@ package dev.keelson.agent.volume.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.linux.FileStatus;
+import dev.keelson.agent.linux.FileTree;
+import dev.keelson.agent.linux.OpenDirectory;
+import dev.keelson.agent.linux.RawPath;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalInt;
-import org.jspecify.annotations.Nullable;
+import java.util.function.ToIntFunction;
 
 /**
  * The owner of a pod's volumes.
@@ -65,37 +65,23 @@ public record Ownership(OptionalInt group, OptionalInt user) {
   }
 
   /**
-   * Gives a directory and all that is in it to the group. Links are not followed. The directory itself comes last, so
-   * that work which was interrupted does not look complete.
+   * Gives a directory and all that is in it to the group. Links in it are not followed, and mounts are left out.
+   * The directory itself comes last, so that work which was interrupted does not look complete.
    */
   public void share(Path top, boolean readOnly) throws IOException {
     if (group.isEmpty()) {
       return;
     }
-    int access = access(readOnly);
-    Files.walkFileTree(top, new SimpleFileVisitor<>() {
-      @Override
-      public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException failed) throws IOException {
-        if (failed != null) {
-          throw failed;
+    int id = group.getAsInt();
+    ToIntFunction<FileStatus> permissions =
+        file -> file.permissions() | access(readOnly) | (file.isDirectory() ? ENTERING | SET_GROUP : 0);
+    try (var opened = OpenDirectory.open(top)) {
+      FileTree.walk(opened, (directory, name, file) -> {
+        if (file.group() != id || (!file.isLink() && file.permissions() != permissions.applyAsInt(file))) {
+          directory.changeGroup(name, id, permissions);
         }
-        giveToGroup(directory);
-        Permissions.set(directory, Permissions.of(directory) | access | ENTERING | SET_GROUP);
-        return FileVisitResult.CONTINUE;
-      }
-
-      @Override
-      public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-        giveToGroup(file);
-        if (attributes.isRegularFile()) {
-          Permissions.set(file, Permissions.of(file) | access);
-        }
-        return FileVisitResult.CONTINUE;
-      }
-    });
-  }
-
-  private void giveToGroup(Path path) throws IOException {
-    Files.setAttribute(path, "unix:gid", group.orElseThrow(), LinkOption.NOFOLLOW_LINKS);
+      });
+      opened.changeGroup(RawPath.SELF, id, permissions);
+    }
   }
 }

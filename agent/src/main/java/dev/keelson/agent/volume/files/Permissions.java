@@ -1,6 +1,7 @@
 package dev.keelson.agent.volume.files;
 
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -19,11 +20,28 @@ public final class Permissions {
 
   /** Makes a directory that is not there yet, and what is missing above it. */
   public static Path makeDirectory(Path directory, int mode) throws IOException {
-    var parent = directory.getParent();
-    if (parent != null && !Files.exists(parent)) {
-      makeDirectory(parent, PUBLIC_DIRECTORY);
+    return set(Files.createDirectory(makeParents(directory)), mode);
+  }
+
+  /** Creates the missing directories above a path, and returns the path. */
+  public static Path makeParents(Path path) throws IOException {
+    var parent = path.toAbsolutePath().getParent();
+    if (parent == null || Files.exists(parent)) {
+      return path;
     }
-    return set(Files.createDirectory(directory), mode);
+    // From the top, so that the kernel refuses a path that is too long before it costs stack or memory.
+    var directory = Path.of("/");
+    for (var name : parent) {
+      directory = directory.resolve(name);
+      if (!Files.exists(directory)) {
+        try {
+          set(Files.createDirectory(directory), PUBLIC_DIRECTORY);
+        } catch (FileAlreadyExistsException raced) {
+          // Another pod needs the same directory.
+        }
+      }
+    }
+    return path;
   }
 
   /** Of a file or directory; a link is refused. */

@@ -1,5 +1,8 @@
 package dev.keelson.agent.volume.files;
 
+import dev.keelson.agent.linux.FileTree;
+import dev.keelson.agent.linux.OpenDirectory;
+import dev.keelson.agent.linux.Removal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -11,10 +14,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A directory whose files change atomically: readers see either all files of one version or all of the next.
@@ -24,8 +26,9 @@ import java.util.stream.Collectors;
  * volumes work in the same way, and programs watch {@code ..data}.
  */
 public final class VersionedFiles {
-  private static final String PRESENT = "..data";
-  private static final String NEXT = "..data_tmp";
+  static final String CURRENT = "..data";
+  static final String NEXT = "..data_tmp";
+
   private static final String OWN_PREFIX = "..";
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy_MM_dd_HH_mm_ss.SSSSSSSSS").withZone(ZoneOffset.UTC);
@@ -39,43 +42,70 @@ public final class VersionedFiles {
     this.ownership = ownership;
   }
 
-  /** Makes these the files, and no others. Whether anything had to change. */
+  /** Whether a relative path begins with a name that is kept for versions and their links. */
+  public static boolean isReserved(Path path) {
+    return path.toString().startsWith(OWN_PREFIX);
+  }
+
+  /** The relative path at which a {@code subPath} finds its file or directory; empty if there is none. */
+  public static Optional<Path> locate(Path directory, Path part) {
+    var path = isReserved(part.normalize()) ? part : Path.of(CURRENT).resolve(part);
+    return Optional.of(path).filter(found -> Files.exists(directory.resolve(found)));
+  }
+
+  /** Creates a mount point for another volume, which no update removes. The path is relative and normalized. */
+  public static void makeMountPoint(Path directory, Path path, boolean isDirectory) throws IOException {
+    if (!isReserved(path)) {
+      new VisibleFiles(directory).makeMountPoint(path, isDirectory);
+    }
+  }
+
+  /**
+   * Makes these the files, and no others. Returns whether anything had to change.
+   *
+   * @param files by their normalized relative paths
+   */
   public boolean write(SortedMap<String, Content> files, Instant now) throws IOException {
-    var names = files.keySet().stream().map(file -> Path.of(file).getName(0).toString()).collect(Collectors.toSet());
-    if (Files.exists(directory.resolve(PRESENT)) && holds(files)) {
-      show(names); // an earlier agent may have ended before this step
-      return false;
+    boolean changed = !Files.exists(directory.resolve(CURRENT)) || !holds(files);
+    if (changed) {
+      replace(files, fresh(now));
     }
-    var version = fresh(now);
-    for (var file : files.entrySet()) {
-      write(version.resolve(file.getKey()), file.getValue());
+    new VisibleFiles(directory).update(files.keySet()); // also if unchanged: an earlier agent may have ended here
+    if (changed) {
+      ownership.share(directory, true);
     }
-    ownership.share(version, true);
-    Files.deleteIfExists(directory.resolve(NEXT));
-    Files.createSymbolicLink(directory.resolve(NEXT), version.getFileName());
-    Files.move(directory.resolve(NEXT), directory.resolve(PRESENT), StandardCopyOption.ATOMIC_MOVE,
-        StandardCopyOption.REPLACE_EXISTING);
-    show(names);
-    sweep(names, version);
-    ownership.share(directory, true);
-    return true;
+    return changed;
+  }
+
+  private void replace(SortedMap<String, Content> files, Path version) throws IOException {
+    try {
+      for (var file : files.entrySet()) {
+        write(version.resolve(file.getKey()), file.getValue());
+      }
+      ownership.share(version, true);
+      Files.deleteIfExists(directory.resolve(NEXT));
+      Files.createSymbolicLink(directory.resolve(NEXT), version.getFileName());
+      Files.move(directory.resolve(NEXT), directory.resolve(CURRENT), StandardCopyOption.ATOMIC_MOVE,
+          StandardCopyOption.REPLACE_EXISTING);
+    } catch (IOException | RuntimeException failed) {
+      Removal.tree(version); // or each retry would leave one behind
+      throw failed;
+    }
   }
 
   private boolean holds(SortedMap<String, Content> files) throws IOException {
-    var present = directory.resolve(PRESENT).toRealPath();
-    var written = new TreeMap<String, Path>();
-    try (var all = Files.walk(present)) {
-      all.filter(Files::isRegularFile).forEach(file -> written.put(present.relativize(file).toString(), file));
-    }
-    if (!written.keySet().equals(files.keySet())) {
-      return false;
-    }
+    var current = directory.resolve(CURRENT);
     for (var file : files.entrySet()) {
-      if (!Arrays.equals(Files.readAllBytes(present.resolve(file.getKey())), file.getValue().bytes())) {
+      var path = current.resolve(file.getKey());
+      if (!Files.isRegularFile(path) || !Arrays.equals(Files.readAllBytes(path), file.getValue().bytes())) {
         return false;
       }
     }
-    return true;
+    var written = new AtomicInteger();
+    try (var top = OpenDirectory.open(current)) {
+      FileTree.walk(top, (_, _, file) -> written.addAndGet(file.isDirectory() ? 0 : 1));
+    }
+    return written.get() == files.size();
   }
 
   private Path fresh(Instant now) throws IOException {
@@ -89,32 +119,26 @@ public final class VersionedFiles {
   }
 
   private static void write(Path file, Content content) throws IOException {
-    var parent = file.getParent();
-    if (parent != null && !Files.exists(parent)) {
-      Permissions.makeDirectory(parent, Permissions.PUBLIC_DIRECTORY);
-    }
-    Files.write(file, content.bytes());
+    Files.write(Permissions.makeParents(file), content.bytes());
     if (content.owner().isPresent()) {
       Files.setAttribute(file, "unix:uid", content.owner().getAsInt());
     }
     Permissions.set(file, content.mode());
   }
 
-  private void show(Set<String> names) throws IOException {
-    for (var name : names) {
-      if (!Files.isSymbolicLink(directory.resolve(name))) {
-        Files.createSymbolicLink(directory.resolve(name), Path.of(PRESENT, name));
-      }
-    }
-  }
-
-  /** What no longer belongs here: links to files that are gone, and versions before this one. */
-  private void sweep(Set<String> names, Path version) throws IOException {
-    var kept = new HashSet<>(names);
-    kept.addAll(List.of(PRESENT, version.getFileName().toString()));
-    try (var all = Files.list(directory)) {
-      for (var each : all.filter(path -> !kept.contains(path.getFileName().toString())).toList()) {
-        Removal.tree(each);
+  /**
+   * Deletes the versions before the current one, except those of which a directory is mounted as a {@code subPath}: the
+   * container would find it empty.
+   *
+   * @param mounted the paths of such directories
+   */
+  public void removeOldVersions(List<Path> mounted) throws IOException {
+    var kept = new HashSet<>(List.of(Path.of(CURRENT), Files.readSymbolicLink(directory.resolve(CURRENT))));
+    mounted.forEach(path -> path.forEach(kept::add));
+    for (var entry : VisibleFiles.list(directory)) {
+      var name = directory.relativize(entry);
+      if (isReserved(name) && !kept.contains(name)) {
+        Removal.tree(entry);
       }
     }
   }

@@ -3,12 +3,16 @@ package dev.keelson.agent.volume.local;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.volume.ClaimView;
+import dev.keelson.orchestrator.volume.VolumeAnnotations;
+import dev.keelson.orchestrator.volume.VolumeView;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** PersistentVolumes of the class {@code local}: each is a directory of one node. */
 final class LocalVolume {
   /** The provisioner's name, by which it recognizes its claims and volumes. */
-  static final String PROVISIONER = "local.keelson.dev";
+  static final String PROVISIONER = VolumeAnnotations.LOCAL_PROVISIONER;
 
   static final String CLASS = "local";
 
@@ -40,12 +44,32 @@ final class LocalVolume {
     return annotation(storageClass, IS_USUAL).equals("true");
   }
 
-  /** Whether a claim waits for a volume on this node. */
+  /** Whether a claim says that it waits for a volume on this node. Its author can write these annotations too. */
   static boolean isWanted(ObjectNode claim, String node) {
     return annotation(claim, "volume.kubernetes.io/storage-provisioner").equals(PROVISIONER)
         && annotation(claim, "volume.kubernetes.io/selected-node").equals(node)
         && claim.path("spec").path("volumeName").asText("").isEmpty()
         && !claim.path("metadata").has("deletionTimestamp");
+  }
+
+  /** Why no volume can be created for a claim of this class; empty if one can. */
+  static Optional<String> obstacle(ObjectNode claim, ObjectNode storageClass) {
+    var name = storageClass.path("metadata").path("name").asText();
+    var provisioner = storageClass.path("provisioner").asText("");
+    var spec = claim.path("spec");
+    if (!provisioner.equals(PROVISIONER)) {
+      return Optional.of("storage class \"" + name + "\" has the provisioner " + provisioner + ", not " + PROVISIONER);
+    }
+    if (spec.path("volumeMode").asText("").equals("Block")) {
+      return Optional.of("volumes of the class " + name + " are directories, not block devices");
+    }
+    if (!spec.path("selector").isEmpty()) {
+      return Optional.of("a new volume has no labels that the claim's selector could match; remove the selector");
+    }
+    if (spec.hasNonNull("dataSource") || spec.hasNonNull("dataSourceRef")) {
+      return Optional.of("volumes of the class " + name + " begin empty and cannot be filled from a dataSource");
+    }
+    return Optional.empty();
   }
 
   /** The same for the same claim, so that it has one volume however often this is tried. */
@@ -62,7 +86,7 @@ final class LocalVolume {
     var volume = JsonNodeFactory.instance.objectNode();
     volume.putObject("metadata").put("name", name(claim)).putObject("annotations").put(PROVISIONED_BY, PROVISIONER);
     var desired = claim.path("spec");
-    var spec = volume.putObject("spec").put("storageClassName", desired.path("storageClassName").asText(""))
+    var spec = volume.putObject("spec").put("storageClassName", new ClaimView(claim).storageClass())
         .put("persistentVolumeReclaimPolicy", reclaim).put("volumeMode", "Filesystem");
     spec.set("accessModes", desired.path("accessModes").deepCopy());
     spec.putObject("capacity").set("storage", desired.path("resources").path("requests").path("storage"));
@@ -79,14 +103,7 @@ final class LocalVolume {
 
   /** Whether a volume of this node has been left by its claim and is to go. */
   static boolean isLeft(ObjectNode volume, String node) {
-    return annotation(volume, PROVISIONED_BY).equals(PROVISIONER)
-        && node(volume).equals(node)
-        && volume.path("status").path("phase").asText("").equals("Released")
-        && volume.path("spec").path("persistentVolumeReclaimPolicy").asText("").equals("Delete");
-  }
-
-  private static String node(JsonNode volume) {
-    return volume.at("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values/0").asText("");
+    return new VolumeView(volume).nodeToDeleteIt().filter(node::equals).isPresent();
   }
 
   private static String annotation(JsonNode object, String name) {

@@ -9,8 +9,8 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.event.EventRecorder;
+import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.informer.Informer;
 import dev.keelson.orchestrator.client.queue.Backoff;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
@@ -19,35 +19,40 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Watches claims and volumes, and creates and deletes those of this node with one worker. */
+/** Watches claims and volumes, and creates and deletes those of this node. */
 public final class LocalVolumes implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LocalVolumes.class);
+
+  /** Deleting a volume with millions of files takes minutes, and other claims must not wait for that. */
+  private static final int WORKERS = 4;
 
   private final Provisioner provisioner;
   private final WorkQueue<Task> due;
   private final Informer claims;
   private final Informer volumes;
-  private final Thread worker;
+  private final List<Thread> workers;
 
   /** Volumes that a user has deleted, until it is known whether their data must be deleted too. */
   private final Map<ObjectKey, ObjectNode> gone = new ConcurrentHashMap<>();
 
   private record Task(ResourceType type, ObjectKey key) {}
 
-  private LocalVolumes(ApiClient reader, Provisioner provisioner, InstantSource clock, RandomGenerator random) {
+  LocalVolumes(ApiClient reader, Provisioner provisioner, InstantSource clock, RandomGenerator random) {
     this.provisioner = provisioner;
     due = new WorkQueue<>(clock, Backoff.USUAL);
     due.add(new Task(ResourceTypes.STORAGE_CLASSES, ObjectKey.of(LocalVolume.CLASS)));
     claims = follow(reader, ResourceTypes.PERSISTENT_VOLUME_CLAIMS, random);
     volumes = follow(reader, ResourceTypes.PERSISTENT_VOLUMES, random);
-    worker = Thread.ofVirtual().name("local-volumes").start(this::work);
+    workers = Stream.generate(() -> Thread.ofVirtual().name("local-volumes").start(this::work)).limit(WORKERS).toList();
   }
 
   private Informer follow(ApiClient reader, ResourceType type, RandomGenerator random) {
@@ -92,35 +97,44 @@ public final class LocalVolumes implements AutoCloseable {
 
   private void run(Task task) {
     try {
-      var object = task.key();
       if (task.type().equals(ResourceTypes.STORAGE_CLASSES)) {
         provisioner.offer();
       } else if (task.type().equals(ResourceTypes.PERSISTENT_VOLUMES)) {
-        var volume = volumes.indexer().get(object).or(() -> Optional.ofNullable(gone.get(object)));
+        var volume = volumes.indexer().get(task.key()).or(() -> Optional.ofNullable(gone.get(task.key())));
         if (volume.isPresent()) {
           provisioner.delete(volume.get());
-          gone.remove(object, volume.get());
+          gone.remove(task.key(), volume.get());
         }
       } else {
-        var claim = claims.indexer().get(object);
+        var claim = claims.indexer().get(task.key());
         if (claim.isPresent()) {
           provisioner.make(claim.get());
         }
       }
       due.forget(task);
-    } catch (IOException | Refusal | Unreachable failed) {
-      LOG.atWarn().addKeyValue("type", task.type()).addKeyValue("key", task.key())
-          .log("not done yet: {}", failed.getMessage());
+    } catch (IOException | RuntimeException | Error failed) {
       due.addAfterFailure(task);
+      report(task, failed instanceof Refusal ? String.valueOf(failed.getMessage()) : failed.toString());
     } finally {
       due.done(task);
+    }
+  }
+
+  private void report(Task task, String cause) {
+    LOG.warn("Failed to handle {} {}; will retry: {}", task.type(), task.key(), cause);
+    if (task.type().equals(ResourceTypes.PERSISTENT_VOLUME_CLAIMS)) {
+      claims.indexer().get(task.key())
+          .ifPresent(claim -> provisioner.events().record(claim, EventType.WARNING, "ProvisioningFailed", cause));
+    } else if (task.type().equals(ResourceTypes.PERSISTENT_VOLUMES)) {
+      volumes.indexer().get(task.key())
+          .ifPresent(volume -> provisioner.events().record(volume, EventType.WARNING, "VolumeFailedDelete", cause));
     }
   }
 
   @Override
   public void close() {
     due.close();
-    worker.interrupt();
+    workers.forEach(Thread::interrupt);
     claims.close();
     volumes.close();
   }

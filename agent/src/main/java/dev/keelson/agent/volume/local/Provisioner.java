@@ -10,6 +10,8 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.volume.ClaimView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +25,9 @@ import java.nio.file.Path;
 record Provisioner(ApiClient client, String node, Path directory, Mounting mounting, EventRecorder events) {
   /** Containers of any user write there, as in an {@code emptyDir}. */
   private static final int EVERYBODY = 0777;
+
+  /** With a status code from here on, the request may have succeeded all the same. */
+  private static final int SERVER_ERRORS = 500;
 
   /** Makes the storage class, unless it is there; claims get it that name none, unless they get another already. */
   void offer() {
@@ -38,20 +43,35 @@ record Provisioner(ApiClient client, String node, Path directory, Mounting mount
     if (!LocalVolume.isWanted(claim, node)) {
       return;
     }
-    if (claim.path("spec").path("volumeMode").asText("").equals("Block")) {
-      events.record(claim, EventType.WARNING, "ProvisioningFailed",
-          "volumes of the class " + LocalVolume.CLASS + " are directories, not block devices");
+    var className = new ClaimView(claim).storageClass();
+    if (className.isEmpty()) {
+      events.record(claim, EventType.WARNING, "ProvisioningFailed", "the claim has no storage class");
       return;
     }
-    var place = directory.resolve(LocalVolume.name(claim));
-    if (!Files.isDirectory(place)) {
-      Permissions.makeDirectory(place, EVERYBODY);
-    }
-    var reclaim = client.get(ResourceTypes.STORAGE_CLASSES,
-        ObjectKey.of(claim.path("spec").path("storageClassName").asText())).path("reclaimPolicy").asText("Delete");
-    if (client.createIfAbsent(ResourceTypes.PERSISTENT_VOLUMES, "", LocalVolume.of(claim, reclaim, node, place))) {
+    var storageClass = client.get(ResourceTypes.STORAGE_CLASSES, ObjectKey.of(className));
+    var obstacle = LocalVolume.obstacle(claim, storageClass);
+    if (obstacle.isPresent()) {
+      events.record(claim, EventType.WARNING, "ProvisioningFailed", obstacle.get());
+    } else if (create(claim, storageClass.path("reclaimPolicy").asText("Delete"))) {
       events.record(claim, EventType.NORMAL, "ProvisioningSucceeded",
           "Successfully provisioned volume " + LocalVolume.name(claim));
+    }
+  }
+
+  /** The directory comes first, so that no volume is ever without one. */
+  private boolean create(ObjectNode claim, String reclaim) throws IOException {
+    var place = directory.resolve(LocalVolume.name(claim));
+    boolean fresh = !Files.isDirectory(place);
+    if (fresh) {
+      Permissions.makeDirectory(place, EVERYBODY);
+    }
+    try {
+      return client.createIfAbsent(ResourceTypes.PERSISTENT_VOLUMES, "", LocalVolume.of(claim, reclaim, node, place));
+    } catch (Refusal refused) {
+      if (fresh && refused.code() < SERVER_ERRORS) {
+        Files.delete(place); // nothing refers to it, and the claim may be deleted before the next try
+      }
+      throw refused;
     }
   }
 

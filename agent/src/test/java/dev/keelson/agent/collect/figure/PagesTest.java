@@ -14,11 +14,16 @@ import dev.keelson.agent.collect.figure.NetworkReading.Traffic;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.machine.Capacity;
 import dev.keelson.agent.machine.Resource;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class PagesTest {
   private static final Instant NOW = Instant.parse("2026-11-21T22:00:00Z");
@@ -113,5 +118,13 @@ final class PagesTest {
         NetworkReading.parse(List.of("Inter-|   Receive                |  Transmit",
             " face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs drop fifo",
             "    lo:    5 1 0 0 0 0 0 0 5 1 0 0 0 0 0 0", "  eth0: 100 10 1 2 0 0 0 0 200 20 3 4 0 0 0 0")));
+  }
+
+  @Test
+  void the_name_of_an_interface_need_not_be_text(@TempDir Path proc) throws IOException {
+    var numbers = ": " + "1 ".repeat(16) + "\n";
+    Files.writeString(Files.createDirectories(proc.resolve("7/net")).resolve("dev"),
+        "eth0" + numbers + "caf\u00e9" + numbers, StandardCharsets.ISO_8859_1);
+    assertEquals(List.of("eth0", "caf\ufffd"), NetworkReading.of(proc, 7).stream().map(NetworkReading::name).toList());
   }
 }

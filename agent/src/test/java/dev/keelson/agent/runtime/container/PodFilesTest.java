@@ -35,4 +35,17 @@ final class PodFilesTest {
     assertEquals(4_096, said.length());
     assertTrue(said.endsWith("out of money"));
   }
+
+  @Test
+  void the_messages_of_old_attempts_are_deleted() throws IOException {
+    var pod = FakeApi.json("{'metadata': {'uid': 'u1'}, 'spec': {'containers': [{'name': 'c'}]}}");
+    var files = new PodFiles(
+        new RuntimeSettings(directory, directory, "n1", List.of("10.0.0.1"), "", "cluster.local", 1 << 30, "fake"));
+    for (int attempt = 0; attempt < 5; attempt++) {
+      files.mounts(pod, pod.at("/spec/containers/0"), attempt, List.of());
+    }
+    try (var left = Files.list(directory.resolve("u1/containers/c"))) {
+      assertEquals(List.of("3", "4"), left.map(file -> file.getFileName().toString()).sorted().toList());
+    }
+  }
 }

@@ -2,6 +2,7 @@ package dev.keelson.agent.volume.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,6 +13,7 @@ import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +22,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ProvisionerTest {
   private static final String CLAIM = """
@@ -105,5 +109,41 @@ final class ProvisionerTest {
     provisioner.delete(volume);
     assertEquals(List.of(), volumes());
     assertFalse(Files.exists(data.getParent()));
+  }
+
+  private void assertNothingWasMade() throws IOException {
+    assertEquals(List.of(), volumes());
+    assertFalse(Files.exists(directory.resolve("pvc-c1")));
+  }
+
+  @Test
+  void the_class_decides_who_provisions_and_not_the_claims_annotations() throws IOException {
+    api.with(ResourceTypes.STORAGE_CLASSES,
+        "{'metadata': {'name': 'manual'}, 'provisioner': 'kubernetes.io/no-provisioner', 'reclaimPolicy': 'Retain'}");
+    var claim = FakeApi.json(CLAIM.formatted("n1", "Filesystem"));
+    claim.withObject("/spec").put("storageClassName", "absent");
+    assertThrows(Refusal.class, () -> provisioner.make(claim));
+    claim.withObject("/spec").put("storageClassName", "");
+    provisioner.make(claim);
+    claim.withObject("/spec").put("storageClassName", "manual");
+    provisioner.make(claim);
+    claim.withObject("/spec").put("storageClassName", "local");
+    claim.withObject("/metadata/annotations").put("volume.beta.kubernetes.io/storage-class", "manual");
+    provisioner.make(claim);
+    var other = "ProvisioningFailed: storage class \"manual\" has the provisioner kubernetes.io/no-provisioner,"
+        + " not local.keelson.dev";
+    assertEquals(List.of("ProvisioningFailed: the claim has no storage class", other, other), events);
+    assertNothingWasMade();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"selector, selector", "dataSource, dataSource", "dataSourceRef, dataSource"})
+  void a_claim_that_an_empty_directory_cannot_satisfy_is_refused(String field, String named) throws IOException {
+    var claim = FakeApi.json(CLAIM.formatted("n1", "Filesystem"));
+    claim.withObject("/spec").putObject(field).put("name", "x");
+    provisioner.make(claim);
+    assertTrue(events.getFirst().startsWith("ProvisioningFailed") && events.getFirst().endsWith(named),
+        events::toString);
+    assertNothingWasMade();
   }
 }

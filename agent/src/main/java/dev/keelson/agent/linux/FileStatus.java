@@ -1,0 +1,69 @@
+package dev.keelson.agent.linux;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Optional;
+
+/**
+ * What statx(2) reports about a file. Of a symbolic link it describes the link.
+ *
+ * @param mode type and permissions
+ * @param bytes allocated on disk; holes do not count
+ * @param mount identifies the mount that the file is in; before Linux 5.8, only its file system
+ */
+public record FileStatus(int mode, int group, int links, long inode, long bytes, long mount) {
+  private static final int AT_SYMLINK_NOFOLLOW = 0x100;
+  private static final int AT_NO_AUTOMOUNT = 0x800;
+  static final int AT_EMPTY_PATH = 0x1000;
+  private static final int STATX_BASIC_STATS = 0x7ff;
+  private static final int STATX_MNT_ID = 0x1000;
+
+  // Offsets in struct statx.
+  private static final int LINKS = 16;
+  private static final int GROUP = 24;
+  private static final int MODE = 28;
+  private static final int INODE = 32;
+  private static final int BLOCKS = 48;
+  private static final int DEVICE = 136;
+  private static final int MOUNT = 144;
+  private static final int STRUCT_BYTES = 256;
+
+  private static final long BLOCK_BYTES = 512;
+
+  // Parts of a mode (inode(7)).
+  private static final int PERMISSIONS = 07777;
+  private static final int TYPE = 0170000;
+  private static final int DIRECTORY = 0040000;
+  private static final int LINK = 0120000;
+
+  /** Of a name in an open directory, or of the open file itself if the name is empty. Empty if there is none. */
+  static Optional<FileStatus> read(int descriptor, RawPath name) throws LinuxFailure {
+    var answer = new byte[STRUCT_BYTES];
+    if (Calls.LIBC.statx(descriptor, name.terminated(), AT_SYMLINK_NOFOLLOW | AT_NO_AUTOMOUNT | AT_EMPTY_PATH,
+        STATX_BASIC_STATS | STATX_MNT_ID, answer) < 0) {
+      int errno = Calls.errno();
+      if (errno == Calls.ENOENT) {
+        return Optional.empty();
+      }
+      throw Calls.failure(errno, "read the status of", name);
+    }
+    var fields = ByteBuffer.wrap(answer).order(ByteOrder.nativeOrder());
+    boolean hasMount = (fields.getInt(0) & STATX_MNT_ID) != 0;
+    return Optional.of(new FileStatus(Short.toUnsignedInt(fields.getShort(MODE)), fields.getInt(GROUP),
+        fields.getInt(LINKS), fields.getLong(INODE), fields.getLong(BLOCKS) * BLOCK_BYTES,
+        fields.getLong(hasMount ? MOUNT : DEVICE)));
+  }
+
+  public boolean isDirectory() {
+    return (mode & TYPE) == DIRECTORY;
+  }
+
+  public boolean isLink() {
+    return (mode & TYPE) == LINK;
+  }
+
+  /** All that chmod(2) sets. */
+  public int permissions() {
+    return mode & PERMISSIONS;
+  }
+}

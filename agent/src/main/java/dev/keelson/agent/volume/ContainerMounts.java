@@ -1,0 +1,115 @@
+package dev.keelson.agent.volume;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.environment.ConfigFailure;
+import dev.keelson.agent.environment.Expansion;
+import dev.keelson.agent.volume.files.Permissions;
+import dev.keelson.agent.volume.files.VersionedFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Collects the mounts of one container from volumes that are prepared. */
+final class ContainerMounts {
+  private static final Path ROOT = Path.of("/");
+
+  private final PodDirectory directory;
+  private final SubPaths subPaths;
+  private final String container;
+  private final Map<String, String> variables;
+  private final List<Entry> entries = new ArrayList<>();
+
+  /**
+   * A mount.
+   *
+   * @param whole whether it shows the top directory of its volume
+   */
+  private record Entry(MountPoint point, boolean versioned, boolean whole) {
+    Path target() {
+      return ROOT.resolve(point.containerPath()).normalize();
+    }
+  }
+
+  ContainerMounts(PodDirectory directory, SubPaths subPaths, String container, Map<String, String> environment) {
+    this.directory = directory;
+    this.subPaths = subPaths;
+    this.container = container;
+    // As in kubelet, an empty variable counts as missing: it would show more of the volume than was meant.
+    this.variables = new HashMap<>(environment);
+    variables.values().removeIf(String::isEmpty);
+  }
+
+  /** Adds the next of the container's {@code volumeMounts}. */
+  void add(JsonNode mount, JsonNode volume, VolumeKind kind) throws ConfigFailure, IOException {
+    var source = kind.place(directory, volume);
+    var part = mount.path("subPath").asText("");
+    if (part.isEmpty()) {
+      part = Expansion.expandWhole(mount.path("subPathExpr").asText(""), variables);
+    }
+    if (!part.isEmpty()) {
+      source = show(source, Path.of(part), volume, kind);
+    }
+    boolean readOnly = kind.isReadOnly(volume) || mount.path("readOnly").asBoolean(false);
+    boolean recursive = readOnly && mount.path("recursiveReadOnly").asText("").matches("Enabled|IfPossible");
+    var path = mount.path("mountPath").asText();
+    var point = new MountPoint(path.startsWith("/") ? path : "/" + path, source.toString(), readOnly, recursive,
+        Propagation.of(mount.path("mountPropagation").asText("")));
+    entries.add(new Entry(point, kind.isVersioned(), isTop(Path.of(part))));
+  }
+
+  private static boolean isTop(Path part) {
+    return part.normalize().toString().isEmpty();
+  }
+
+  private Path show(Path place, Path part, JsonNode volume, VolumeKind kind) throws ConfigFailure, IOException {
+    SubPaths.check(part);
+    var name = volume.path("name").asText();
+    var found = kind.isVersioned() && !isTop(part) ? VersionedFiles.locate(place, part) : Optional.of(part);
+    if (found.isEmpty()) {
+      // Kubelet creates this directory in the volume, where it would hide the key if that is added later.
+      var empty = directory.absentPart(name, container, entries.size());
+      return Files.isDirectory(empty) ? empty : Permissions.makeDirectory(empty, Permissions.PUBLIC_DIRECTORY);
+    }
+    var target = directory.part(name, container, entries.size());
+    subPaths.show(place, found.get(), !kind.isReadOnly(volume), target);
+    return target;
+  }
+
+  /**
+   * Creates the mount point for a mount that lies in a volume of ConfigMaps, Secrets and the like. These are mounted
+   * read-only, so runc cannot create it.
+   */
+  void makeMountPoint(int index) throws IOException {
+    var inner = entries.get(index);
+    var outer = entries.stream()
+        .filter(each -> inner.target().startsWith(each.target()) && !inner.target().equals(each.target()))
+        .max(Comparator.comparingInt(each -> each.target().getNameCount())).filter(Entry::versioned);
+    if (outer.isEmpty()) {
+      return;
+    }
+    var place = Path.of(outer.get().point().hostPath());
+    var path = outer.get().target().relativize(inner.target());
+    var source = Path.of(inner.point().hostPath());
+    // The container runtime creates a hostPath that does not exist as a directory.
+    boolean isDirectory = Files.isDirectory(source) || !Files.exists(source);
+    if (outer.get().whole()) {
+      VersionedFiles.makeMountPoint(place, path, isDirectory);
+    } else if (Files.isDirectory(place) && !Files.exists(place.resolve(path))) {
+      if (isDirectory) {
+        Permissions.makeDirectory(place.resolve(path), Permissions.PUBLIC_DIRECTORY);
+      } else {
+        Files.createFile(Permissions.makeParents(place.resolve(path)));
+      }
+    }
+  }
+
+  List<MountPoint> points() {
+    return entries.stream().map(Entry::point).toList();
+  }
+}

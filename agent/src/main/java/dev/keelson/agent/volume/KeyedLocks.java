@@ -1,0 +1,24 @@
+package dev.keelson.agent.volume;
+
+import java.util.HashSet;
+import java.util.Set;
+
+/** One lock for each key; a key takes memory only while it is held. Not reentrant. Any thread. */
+final class KeyedLocks<K> {
+  private final Set<K> held = new HashSet<>();
+
+  synchronized void lock(K key) throws InterruptedException {
+    while (!held.add(key)) {
+      wait();
+    }
+  }
+
+  synchronized boolean tryLock(K key) {
+    return held.add(key);
+  }
+
+  synchronized void unlock(K key) {
+    held.remove(key);
+    notifyAll();
+  }
+}
