@@ -1,8 +1,9 @@
 /**
  * Reads and writes durations, times, quoted strings and JSON strings as Go does, because users of etcd and Kubernetes
  * see Go's formats, and their scripts parse them.
+ * {@link dev.keelson.gotext.TextFile} reads the files that users write.
  *
- * <p>Enter anywhere: pure functions, no state. Must not know: anything else of Keelson.
+ * <p>Enter anywhere: no shared state. Must not know: anything else of Keelson.
  */
 @NullMarked
 package dev.keelson.gotext;
