@@ -75,9 +75,15 @@ public record Settings(
     GivenFlags variables = Environment.read(environment);
     String file = commandLine.values().getOrDefault("config-file", variables.values().getOrDefault("config-file", ""));
     if (!file.isEmpty()) {
-      Values fromFile = new Values(ConfigFile.read(Path.of(file)).values(), GivenFlags.Source.FILE);
-      return new Request.Start(of(fromFile.completed(peerKeys), List.of("the configuration is read from " + file
-          + "; other flags and environment variables are ignored")));
+      var config = ConfigFile.read(Path.of(file));
+      var notices = new ArrayList<>(config.warnings());
+      notices.addFirst(
+          "the configuration is read from " + file + "; other flags and environment variables are ignored");
+      try {
+        return new Request.Start(of(config.values().completed(peerKeys), notices));
+      } catch (ConfigException invalid) {
+        throw config.locate(invalid);
+      }
     }
     Environment.refuseConflicts(commandLine, variables);
     new Values(variables.values(), GivenFlags.Source.ENVIRONMENT).check();
