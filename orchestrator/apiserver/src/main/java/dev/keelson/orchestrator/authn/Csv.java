@@ -1,53 +1,89 @@
 package dev.keelson.orchestrator.authn;
 
+import dev.keelson.gotext.TextFile;
+import dev.keelson.gotext.Typography;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
-/** Comma-separated values (RFC 4180), as Go's encoding/csv reads them; empty lines are left out. */
+/**
+ * Comma-separated values (RFC 4180). Unlike Go's encoding/csv, it drops blanks around fields, rows without content,
+ * and comment lines.
+ */
 final class Csv {
+  /** Without a space after the #, three columns are a row, as in Kubernetes: a token may start with #. */
+  private static final Pattern COMMENT = Pattern.compile("#+(\\h[^\\n]*|[^,\\n]*,?[^,\\n]*)(\\n|\\z)");
+  private static final String UNBALANCED = "extraneous or missing \" in quoted-field";
+
+  private final TextFile file;
   private final String text;
   private int at;
+  private int line = 1;
 
-  private Csv(String text) {
-    this.text = text;
+  record Row(int line, List<String> fields) {}
+
+  private Csv(TextFile file) {
+    this.file = file;
+    this.text = file.text();
   }
 
-  /** Throws IllegalArgumentException for quotes that do not close or stand in the middle. */
-  static List<List<String>> parse(String text) {
-    var reader = new Csv(text.replace("\r\n", "\n"));
-    var records = new ArrayList<List<String>>();
+  /** Fails for quotes that do not close or stand in the middle. */
+  static List<Row> parse(TextFile file) throws IOException {
+    var reader = new Csv(file);
+    var rows = new ArrayList<Row>();
     while (reader.at < reader.text.length()) {
-      var fields = reader.fields();
-      if (!fields.equals(List.of(""))) {
-        records.add(fields);
+      int from = reader.at;
+      var fields = reader.skipComment() ? List.<String>of() : reader.fields();
+      if (!fields.stream().allMatch(String::isEmpty)) {
+        rows.add(new Row(reader.line, fields));
       }
+      reader.line += (int) reader.text.substring(from, reader.at).chars().filter(each -> each == '\n').count();
     }
-    return records;
+    return rows;
   }
 
-  private List<String> fields() {
+  private boolean skipComment() {
+    skipBlanks();
+    var comment = COMMENT.matcher(text).region(at, text.length());
+    boolean found = comment.lookingAt();
+    at = found ? comment.end() : at;
+    return found;
+  }
+
+  private List<String> fields() throws IOException {
     var fields = new ArrayList<String>();
     do {
+      skipBlanks();
       fields.add(is('"') ? quoted() : bare());
+      skipBlanks();
     } while (skip(','));
     if (at < text.length() && !skip('\n')) {
-      throw new IllegalArgumentException("extraneous or missing \" in quoted-field");
+      throw file.error(line, UNBALANCED + separatorHint(at));
     }
     return fields;
   }
 
-  private String bare() {
+  private String bare() throws IOException {
     int from = at;
     while (at < text.length() && !is(',') && !is('\n')) {
       if (is('"')) {
-        throw new IllegalArgumentException("bare \" in non-quoted-field");
+        throw file.error(line, "bare \" in non-quoted-field" + separatorHint(at - 1));
       }
       at++;
     }
-    return text.substring(from, at);
+    var field = Typography.strip(text.substring(from, at));
+    if (!field.isEmpty() && Typography.isQuote(field.charAt(0))) {
+      throw file.error(line, "a field starts with a quotation mark other than \"");
+    }
+    return field;
   }
 
-  private String quoted() {
+  private String separatorHint(int position) {
+    return ";\t".indexOf(text.charAt(position)) < 0 ? "" : "; separate columns with commas, not semicolons or tabs";
+  }
+
+  private String quoted() throws IOException {
     var field = new StringBuilder();
     at++;
     while (at < text.length()) {
@@ -56,10 +92,16 @@ final class Csv {
       } else if (skip('"')) {
         field.append('"');
       } else {
-        return field.toString();
+        return Typography.strip(field.toString());
       }
     }
-    throw new IllegalArgumentException("extraneous or missing \" in quoted-field");
+    throw file.error(line, UNBALANCED);
+  }
+
+  private void skipBlanks() {
+    while (at < text.length() && !is('\n') && Typography.isBlank(text.charAt(at))) {
+      at++;
+    }
   }
 
   private boolean is(char wanted) {

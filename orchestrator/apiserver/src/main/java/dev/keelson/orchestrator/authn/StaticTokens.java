@@ -1,20 +1,26 @@
 package dev.keelson.orchestrator.authn;
 
+import dev.keelson.gotext.TextFile;
+import dev.keelson.gotext.Typography;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.user.VerifiedCache;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The tokens of {@code --token-auth-file}: lines of {@code token,user,uid,"group1,group2"}, read once. */
 public final class StaticTokens implements TokenAuthenticator {
+  private static final Logger LOG = LoggerFactory.getLogger(StaticTokens.class);
+
   private final Map<ByteBuffer, User> users;
   private final List<String> apiAudiences;
 
@@ -25,29 +31,56 @@ public final class StaticTokens implements TokenAuthenticator {
 
   /** Reads a file; the error names it and the line. */
   public static StaticTokens read(Path file, List<String> apiAudiences) throws IOException {
-    try {
-      return parse(Files.readString(file), apiAudiences);
-    } catch (IllegalArgumentException broken) {
-      throw new IOException("token file '" + file + "' " + broken.getMessage(), broken);
-    }
+    return parse(TextFile.read(file), apiAudiences, LOG::warn);
   }
 
-  static StaticTokens parse(String text, List<String> apiAudiences) {
+  /** Lines that Kubernetes accepts keep their meaning, and get a warning if it is probably not the intended one. */
+  static StaticTokens parse(TextFile file, List<String> apiAudiences, Consumer<String> warnings) throws IOException {
     var users = new HashMap<ByteBuffer, User>();
-    for (var columns : Csv.parse(text)) {
+    for (var row : Csv.parse(file)) {
+      var columns = row.fields();
       if (columns.size() < 3) {
-        throw new IllegalArgumentException(
-            "must have at least 3 columns (token, user name, user uid), found " + columns.size());
+        boolean otherSeparator = columns.getFirst().contains(";") || columns.getFirst().contains("\t");
+        throw file.error(row.line(), "must have at least 3 columns (token, user name, user uid), found "
+            + columns.size() + (otherSeparator ? "; separate them with commas, not semicolons or tabs" : ""));
       }
-      if (!columns.getFirst().isEmpty()) { // an empty token would match all requests without a token
-        users.put(key(columns.getFirst()), new User(columns.get(1), columns.get(2), groups(columns), Map.of()));
+      Consumer<String> warn = text -> warnings.accept(file.place(row.line()) + ": " + text);
+      doubt(columns).ifPresent(warn);
+      var user = new User(columns.get(1), columns.get(2), groups(columns), Map.of());
+      // An empty token would match all requests without a token.
+      if (!columns.getFirst().isEmpty() && users.put(key(columns.getFirst()), user) != null) {
+        warn.accept("an earlier line has the same token; this line replaces it");
       }
+    }
+    if (users.isEmpty()) {
+      warnings.accept(file.name() + ": the file contains no tokens");
     }
     return new StaticTokens(users, apiAudiences);
   }
 
+  private static Optional<String> doubt(List<String> columns) {
+    var token = columns.getFirst();
+    if (token.isEmpty()) {
+      return Optional.of("the token is empty; the line is ignored");
+    }
+    if (token.chars().anyMatch(each -> each <= ' ' || each > '~')) {
+      return Optional.of("the token has a space or a character other than printable ASCII, which clients cannot send");
+    }
+    if (token.startsWith("#")) {
+      return Optional.of("this is a valid token that starts with #; a comment needs a space after the #");
+    }
+    if (token.equalsIgnoreCase("token")) {
+      return Optional.of("this looks like a header, but makes its first word a valid token; remove the line");
+    }
+    if (columns.stream().skip(4).anyMatch(column -> !column.isEmpty())) {
+      return Optional.of("columns after the fourth are ignored; write several groups as \"group1,group2\"");
+    }
+    return Typography.problem(String.join(",", columns)).map(problem -> "the line has " + problem);
+  }
+
   private static List<String> groups(List<String> columns) {
-    return columns.size() < 4 || columns.get(3).isEmpty() ? List.of() : Arrays.asList(columns.get(3).split(",", -1));
+    return columns.size() < 4 ? List.of()
+        : Stream.of(columns.get(3).split(",", -1)).map(Typography::strip).filter(group -> !group.isEmpty()).toList();
   }
 
   private static ByteBuffer key(String token) {

@@ -2,15 +2,22 @@ package dev.keelson.orchestrator.authz;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.gotext.TextFile;
+import dev.keelson.gotext.Typography;
 import dev.keelson.orchestrator.user.User;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Attribute-based access control: one policy per line of {@code --authorization-policy-file}, read once. */
 public final class PolicyFile implements Authorizer {
+  static final String FORM = "write one JSON object on each line, without an enclosing list";
+
+  private static final Logger LOG = LoggerFactory.getLogger(PolicyFile.class);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final List<PolicyLine> lines;
@@ -21,22 +28,33 @@ public final class PolicyFile implements Authorizer {
 
   /** Reads a file; the error names it and the line. */
   public static PolicyFile read(Path file) throws IOException {
-    return parse(file.toString(), Files.readAllLines(file));
+    return parse(TextFile.read(file), LOG::warn);
   }
 
-  static PolicyFile parse(String source, List<String> texts) throws IOException {
+  static PolicyFile parse(TextFile file, Consumer<String> warnings) throws IOException {
     var lines = new ArrayList<PolicyLine>();
+    var texts = file.lines();
     for (int i = 0; i < texts.size(); i++) {
-      var text = texts.get(i).strip();
-      if (!text.isEmpty() && !text.startsWith("#")) {
-        try {
-          lines.add(PolicyLine.of(JSON.readTree(text)));
-        } catch (JsonProcessingException broken) {
-          throw new IOException(source + ", line " + (i + 1) + ": " + broken.getOriginalMessage(), broken);
-        } catch (IllegalArgumentException unknown) {
-          throw new IOException(source + ", line " + (i + 1) + ": " + unknown.getMessage(), unknown);
-        }
+      var text = Typography.strip(texts.get(i));
+      if (text.isEmpty() || text.startsWith("#")) {
+        continue;
       }
+      var place = file.place(i + 1);
+      try (var parser = JSON.createParser(text)) {
+        lines.add(PolicyLine.of(JSON.readTree(parser), warning -> warnings.accept(place + ": " + warning)));
+        var rest = text.substring((int) parser.currentLocation().getCharOffset()).strip();
+        if (!rest.isEmpty() && !rest.startsWith("#")) {
+          warnings.accept(place + ": the text after the first policy is ignored; " + FORM);
+        }
+      } catch (JsonProcessingException broken) {
+        var cause = broken.getOriginalMessage().replaceFirst(" \\((start marker|for \\w+ starting) at .*", "");
+        throw file.error(i + 1, cause + "; " + FORM);
+      } catch (IllegalArgumentException invalid) {
+        throw file.error(i + 1, String.valueOf(invalid.getMessage()));
+      }
+    }
+    if (lines.isEmpty()) {
+      warnings.accept(file.name() + ": the file contains no policies, so it allows nothing");
     }
     return new PolicyFile(lines);
   }

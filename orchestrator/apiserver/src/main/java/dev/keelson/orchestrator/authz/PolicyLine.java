@@ -1,10 +1,14 @@
 package dev.keelson.orchestrator.authz;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.gotext.GoQuote;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -15,16 +19,47 @@ import java.util.stream.Stream;
 record PolicyLine(
     String user, String group, boolean readOnly, String namespace, String resource, String apiGroup, String path) {
   private static final String ALL = "*";
+  private static final String V1BETA1 = "abac.authorization.kubernetes.io/v1beta1";
+  private static final Set<String> SPEC_FIELDS =
+      Set.of("user", "group", "readonly", "namespace", "resource", "apiGroup", "nonResourcePath");
+  private static final Set<String> V0_FIELDS =
+      Set.of("apiVersion", "kind", "user", "group", "readonly", "namespace", "resource");
   private static final Set<String> READING = Set.of("get", "list", "watch");
 
-  /** Throws IllegalArgumentException for an unknown version. */
-  static PolicyLine of(JsonNode line) {
+  /** Throws IllegalArgumentException for what is not a policy. Unknown fields are ignored, with a warning. */
+  static PolicyLine of(JsonNode line, Consumer<String> warnings) {
+    if (!line.isObject()) {
+      throw new IllegalArgumentException("not a policy; " + PolicyFile.FORM);
+    }
     return switch (line.path("apiVersion").asText("")) {
-      case "abac.authorization.kubernetes.io/v1beta1" -> ofV1beta1(line.path("spec"));
-      case "", "v0" -> ofV0(line);
+      case V1BETA1 -> {
+        warnOfUnknown(line, Set.of("apiVersion", "kind", "spec"), warnings);
+        warnOfUnknown(line.path("spec"), SPEC_FIELDS, warnings);
+        yield ofV1beta1(line.path("spec"));
+      }
+      case "", "v0" -> {
+        var unknown = unknownFields(line, V0_FIELDS);
+        // In this form, a line that names nobody is for everybody. A misspelt field must not have that effect.
+        if (!unknown.isEmpty() && text(line, "user").isEmpty() && text(line, "group").isEmpty()) {
+          throw new IllegalArgumentException("unknown field " + GoQuote.quote(unknown.getFirst()) + " in a policy"
+              + " without user and group, which would apply to all users; a policy with \"spec\" needs"
+              + " \"apiVersion\": \"" + V1BETA1 + "\"");
+        }
+        warnOfUnknown(line, V0_FIELDS, warnings);
+        yield ofV0(line);
+      }
       default -> throw new IllegalArgumentException("no kind \"Policy\" is registered for version "
           + line.path("apiVersion"));
     };
+  }
+
+  private static List<String> unknownFields(JsonNode object, Set<String> known) {
+    return object.propertyStream().map(Map.Entry::getKey).filter(name -> !known.contains(name)).toList();
+  }
+
+  private static void warnOfUnknown(JsonNode object, Set<String> known, Consumer<String> warnings) {
+    unknownFields(object, known).forEach(name -> warnings.accept(
+        "the unknown field " + GoQuote.quote(name) + " is ignored; the fields here are " + new TreeSet<>(known)));
   }
 
   private static PolicyLine ofV1beta1(JsonNode spec) {

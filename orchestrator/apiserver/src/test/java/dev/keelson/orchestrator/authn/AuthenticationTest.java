@@ -1,9 +1,11 @@
 package dev.keelson.orchestrator.authn;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.gotext.TextFile;
 import dev.keelson.orchestrator.pki.CertificateForm;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Identity;
@@ -136,8 +138,9 @@ class AuthenticationTest {
 
   private static Authentication at(Instant now, boolean anonymous) {
     var api = List.of("api");
+    var tokens = assertDoesNotThrow(() -> StaticTokens.parse(new TextFile("tokens", "t,u,1"), api, _ -> { }));
     return new Authentication(NO_PROXY, new ClientCertificates(ours.clientAuthorities(), InstantSource.fixed(now)),
-        new Tokens(List.of(StaticTokens.parse("t,u,1", api))), api, anonymous);
+        new Tokens(List.of(tokens)), api, anonymous);
   }
 
   private static Identity client(ClusterKeys by, String name, List<String> groups, Duration lifetime) {

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.gotext.TextFile;
 import dev.keelson.orchestrator.authn.TokenAuthenticator.TokenUser;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.Names.ServiceAccount;
 import dev.keelson.orchestrator.user.User;
+import java.io.IOException;
 import java.security.KeyPair;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -29,9 +31,9 @@ class OtherTokensTest {
   private final FakeObjects objects = new FakeObjects();
 
   @Test
-  void a_file_of_tokens_gives_users_with_groups() {
-    var file = StaticTokens.parse(
-        "chAng3m3,admin,admin\nt2,\"Smith, J.\",7,\"dev,\"\"ops\"\"\"\n\n,nobody,0\n", API);
+  void a_file_of_tokens_gives_users_with_groups() throws IOException {
+    var file = tokenFile(
+        "chAng3m3,admin,admin\nt2,\"Smith, J.\",7,\"dev,\"\"ops\"\"\"\n\n,nobody,0\n");
     assertEquals(Optional.of(new User("admin", "admin", List.of(), Map.of())), user(file, "chAng3m3"));
     assertEquals(Optional.of(new User("Smith, J.", "7", List.of("dev", "\"ops\""), Map.of())), user(file, "t2"));
     assertEquals(Optional.empty(), user(file, ""));
@@ -41,7 +43,7 @@ class OtherTokensTest {
   @ParameterizedTest
   @ValueSource(strings = {"a,b", "\"a,b,c", "a\"b,c,d", "\"a\"b,c,d"})
   void a_broken_file_is_refused(String text) {
-    assertThrows(IllegalArgumentException.class, () -> StaticTokens.parse(text, API));
+    assertThrows(IOException.class, () -> tokenFile(text));
   }
 
   @Test
@@ -87,11 +89,11 @@ class OtherTokensTest {
   }
 
   @Test
-  void of_several_kinds_the_first_that_knows_it_wins_and_one_objection_stops_nobody() {
+  void of_several_kinds_the_first_that_knows_it_wins_and_one_objection_stops_nobody() throws IOException {
     TokenAuthenticator never = (_, _) -> {
       throw new BadCredentials("never");
     };
-    var file = StaticTokens.parse("t,u,1", API);
+    var file = tokenFile("t,u,1");
     var tokens = new Tokens(List.of(never, file));
     assertEquals(List.of("system:authenticated"), user(tokens, "t").orElseThrow().groups());
     assertThrows(BadCredentials.class, () -> tokens.authenticate("x", API));
@@ -110,5 +112,9 @@ class OtherTokensTest {
 
   private static Optional<User> user(TokenAuthenticator from, String token) {
     return from.authenticate(token, API).map(TokenUser::user);
+  }
+
+  static StaticTokens tokenFile(String text) throws IOException {
+    return StaticTokens.parse(new TextFile("token.csv", text), API, _ -> { });
   }
 }

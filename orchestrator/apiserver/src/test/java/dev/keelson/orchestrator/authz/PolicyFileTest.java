@@ -6,9 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.gotext.TextFile;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +31,12 @@ class PolicyFileTest {
       V1.formatted("{\"namespace\":\"*\",\"resource\":\"*\",\"apiGroup\":\"*\"}"),
       "{\"user\":\"kubelet\", \"resource\":\"nodes\"}",
       "{\"user\":\"viewer\", \"readonly\": true}");
+
+  private final List<String> warnings = new ArrayList<>();
+
+  private PolicyFile parse(List<String> lines) throws IOException {
+    return PolicyFile.parse(new TextFile("policies.jsonl", String.join("\n", lines)), warnings::add);
+  }
 
   @ParameterizedTest
   @CsvSource({
@@ -44,21 +56,38 @@ class PolicyFileTest {
       "viewer, x, get /metrics, true",
       "viewer, x, create pods shop/, false"})
   void a_line_allows_what_it_says(String name, String group, String wanted, boolean allowed) throws IOException {
-    var decision = PolicyFile.parse("f", LINES).decide(attributes(user(name, group), wanted));
+    var decision = parse(LINES).decide(attributes(user(name, group), wanted));
     assertEquals(allowed ? Decision.allow("") : Decision.noOpinion("No policy matched."), decision);
   }
 
   @Test
   void rules_are_listed() throws IOException {
-    var rules = PolicyFile.parse("f", LINES).rules(user("kim", "dev", "system:authenticated"), "shop").rules();
+    var rules = parse(LINES).rules(user("kim", "dev", "system:authenticated"), "shop").rules();
     assertEquals(List.of("{APIGroups:[\"\"], Resources:[\"pods\"], Verbs:[\"get\" \"list\" \"watch\"]}",
         "{NonResourceURLs:[\"/api*\"], Verbs:[\"*\"]}"), rules.stream().map(Rule::text).toList());
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"{", "{\"apiVersion\":\"abac/v9\"}"})
+  @ValueSource(strings = {"{", "{\"apiVersion\":\"abac/v9\"}", "[{\"user\":\"a\"}]", "1", "\"user\": \"a\",", "```",
+      "{\"spec\":{\"user\":\"a\"}}", "{\"User\":\"a\"}", "{\u201cuser\u201d:1}"})
   void a_broken_line_is_named(String line) {
-    var refused = assertThrows(IOException.class, () -> PolicyFile.parse("policies.jsonl", List.of("#", line)));
+    var refused = assertThrows(IOException.class, () -> parse(List.of("#", line)));
     assertTrue(refused.toString().contains("policies.jsonl, line 2: "), refused::toString);
+  }
+
+  @Test
+  void what_is_ignored_gets_a_warning() throws IOException {
+    var _ = parse(LINES);
+    assertEquals(List.of(), warnings);
+    var _ = parse(List.of(V1.formatted("{\"user\":\"a\",\"readOnly\":true}"), "{\"user\":\"a\"} {\"user\":\"b\"}"));
+    assertTrue(warnings.get(0).startsWith("policies.jsonl, line 1: the unknown field \"readOnly\" is ignored"));
+    assertTrue(warnings.get(1).startsWith("policies.jsonl, line 2: the text after the first policy is ignored"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+  void a_file_from_windows_is_read(Charset encoding, @TempDir Path directory) throws IOException {
+    var file = Files.writeString(directory.resolve("policies"), "\uFEFF" + LINES.get(2) + "\r\n", encoding);
+    assertEquals(Decision.allow(""), PolicyFile.read(file).decide(attributes(user("admin", "x"), "get pods shop/p")));
   }
 }
