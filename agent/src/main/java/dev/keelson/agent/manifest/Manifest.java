@@ -1,14 +1,17 @@
 package dev.keelson.agent.manifest;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.TextFile;
 import dev.keelson.orchestrator.codec.Codec;
 import dev.keelson.orchestrator.codec.Format;
+import dev.keelson.orchestrator.codec.SettingsFile;
 import dev.keelson.orchestrator.codec.Target;
 import dev.keelson.orchestrator.defaults.PodDefaults;
 import dev.keelson.orchestrator.rules.Rules;
 import dev.keelson.orchestrator.rules.pod.PodRules;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.status.Refusal;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -25,22 +28,29 @@ final class Manifest {
 
   static final String SOURCE = "kubernetes.io/config.source";
 
-  private static final char BYTE_ORDER_MARK = '\uFEFF';
-
   private Manifest() {}
 
+  /** The pod of a file. The error names the file, the line and the cause. */
+  static ObjectNode pod(TextFile file, String nodeName) throws IOException {
+    try {
+      return pod(file.text(), file.name(), nodeName);
+    } catch (BadManifest wrong) {
+      var settings = new SettingsFile(file);
+      var _ = settings.object(); // its errors of syntax are clearer than those for clients of the API
+      throw settings.error(String.valueOf(wrong.getMessage()));
+    }
+  }
+
   /**
-   * The pod of a file.
+   * The pod of a file's text.
    *
    * @param place of the file: the same text in another file is another pod
    */
-  static ObjectNode pod(byte[] content, String place, String nodeName) throws BadManifest {
-    var text = new String(content, StandardCharsets.UTF_8);
-    var plain = !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
-    if (plain.isBlank()) {
+  static ObjectNode pod(String text, String place, String nodeName) throws BadManifest {
+    if (text.isBlank()) {
       throw new BadManifest("the file is empty");
     }
-    var pod = decoded(plain);
+    var pod = decoded(text);
     var hash = hash(pod + "\nhost:" + nodeName + "\nfile:" + place);
     place(pod, hash, nodeName);
     PodDefaults.pod(pod);

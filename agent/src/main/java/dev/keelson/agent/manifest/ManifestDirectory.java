@@ -1,6 +1,7 @@
 package dev.keelson.agent.manifest;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.TextFile;
 import dev.keelson.orchestrator.client.ObjectKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,9 +10,11 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -29,6 +32,8 @@ final class ManifestDirectory {
   private final Path place;
   private final String nodeName;
   private Map<Path, Known> files = Map.of();
+  /** Files whose failure has been logged. */
+  private final Set<Path> reported = new HashSet<>();
   private boolean begun;
 
   /** By which a change is noticed without reading. */
@@ -60,6 +65,7 @@ final class ManifestDirectory {
         look(file, now);
       }
       files = now;
+      reported.retainAll(now.keySet());
       begun = true;
     } catch (IOException unreadable) {
       LOG.warn("cannot look for manifests in {}; static pods stay as they are: {}", place, unreadable.toString());
@@ -84,17 +90,30 @@ final class ManifestDirectory {
       boolean same = before.map(each -> each.stamp().equals(stamp)).orElse(!begun);
       boolean read = same && before.map(Known::read).orElse(false);
       var pod = before.flatMap(Known::pod);
-      now.put(file, read || !same ? new Known(stamp, read, pod) : new Known(stamp, true, read(file).or(() -> pod)));
+      now.put(file, new Known(stamp, read, pod));
+      if (same && !read) {
+        now.put(file, new Known(stamp, true, read(file).or(() -> pod)));
+      }
     } catch (IOException gone) {
-      // Between listing and looking; the next look does not find it.
+      // Deleted since it was listed, or not readable.
     }
   }
 
   private Optional<ObjectNode> read(Path file) throws IOException {
+    byte[] content;
     try {
-      return Optional.of(Manifest.pod(Files.readAllBytes(file), file.toString(), nodeName));
-    } catch (BadManifest wrong) {
-      LOG.error("{} is no manifest of a pod: {}", file, wrong.getMessage());
+      content = TextFile.bytes(file);
+      reported.remove(file);
+    } catch (IOException failed) {
+      if (Files.exists(file) && reported.add(file)) {
+        LOG.error("Failed to read the manifest of a static pod: {}", failed.getMessage());
+      }
+      throw failed; // read again at the next check: chmod does not change the stamp
+    }
+    try {
+      return Optional.of(Manifest.pod(TextFile.decode(file.toString(), content), nodeName));
+    } catch (IOException wrong) {
+      LOG.error("{} is no manifest of a pod: {}", file.getFileName(), wrong.getMessage());
       return Optional.empty();
     }
   }

@@ -1,12 +1,18 @@
 package dev.keelson.agent.manifest;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.TextFile;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ManifestTest {
   private static final String WEB = """
@@ -27,7 +33,8 @@ final class ManifestTest {
       """;
 
   private static ObjectNode pod(String text) throws BadManifest {
-    return Manifest.pod(text.getBytes(StandardCharsets.UTF_8), "/etc/web.yaml", "node1");
+    return Manifest.pod(TextFile.decodeLeniently("", text.getBytes(StandardCharsets.UTF_8)).text(), "/etc/web.yaml",
+        "node1");
   }
 
   private static String refusal(String text) {
@@ -73,5 +80,20 @@ final class ManifestTest {
     assertEquals("spec.containers[0].image: Required value", refusal(WEB.replace("image: nginx", "tty: true")));
     assertEquals("metadata.name: Invalid value: \"We_b-node1\"",
         refusal(WEB.replace("name: web\nspec", "name: We_b\nspec")).split(": a ", 2)[0]);
+  }
+
+  @Test
+  void utf16_gives_the_same_pod() throws Exception {
+    assertEquals(pod(WEB), Manifest.pod(TextFile.decode("/etc/web.yaml", WEB.getBytes(UTF_16)), "node1"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"image: nginx|imag: nginx|8|unknown field",
+      "image: nginx|image:\u00a0nginx|9|line 8 has a no-break space", "image: nginx|tty: 'yes'|8|cannot unmarshal",
+      "name: web|name: We_b|4|Invalid value", "apiVersion|```apiVersion|1|code fence"})
+  void an_error_names_file_line_and_cause(String right, String wrong, int line, String cause) {
+    var file = new TextFile("web.yaml", WEB.replaceFirst(right, wrong));
+    var message = String.valueOf(assertThrows(IOException.class, () -> Manifest.pod(file, "node1")).getMessage());
+    assertTrue(message.startsWith("web.yaml, line " + line + ": ") && message.contains(cause), message);
   }
 }

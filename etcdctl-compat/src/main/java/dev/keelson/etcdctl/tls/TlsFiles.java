@@ -1,15 +1,16 @@
 package dev.keelson.etcdctl.tls;
 
+import dev.keelson.gotext.PemText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.interfaces.RSAPublicKey;
@@ -52,17 +53,9 @@ public record TlsFiles(String trusted, String certificate, String key, boolean u
     if (certificate.isEmpty() != key.isEmpty()) {
       return Optional.of("KeyFile and CertFile must both be present[key: " + key + ", cert: " + certificate + "]");
     }
-    return Stream.of(certificate, key, trusted)
-        .filter(file -> !file.isEmpty() && !Files.isReadable(Path.of(file)))
-        .findFirst()
-        .map(file -> "open " + file + ": no such file or directory")
-        .or(this::unfit);
-  }
-
-  private Optional<String> unfit() {
     try {
       if (!certificate.isEmpty()) {
-        requirePair(certificates(certificate).getFirst(), PemKey.read(Files.readString(Path.of(key))));
+        requirePair(certificates(certificate).getFirst(), privateKey());
       }
       if (!trusted.isEmpty()) {
         certificates(trusted);
@@ -109,7 +102,7 @@ public record TlsFiles(String trusted, String certificate, String key, boolean u
       return null;
     }
     var store = emptyStore();
-    store.setKeyEntry("client", PemKey.read(Files.readString(Path.of(key))), NO_PASSWORD,
+    store.setKeyEntry("client", privateKey(), NO_PASSWORD,
         certificates(certificate).toArray(Certificate[]::new));
     var factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     factory.init(store, NO_PASSWORD);
@@ -138,12 +131,30 @@ public record TlsFiles(String trusted, String certificate, String key, boolean u
     return store;
   }
 
-  private static List<? extends Certificate> certificates(String file) throws GeneralSecurityException, IOException {
-    var pem = Files.readString(Path.of(file));
-    if (!pem.contains("-----BEGIN CERTIFICATE-----")) {
-      throw new GeneralSecurityException("x509: malformed tbs certificate");
+  private static List<? extends Certificate> certificates(String file) throws IOException {
+    var pem = PemText.read(Path.of(file));
+    if (!pem.blocks().contains("-----BEGIN CERTIFICATE-----")) {
+      throw missing(pem, "x509: malformed tbs certificate");
     }
-    var in = new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII));
-    return List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(in));
+    var in = new ByteArrayInputStream(pem.blocksWithoutKeys().getBytes(StandardCharsets.US_ASCII));
+    try {
+      return List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(in));
+    } catch (CertificateException invalid) {
+      throw new IOException(file + ": x509: malformed certificate: " + invalid.getMessage(), invalid);
+    }
+  }
+
+  private PrivateKey privateKey() throws IOException {
+    var pem = PemText.read(Path.of(key));
+    try {
+      return PemKey.read(pem.blocks());
+    } catch (GeneralSecurityException invalid) {
+      throw missing(pem, String.valueOf(invalid.getMessage()));
+    }
+  }
+
+  /** For a valid PEM file of the wrong type, the message is exactly that of Go's client. */
+  private static IOException missing(PemText pem, String message) {
+    return pem.blocks().isEmpty() ? pem.missing(message) : new IOException(message);
   }
 }

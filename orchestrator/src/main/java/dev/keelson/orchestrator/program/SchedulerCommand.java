@@ -1,12 +1,10 @@
 package dev.keelson.orchestrator.program;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.keelson.orchestrator.client.ClientProgram;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.client.informer.InformerPool;
+import dev.keelson.orchestrator.codec.SettingsFile;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.program.controllers.ControllersConfiguration;
 import dev.keelson.orchestrator.program.monitor.MonitorFlags;
@@ -15,11 +13,12 @@ import dev.keelson.orchestrator.scheduler.profile.BadConfiguration;
 import dev.keelson.orchestrator.scheduler.profile.ConfigurationPage;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,6 +34,7 @@ import picocli.CommandLine.Option;
     },
     footer = {"", "Example: keelson scheduler --kubeconfig=/var/lib/keelson/pki/scheduler.conf"})
 public final class SchedulerCommand implements Callable<Integer> {
+  private static final Logger LOG = LoggerFactory.getLogger(SchedulerCommand.class);
   /** kube-scheduler's. */
   private static final int PORT = 10_259;
 
@@ -58,8 +58,9 @@ public final class SchedulerCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     return ClientProgram.run(parts -> {
       var metrics = new WorkMetrics();
-      var file = file();
-      var configuration = configuration(file);
+      var source = config == null ? null : SettingsFile.read(config);
+      var file = source == null ? SchedulerConfiguration.USUAL : source.plainObject();
+      var configuration = source == null ? SchedulerConfiguration.usual() : configuration(source);
       var transport = parts.add(ServerRing.read(kubeconfigs(configuration), "kube-scheduler"));
       var client = new RestClient(transport);
       var informers = new InformerPool(client, SystemRandom.seeded());
@@ -81,22 +82,15 @@ public final class SchedulerCommand implements Callable<Integer> {
         () -> new IOException("say where the API server is: --kubeconfig=FILE"))));
   }
 
-  private JsonNode file() throws IOException {
-    if (config == null) {
-      return SchedulerConfiguration.USUAL;
+  private static SchedulerConfiguration configuration(SettingsFile source) throws IOException {
+    var file = source.plainObject();
+    for (var key : SchedulerConfiguration.unknownFields(file)) {
+      LOG.warn("{}", source.error("the unknown field \"" + key + "\" is ignored").getMessage());
     }
-    try {
-      return new YAMLMapper().readTree(Files.readString(config));
-    } catch (JsonProcessingException garbled) {
-      throw new IOException(config + ": " + garbled.getOriginalMessage(), garbled);
-    }
-  }
-
-  private SchedulerConfiguration configuration(JsonNode file) throws IOException {
     try {
       return SchedulerConfiguration.read(file);
     } catch (BadConfiguration refused) {
-      throw new IOException(config + ": " + refused.getMessage(), refused);
+      throw source.error(String.valueOf(refused.getMessage()));
     }
   }
 }

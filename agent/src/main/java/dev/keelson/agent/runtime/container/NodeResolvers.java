@@ -1,5 +1,6 @@
 package dev.keelson.agent.runtime.container;
 
+import dev.keelson.gotext.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +20,8 @@ final class NodeResolvers {
 
   /** A name server on a loopback address answers the node alone, so pods ask those behind it. */
   static String text(Path usual, Path behind) throws IOException {
-    var text = Files.exists(usual) ? Files.readString(usual) : "";
+    var text = TextFile.textIfExists(usual);
     boolean alone = text.lines().anyMatch(line -> line.strip().matches("nameserver\\s+127\\..*"));
-    return alone && Files.exists(behind) ? Files.readString(behind) : text;
+    return alone && Files.exists(behind) ? TextFile.textIfExists(behind) : text;
   }
 }

@@ -11,9 +11,8 @@ import com.nimbusds.jose.crypto.MACVerifier;
 import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jose.crypto.RSASSAVerifier;
 import dev.keelson.api.etcd.tls.PemFiles;
+import dev.keelson.gotext.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.PublicKey;
 import java.security.interfaces.ECPrivateKey;
@@ -46,20 +45,19 @@ record JwtKeys(Optional<JWSSigner> signer, JWSVerifier verifier) {
           + (shared ? "" : ", or pub-key=FILE only to read them"));
     }
     try {
-      JwtKeys keys = shared ? secret(Files.readAllBytes(Path.of(own))) : own.isEmpty()
+      JwtKeys keys = shared ? secret(TextFile.bytes(Path.of(own))) : own.isEmpty()
           ? new JwtKeys(Optional.empty(), verifier(PemFiles.publicKey(open), open)) : pair(own, open);
       if (!keys.verifier.supportedJWSAlgorithms().contains(algorithm)) {
         throw new IOException("--auth-token: the key is not for sign-method=" + algorithm + "; give one of "
             + keys.verifier.supportedJWSAlgorithms().stream().map(JWSAlgorithm::getName).sorted().toList());
       }
       return keys;
-    } catch (NoSuchFileException missing) {
-      throw new IOException("open " + missing.getFile() + ": no such file or directory", missing);
     } catch (JOSEException | IllegalArgumentException unfit) {
       throw new IOException("the keys of --auth-token cannot be used: " + unfit.getMessage(), unfit);
     }
   }
 
+  /** Every byte of the file counts, as in etcd: also a byte order mark or a line break. */
   private static JwtKeys secret(byte[] secret) throws JOSEException {
     return new JwtKeys(Optional.of(new MACSigner(secret)), new MACVerifier(secret));
   }

@@ -3,11 +3,12 @@ package dev.keelson.api.etcd.tls;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.keelson.api.http.tls.KeyStores;
+import dev.keelson.gotext.PemText;
+import dev.keelson.gotext.TextFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -16,7 +17,6 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
@@ -37,6 +37,8 @@ import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
 /** Reads keys and certificates. Error messages name the file, and are etcd's where it has one. */
 public final class PemFiles {
+  private static final byte DER_SEQUENCE = 0x30;
+
   private PemFiles() {}
 
   /** Trusts the authorities of a file; without one, those that Java knows. */
@@ -45,12 +47,12 @@ public final class PemFiles {
   }
 
   static List<X509Certificate> certificates(String file) throws IOException {
-    try (var in = open(file)) {
-      Collection<?> read = CertificateFactory.getInstance("X.509").generateCertificates(in);
-      if (read.isEmpty()) {
-        throw new IOException(file + ": tls: failed to find any PEM data in certificate input");
-      }
-      return read.stream().map(X509Certificate.class::cast).toList();
+    var bytes = TextFile.bytes(Path.of(file));
+    var pem = PemText.decode(file, bytes);
+    var in = pemOrDer(pem, bytes, "tls: failed to find any PEM data in certificate input");
+    try {
+      return CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
+          .map(X509Certificate.class::cast).toList();
     } catch (GeneralSecurityException unreadable) {
       throw new IOException(file + ": no certificate in PEM: " + unreadable.getMessage(), unreadable);
     }
@@ -58,7 +60,8 @@ public final class PemFiles {
 
   /** PKCS #8, PKCS #1 or SEC 1. */
   public static PrivateKey key(String file) throws IOException {
-    try (var in = open(file); var parser = new PEMParser(new StringReader(new String(in.readAllBytes(), US_ASCII)))) {
+    var pem = PemText.read(Path.of(file));
+    try (var parser = new PEMParser(new StringReader(pem.blocks()))) {
       for (Object block = parser.readObject(); block != null; block = parser.readObject()) {
         switch (block) {
           case PEMKeyPair pair -> {
@@ -70,8 +73,10 @@ public final class PemFiles {
           default -> {} // an elliptic curve key may follow the name of its curve
         }
       }
+    } catch (IOException | IllegalArgumentException invalid) {
+      throw new IOException(file + ": tls: failed to parse private key: " + invalid.getMessage(), invalid);
     }
-    throw new IOException(file + ": tls: failed to find any PEM data in key input");
+    throw pem.missing("tls: failed to find any PEM data in key input");
   }
 
   /** Fails, in Go's words, when the key is not the one that the certificate is for. */
@@ -100,30 +105,37 @@ public final class PemFiles {
 
   /** Of a public key or a certificate. */
   public static PublicKey publicKey(String file) throws IOException {
-    try (var in = open(file); var parser = new PEMParser(new StringReader(new String(in.readAllBytes(), US_ASCII)))) {
-      var converter = new JcaPEMKeyConverter();
-      return switch (parser.readObject()) {
-        case SubjectPublicKeyInfo key -> converter.getPublicKey(key);
-        case X509CertificateHolder certificate -> converter.getPublicKey(certificate.getSubjectPublicKeyInfo());
-        case null, default -> throw new IOException(file + ": no public key in PEM");
-      };
+    var pem = PemText.read(Path.of(file));
+    try (var parser = new PEMParser(new StringReader(pem.blocks()))) {
+      var block = parser.readObject();
+      var info = block instanceof X509CertificateHolder certificate ? certificate.getSubjectPublicKeyInfo() : block;
+      if (info instanceof SubjectPublicKeyInfo key) {
+        return new JcaPEMKeyConverter().getPublicKey(key);
+      }
+    } catch (IOException | IllegalArgumentException invalid) {
+      throw new IOException(file + ": no public key in PEM: " + invalid.getMessage(), invalid);
     }
+    throw pem.missing("no public key in PEM");
   }
 
   /** In PEM or DER. */
   static X509CRL revocations(String file) throws IOException {
-    try (var in = open(file)) {
+    var bytes = TextFile.bytes(Path.of(file));
+    var in = pemOrDer(PemText.decode(file, bytes), bytes, "no list of revoked certificates");
+    try {
       return (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(in);
     } catch (GeneralSecurityException unreadable) {
       throw new IOException(file + ": no list of revoked certificates: " + unreadable.getMessage(), unreadable);
     }
   }
 
-  private static InputStream open(String file) throws IOException {
-    try {
-      return Files.newInputStream(Path.of(file));
-    } catch (NoSuchFileException missing) {
-      throw new IOException("open " + file + ": no such file or directory", missing);
+  private static InputStream pemOrDer(PemText pem, byte[] bytes, String missing) throws IOException {
+    if (!pem.blocksWithoutKeys().isEmpty()) {
+      return new ByteArrayInputStream(pem.blocksWithoutKeys().getBytes(US_ASCII));
     }
+    if (bytes.length == 0 || bytes[0] != DER_SEQUENCE) {
+      throw pem.missing(missing);
+    }
+    return new ByteArrayInputStream(bytes);
   }
 }

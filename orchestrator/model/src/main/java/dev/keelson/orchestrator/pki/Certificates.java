@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.pki;
 
+import dev.keelson.gotext.PemText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,9 +25,14 @@ public final class Certificates {
 
   /** All certificates of a PEM file, at least one; the error names the file. */
   public static List<X509Certificate> read(Path file) throws IOException {
-    var certificates = parse(Pem.read(file), file.toString());
+    return parse(PemText.read(file));
+  }
+
+  /** All certificates, at least one. */
+  public static List<X509Certificate> parse(PemText pem) throws IOException {
+    var certificates = parse(pem.blocks(), pem.name());
     if (certificates.isEmpty()) {
-      throw new IOException(file + ": data does not contain any valid RSA or ECDSA certificates");
+      throw pem.missing("data does not contain any valid RSA or ECDSA certificates");
     }
     return certificates;
   }

@@ -1,5 +1,8 @@
 package dev.keelson.orchestrator.pki;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.keelson.gotext.PemText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -71,12 +74,17 @@ public final class Keys {
 
   /** The first private key of a PEM file: PKCS #8, or what OpenSSL wrote before it. */
   public static PrivateKey readPrivate(Path file) throws IOException {
-    return parsePrivate(Pem.read(file), file.toString());
+    return parsePrivate(PemText.read(file));
   }
 
   /** As {@link #readPrivate}; the error names the source. */
   public static PrivateKey parsePrivate(String text, String source) throws IOException {
-    for (var block : Pem.blocks(text)) {
+    return parsePrivate(PemText.decode(source, text.getBytes(UTF_8)));
+  }
+
+  public static PrivateKey parsePrivate(PemText pem) throws IOException {
+    var source = pem.name();
+    for (var block : Pem.blocks(pem.blocks())) {
       if (block.type().equals(Pem.PRIVATE_KEY)) {
         return privateKey(block.der(), source);
       }
@@ -84,12 +92,13 @@ public final class Keys {
         return privateKey(OldKeys.pkcs8(block, source), source);
       }
     }
-    throw new IOException(source + ": data does not contain a valid RSA or ECDSA private key");
+    throw pem.missing("data does not contain a valid RSA or ECDSA private key");
   }
 
   /** The keys that can verify what was signed: public keys, certificates, and the public half of private keys. */
   public static List<PublicKey> readPublic(Path file) throws IOException {
-    var text = Pem.read(file);
+    var pem = PemText.read(file);
+    var text = pem.blocks();
     var source = file.toString();
     var keys = new ArrayList<PublicKey>();
     for (var block : Pem.blocks(text)) {
@@ -102,7 +111,7 @@ public final class Keys {
     }
     Certificates.parse(text, source).forEach(certificate -> keys.add(certificate.getPublicKey()));
     if (keys.isEmpty()) {
-      throw new IOException(file + ": data does not contain any valid RSA or ECDSA public keys");
+      throw pem.missing("data does not contain any valid RSA or ECDSA public keys");
     }
     return keys;
   }

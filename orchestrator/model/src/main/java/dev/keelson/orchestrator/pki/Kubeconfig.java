@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.keelson.gotext.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -69,7 +70,7 @@ public record Kubeconfig(String server, List<X509Certificate> authorities, Strin
       return Optional.empty();
     }
     try {
-      var tree = mapper().readTree(Pem.read(file));
+      var tree = mapper().readTree(TextFile.read(file).text());
       var cluster = tree.path("clusters").path(0).path("cluster");
       var user = tree.path("users").path(0);
       var source = file.toString();

@@ -1,10 +1,5 @@
 package dev.keelson.orchestrator.pki;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -40,16 +35,5 @@ final class Pem {
 
   static String block(String type, byte[] der) {
     return "-----BEGIN " + type + "-----\n" + LINES.encodeToString(der) + "\n-----END " + type + "-----\n";
-  }
-
-  /** The text of a file that should have some; refuses large ones. */
-  static String read(Path file) throws IOException {
-    if (!Files.exists(file)) {
-      throw new NoSuchFileException(file.toString(), null, "no such file");
-    }
-    if (Files.size(file) > PkiLimits.FILE_BYTES_MAX) {
-      throw new IOException(file + ": larger than " + PkiLimits.FILE_BYTES_MAX + " bytes, so no PEM file of ours");
-    }
-    return Files.readString(file, StandardCharsets.US_ASCII);
   }
 }

@@ -1,21 +1,23 @@
 package dev.keelson.orchestrator.client.https;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.keelson.api.http.tls.KeyStores;
+import dev.keelson.gotext.PemText;
+import dev.keelson.gotext.TextFile;
+import dev.keelson.gotext.Typography;
+import dev.keelson.orchestrator.codec.SettingsFile;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Keys;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -27,6 +29,8 @@ import javax.net.ssl.TrustManager;
  * @param token a bearer token, for users that have no certificate
  */
 public record Kubeconfig(String server, SSLContext tls, Optional<String> token) {
+  private static final String INVALID_TOKEN = "a token must be one line of printable ASCII";
+
 
   /**
    * Reads a file.
@@ -34,9 +38,8 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
    * @throws IOException that names the file and what is missing in it
    */
   public static Kubeconfig read(Path file) throws IOException {
-    var config = tree(file);
-    var context = context(file, config);
-    return read(file, config, context, named(config, "users", context.path("user").asText(""), file).path("user"));
+    var config = Contents.of(file);
+    return read(config, config.current("user"));
   }
 
   /**
@@ -45,8 +48,7 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
    * @throws IOException that names the file and what is missing in it
    */
   public static Kubeconfig read(Path file, String token) throws IOException {
-    var config = tree(file);
-    return read(file, config, context(file, config), JsonNodeFactory.instance.objectNode().put("token", token));
+    return read(Contents.of(file), JsonNodeFactory.instance.objectNode().put("token", token));
   }
 
   /**
@@ -55,74 +57,112 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
    * @throws IOException that names the file and what is missing in it
    */
   public static List<X509Certificate> authorities(Path file) throws IOException {
-    var config = tree(file);
-    var cluster = named(config, "clusters", context(file, config).path("cluster").asText(""), file).path("cluster");
-    return Certificates.parse(material(file, cluster, "certificate-authority"), file.toString());
+    var config = Contents.of(file);
+    return config.certificates(config.current("cluster"), "certificate-authority");
   }
 
-  private static JsonNode context(Path file, JsonNode config) throws IOException {
-    return named(config, "contexts", config.path("current-context").asText(""), file).path("context");
-  }
-
-  private static Kubeconfig read(Path file, JsonNode config, JsonNode context, JsonNode user) throws IOException {
-    var cluster = named(config, "clusters", context.path("cluster").asText(""), file).path("cluster");
+  private static Kubeconfig read(Contents config, JsonNode user) throws IOException {
+    var cluster = config.current("cluster");
     var server = cluster.path("server").asText("").replaceFirst("/$", "");
-    if (!server.startsWith("https://")) {
-      throw new IOException(file + ": the cluster's server must be an https:// URL, not \"" + server + "\"");
+    if (!server.startsWith("https://") || server.chars().anyMatch(each -> Typography.isBlank((char) each))) {
+      throw config.error("server", "the cluster's server must be an https:// URL, not \"" + server + "\"");
     }
-    return new Kubeconfig(server, tls(file, cluster, user), token(file, user));
+    return new Kubeconfig(server, tls(config, cluster, user), token(config, user));
   }
 
-  private static JsonNode tree(Path file) throws IOException {
-    try {
-      return new YAMLMapper().readTree(Files.readString(file));
-    } catch (JsonProcessingException garbled) {
-      throw new IOException(file + " is no kubeconfig: " + garbled.getOriginalMessage(), garbled);
-    }
-  }
-
-  private static JsonNode named(JsonNode config, String list, String name, Path file) throws IOException {
-    for (var each : config.path(list)) {
-      if (each.path("name").asText("").equals(name)) {
-        return each;
+  private static Optional<String> token(Contents config, JsonNode user) throws IOException {
+    var path = user.path("tokenFile").asText("");
+    if (path.isEmpty()) {
+      var token = user.hasNonNull("token") ? Typography.strip(user.get("token").asText()) : "";
+      if (!isHeaderValue(token)) {
+        throw config.error("token", INVALID_TOKEN);
       }
+      return Optional.of(token).filter(given -> !given.isEmpty());
     }
-    throw new IOException(file + ": nothing of the name \"" + name + "\" in " + list);
+    var file = TextFile.read(config.path().resolveSibling(path));
+    var token = Typography.strip(file.text());
+    if (token.isEmpty() || !isHeaderValue(token)) {
+      throw file.error(file.firstLine(), token.isEmpty() ? "the file is empty" : INVALID_TOKEN);
+    }
+    return Optional.of(token);
   }
 
-  private static Optional<String> token(Path file, JsonNode user) throws IOException {
-    if (user.hasNonNull("tokenFile")) {
-      return Optional.of(Files.readString(beside(file, user.path("tokenFile").asText())).strip());
-    }
-    return Optional.ofNullable(user.path("token").textValue());
+  private static boolean isHeaderValue(String token) {
+    return token.chars().allMatch(each -> each >= ' ' && each <= '~');
   }
 
-  private static SSLContext tls(Path file, JsonNode cluster, JsonNode user) throws IOException {
-    var authorities = Certificates.parse(material(file, cluster, "certificate-authority"), file.toString());
-    var chain = Certificates.parse(material(file, user, "client-certificate"), file.toString());
+  private static SSLContext tls(Contents config, JsonNode cluster, JsonNode user) throws IOException {
+    var authorities = config.certificates(cluster, "certificate-authority");
+    var chain = config.certificates(user, "client-certificate");
     try {
       var context = SSLContext.getInstance("TLS");
       var trust = authorities.isEmpty() ? KeyStores.trustingDefaults() : KeyStores.trusting(authorities);
-      var keys = chain.isEmpty() ? new KeyManager[0]
-          : KeyStores.presenting(Keys.parsePrivate(material(file, user, "client-key"), file.toString()), chain);
+      var keys = chain.isEmpty() ? new KeyManager[0] : KeyStores.presenting(Keys.parsePrivate(
+          config.pem(user, "client-key").orElseThrow(() -> config.error("client-certificate(-data)?",
+              "a user with a client certificate needs client-key or client-key-data"))), chain);
       context.init(keys, new TrustManager[] {trust}, null);
       return context;
     } catch (GeneralSecurityException broken) {
-      throw new IOException(file + ": " + broken.getMessage(), broken);
+      throw new IOException(config.path() + ": " + broken.getMessage(), broken);
     }
   }
 
-  /** PEM text from the file itself or from a file that it refers to; empty if there is none. */
-  private static String material(Path file, JsonNode part, String name) throws IOException {
-    var data = part.path(name + "-data").asText("");
-    if (!data.isEmpty()) {
-      return new String(Base64.getDecoder().decode(data), StandardCharsets.US_ASCII);
+  private record Contents(Path path, TextFile source, JsonNode root) {
+    static Contents of(Path path) throws IOException {
+      var file = SettingsFile.read(path);
+      return new Contents(path, file.source(), file.object());
     }
-    var other = part.path(name).asText("");
-    return other.isEmpty() ? "" : Files.readString(beside(file, other));
-  }
 
-  private static Path beside(Path file, String other) {
-    return file.resolveSibling(other);
+    /** The cluster or the user of the current context. */
+    JsonNode current(String part) throws IOException {
+      return named(part, named("context", root, "current-context"), part);
+    }
+
+    /** The entry of a list whose name is the value of {@code key}. */
+    private JsonNode named(String part, JsonNode referrer, String key) throws IOException {
+      var name = referrer.path(key).asText("");
+      for (var each : root.path(part + "s")) {
+        if (each.path("name").asText("").equals(name)) {
+          return each.path(part);
+        }
+      }
+      throw name.isEmpty()
+          ? error(key, "\"" + key + "\" is not set")
+          : error(key, "nothing of the name \"" + name + "\" in " + part + "s");
+    }
+
+    /** None if the setting is absent. */
+    List<X509Certificate> certificates(JsonNode part, String name) throws IOException {
+      var pem = pem(part, name);
+      return pem.isEmpty() ? List.of() : Certificates.parse(pem.get());
+    }
+
+    /** From the kubeconfig itself or from a file that it refers to. */
+    Optional<PemText> pem(JsonNode part, String name) throws IOException {
+      var key = name + "-data";
+      var data = part.path(key).asText("");
+      if (data.isEmpty()) {
+        var other = part.path(name).asText("");
+        return other.isEmpty() ? Optional.empty() : Optional.of(PemText.read(path.resolveSibling(other)));
+      }
+      try {
+        var bytes = Base64.getDecoder().decode(data.replaceAll("\\s", ""));
+        return Optional.of(PemText.decode(source.place(line(key)) + ", " + key, bytes));
+      } catch (IllegalArgumentException _) {
+        throw error(key, key + " is not valid base64");
+      }
+    }
+
+    IOException error(String key, String cause) {
+      return source.error(line(key), cause);
+    }
+
+    /** The line that gives the key a value; 0 if there are several, since the entry that is meant is not known. */
+    private int line(String key) {
+      var setting = Pattern.compile("(^|[\\s\"{,])" + key + "\"?:\\s*[^\\s{#]").asPredicate();
+      var lines = source.lines();
+      var found = IntStream.range(0, lines.size()).filter(i -> setting.test(lines.get(i))).toArray();
+      return found.length == 1 ? found[0] + 1 : 0;
+    }
   }
 }

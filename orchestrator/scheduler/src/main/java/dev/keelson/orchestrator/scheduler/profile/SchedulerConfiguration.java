@@ -5,8 +5,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.scheduler.plugin.Profile;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /**
  * A {@code KubeSchedulerConfiguration} of kubescheduler.config.k8s.io/v1.
@@ -20,6 +23,9 @@ public record SchedulerConfiguration(SequencedMap<String, Profile> profiles, Dur
 
   private static final String GROUP = "kubescheduler.config.k8s.io/";
   private static final String KIND = "KubeSchedulerConfiguration";
+  private static final Set<String> FIELDS = Set.of("apiVersion", "kind", "parallelism", "leaderElection",
+      "clientConnection", "enableProfiling", "enableContentionProfiling", "percentageOfNodesToScore",
+      "podInitialBackoffSeconds", "podMaxBackoffSeconds", "profiles", "extenders", "delayCacheUntilActive");
   private static final int BACKOFF_MIN_SECONDS = 1;
   private static final int BACKOFF_MAX_SECONDS = 10;
 
@@ -30,6 +36,11 @@ public record SchedulerConfiguration(SequencedMap<String, Profile> profiles, Dur
   /** What holds without a file. */
   public static SchedulerConfiguration usual() {
     return read(USUAL);
+  }
+
+  /** The fields at the top of a file that this kind does not have. */
+  public static List<String> unknownFields(JsonNode file) {
+    return file.propertyStream().map(Map.Entry::getKey).filter(name -> !FIELDS.contains(name)).toList();
   }
 
   /** Throws {@link BadConfiguration}. */

@@ -1,0 +1,109 @@
+package dev.keelson.orchestrator.codec;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonStreamContext;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.keelson.gotext.TextFile;
+import dev.keelson.gotext.Typography;
+import dev.keelson.orchestrator.status.Refusal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/** A YAML or JSON file with one object, such as a kubeconfig or a manifest. Its errors name the file and the line. */
+public record SettingsFile(TextFile source) {
+  private static final Pattern YAML_LINE = Pattern.compile("yaml: line (\\d+): ");
+
+  public static SettingsFile read(Path file) throws IOException {
+    return new SettingsFile(TextFile.read(file));
+  }
+
+  /** The file's object. Of several YAML documents, the first. */
+  public ObjectNode object() throws IOException {
+    if (source.firstLine() == 0) {
+      throw source.error(0, "the file is empty");
+    }
+    try {
+      if (Codec.parse(yaml().getBytes(UTF_8), Format.YAML).root() instanceof ObjectNode object) {
+        refuseLookAlikes(object, false);
+        return object;
+      }
+    } catch (Refusal invalid) {
+      throw error(invalid.text());
+    }
+    throw source.error(source.firstLine(), "expected lines of the form \"key: value\"");
+  }
+
+  /** As {@link #object}, for a format whose values are names and numbers, and never free text. */
+  public ObjectNode plainObject() throws IOException {
+    var object = object();
+    refuseLookAlikes(object, true);
+    return object;
+  }
+
+  /** A key with a no-break space is valid YAML, but is another key, and would be ignored. */
+  private void refuseLookAlikes(JsonNode node, boolean inValues) throws IOException {
+    if (node.propertyStream().anyMatch(member -> hasLookAlike(member.getKey()))) {
+      throw source.error(0, "unknown key");
+    }
+    if (inValues && hasLookAlike(node.asText(""))) {
+      throw source.error(0, "invalid value");
+    }
+    for (var child : node) {
+      refuseLookAlikes(child, inValues);
+    }
+  }
+
+  private static boolean hasLookAlike(String text) {
+    return text.chars().anyMatch(each -> Typography.problem((char) each).isPresent());
+  }
+
+  /** JSON is YAML, except that it may be indented with tabs. */
+  private String yaml() {
+    return source.text().stripLeading().startsWith("{") ? source.text().replace('\t', ' ') : source.text();
+  }
+
+  /** An error at the line that {@code cause} names, or else at the line of the field whose path it contains. */
+  public IOException error(String cause) {
+    var named = YAML_LINE.matcher(cause);
+    return named.find()
+        ? source.error(Integer.parseInt(named.group(1)), cause.substring(named.end()))
+        : source.error(lineOfField(cause), cause);
+  }
+
+  /** The longest path wins. Go's messages omit the indexes of lists. In an invalid file, the line where it breaks. */
+  private int lineOfField(String cause) {
+    int line = 0;
+    int longest = 0;
+    try (var parser = new YAMLMapper().createParser(yaml())) {
+      for (var token = parser.nextToken(); token != null; token = parser.nextToken()) {
+        var path = token == JsonToken.FIELD_NAME ? path(parser.getParsingContext()) : "";
+        var plain = path.replaceAll("\\[\\d+]", "");
+        int length = cause.contains(path) ? path.length() : cause.contains(plain) ? plain.length() : 0;
+        if (length > longest) {
+          longest = length;
+          line = parser.currentTokenLocation().getLineNr();
+        }
+      }
+    } catch (IOException invalid) {
+      return invalid instanceof JsonProcessingException at && at.getLocation() != null
+          ? at.getLocation().getLineNr() : line;
+    }
+    return line;
+  }
+
+  private static String path(JsonStreamContext context) {
+    if (context.inRoot()) {
+      return "";
+    }
+    var parent = path(context.getParent());
+    return context.inArray()
+        ? parent + "[" + context.getCurrentIndex() + "]"
+        : parent + (parent.isEmpty() ? "" : ".") + context.getCurrentName();
+  }
+}
