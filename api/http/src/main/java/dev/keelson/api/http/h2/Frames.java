@@ -45,6 +45,9 @@ final class Frames extends Http2FrameAdapter {
       known.received(Unpooled.EMPTY_BUFFER, last); // trailers: neither gRPC nor HTTP handlers have a use for them
       return;
     }
+    if (stream.isTrailersReceived()) {
+      return; // of a request that has been refused; they must not start another one
+    }
     var reader = router.open(new Stream(session, stream), headers, last);
     if (reader != null) {
       stream.setProperty(readerKey, reader);
