@@ -43,7 +43,12 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
 
   /** The canonical text of a text: what Kubernetes would send for it. Throws {@link InvalidValue}. */
   public static String canonical(String text) {
-    return QuantityText.isCanonical(text) ? text : parse(text).text();
+    if (QuantityText.isCanonical(text)) {
+      return text;
+    }
+    var canonical = parse(text).text();
+    var _ = QuantityText.parse(canonical); // it can exceed the limits, and then nobody could read the stored object
+    return canonical;
   }
 
   /** The canonical text: the largest suffix without a fraction. */

@@ -82,7 +82,7 @@ record QuantityText(BigDecimal number, int exponent, Quantity.Form form) {
     }
     try {
       var exponent = Integer.parseInt(suffix.substring(1));
-      if (Math.abs(exponent) <= EXPONENT_MAX) {
+      if (Math.abs((long) exponent) <= EXPONENT_MAX) {
         return exponent;
       }
     } catch (NumberFormatException notANumber) {
