@@ -9,13 +9,27 @@ import java.util.List;
 
 /** The errors for requests at a revision that is not available, with kube-apiserver's messages. */
 final class CacheRefusals {
+  private static final Cause TOO_LARGE = new Cause("ResourceVersionTooLarge", "Too large resource version", "");
+
   private CacheRefusals() {}
 
   static Refusal tooLarge(long asked, long current) {
-    var cause = new Cause("ResourceVersionTooLarge", "Too large resource version", "");
     return new Refusal(Reason.TIMEOUT,
         "Timeout: Too large resource version: %d, current: %d".formatted(asked, current),
-        Details.causes(List.of(cause)).retryAfter(1));
+        Details.causes(List.of(TOO_LARGE)).retryAfter(1));
+  }
+
+  /**
+   * A watch from a revision that the store does not have, as after a restore. kube-apiserver waits silently for that
+   * revision; 410 is the answer after which every client lists again.
+   */
+  static Refusal watchTooNew(long asked, long current) {
+    return new Refusal(Reason.EXPIRED, "Too large resource version: %d, current: %d".formatted(asked, current),
+        Details.causes(List.of(TOO_LARGE)));
+  }
+
+  static Refusal restored() {
+    return Refusals.expired("the store was restored to an earlier state; list again");
   }
 
   /** A list as of a revision that was given up. */

@@ -45,6 +45,13 @@ final class EventRing {
     bounds.set(new Bounds(now.slots(), now.first(), now.end(), Math.max(now.floor(), revision)));
   }
 
+  /** The feed only. Drops all events and begins at {@code revision}, which may be lower than theirs. */
+  void restart(long revision) {
+    long end = end();
+    bytes = 0;
+    bounds.set(new Bounds(new AtomicReferenceArray<>(Limits.RING_EVENTS_MIN), end, end, revision));
+  }
+
   /** The feed only. Events come in order of their revisions, but for those before the last {@link #begin}. */
   void add(CacheEvent event) {
     Bounds now = bounds.get();

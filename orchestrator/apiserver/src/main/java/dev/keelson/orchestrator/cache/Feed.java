@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * <p>A broken watch is continued after the last revision received. If the store has compacted that revision, the
  * resource is listed again and the differences become events. So watchers get no event twice, and for objects that
  * changed several times meanwhile they get the last state.
+ *
+ * <p>A store that was restored from a backup uses the same revisions again for other changes. Then all history is
+ * dropped, and the watchers are told to list again.
  */
 final class Feed implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
@@ -38,6 +42,8 @@ final class Feed implements AutoCloseable {
   private final boolean lasting;
   private final Present present = new Present();
   private final EventRing ring = new EventRing(this::forgotten);
+  private final Moments moments = new Moments();
+  private final AtomicInteger restores = new AtomicInteger();
   private final Set<WatcherPosition> watchers = ConcurrentHashMap.newKeySet();
   private final AtomicReference<@Nullable StoreWatch> watch = new AtomicReference<>();
   private final AtomicBoolean started = new AtomicBoolean();
@@ -49,6 +55,7 @@ final class Feed implements AutoCloseable {
   // From here on: owned by the thread.
   private final List<CacheEvent> pending = new ArrayList<>();
   private Instant quietUntil = Instant.MIN;
+  private boolean contradicted;
 
   /** @param lasting whether objects look as they did before this feed, so that watches of then may go on */
   Feed(ObjectStore store, String prefix, StorePages pages, InstantSource time, CacheTimings cacheTimings,
@@ -76,6 +83,15 @@ final class Feed implements AutoCloseable {
   /** The events for watchers, which they read at their own pace. */
   EventRing ring() {
     return ring;
+  }
+
+  Moments moments() {
+    return moments;
+  }
+
+  /** Changes when the store is found to have been restored. */
+  int restores() {
+    return restores.get();
   }
 
   /** All events up to this revision are in the ring, as long as it remembers them. */
@@ -122,7 +138,7 @@ final class Feed implements AutoCloseable {
       while (true) {
         long before = revision();
         try {
-          listed = listed || list();
+          listed = (listed && isConfirmed()) || list();
           listed = follow();
         } catch (Refusal transientFailure) {
           LOG.info("the store does not answer for {}: {}", prefix, transientFailure.text());
@@ -148,6 +164,12 @@ final class Feed implements AutoCloseable {
     return present.now().map(Moment::revision).orElse(0L);
   }
 
+  /** After a broken watch: whether the store still has the history that led to the cached state. */
+  private boolean isConfirmed() {
+    contradicted = store.isExternal() && pages.contradicts(present.now().orElseThrow(), prefix);
+    return !contradicted;
+  }
+
   /** Returns false when the store had given up the revision before the last page. */
   private boolean list() throws InterruptedException {
     Optional<Moment> listed = pages.everything(prefix);
@@ -156,6 +178,12 @@ final class Feed implements AutoCloseable {
     }
     Moment next = listed.get();
     List<CacheEvent> missed = present.now().map(before -> Difference.of(before, next)).orElse(List.of());
+    long known = revision();
+    // A restore with --bump-revision --mark-compacted shows only in objects that have gone back to older versions.
+    if (contradicted || next.revision() < known || missed.stream().anyMatch(event -> event.revision() <= known)) {
+      restart(next);
+      return true;
+    }
     ring.begin(lasting && present.now().isEmpty()
         ? QuietTime.before(next, store, prefix, cacheTimings)
         : next.revision());
@@ -164,6 +192,18 @@ final class Feed implements AutoCloseable {
     notifyWatchers();
     Thread.ofVirtual().name("cool " + prefix).start(() -> next.entries().forEach(Entry::cool));
     return true;
+  }
+
+  private void restart(Moment next) {
+    LOG.warn("The store was restored to an earlier state; watchers of {} must list again", prefix);
+    contradicted = false;
+    pending.clear();
+    ring.restart(next.revision());
+    present.set(next);
+    moments.clear();
+    deliveredRevision.set(next.revision());
+    int now = restores.incrementAndGet(); // last, so that it also ends the watches that began meanwhile
+    watchers.stream().filter(watcher -> watcher.isOutdated(now)).forEach(WatcherPosition::close);
   }
 
   /** Whoever wants to know of it now lists the object. */

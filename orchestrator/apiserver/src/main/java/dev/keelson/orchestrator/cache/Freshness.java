@@ -46,8 +46,10 @@ final class Freshness {
 
   /** With everything that was acknowledged before the call. */
   Moment latest() {
+    long cached = feed.present().now().map(Moment::revision).orElse(0L);
     long head = store.currentRevision();
-    return reach(head).orElseGet(this::fromStore);
+    // A cache is ahead only of a store that was restored, until the feed has noticed that.
+    return cached > head ? fromStore() : reach(head).orElseGet(this::fromStore);
   }
 
   /** Not older than {@code revision}. */

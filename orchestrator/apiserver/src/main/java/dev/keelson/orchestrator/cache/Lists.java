@@ -22,13 +22,14 @@ final class Lists {
   private final StorePages pages;
   private final Feed feed;
   private final Freshness freshness;
-  private final Moments moments = new Moments();
+  private final Moments moments;
 
   Lists(ObjectStore store, StorePages pages, Feed feed, Freshness freshness) {
     this.store = store;
     this.pages = pages;
     this.feed = feed;
     this.freshness = freshness;
+    this.moments = feed.moments();
   }
 
   Listing list(ListQuery query, Selection selection) {

@@ -21,6 +21,10 @@ final class Moments {
     }
   }
 
+  void clear() {
+    kept.clear();
+  }
+
   Optional<Moment> find(long revision) {
     SoftReference<Moment> found = kept.get(revision);
     return found == null ? Optional.empty() : Optional.ofNullable(found.get());

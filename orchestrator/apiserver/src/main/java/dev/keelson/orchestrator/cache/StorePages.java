@@ -43,6 +43,31 @@ final class StorePages {
     }
   }
 
+  /** Whether the store lacks the moment's revision or has other objects at it; false if that was compacted. */
+  boolean contradicts(Moment moment, String prefix) {
+    var known = moment.entries().iterator();
+    var query = new PageQuery(prefix, prefix, Limits.PAGE_ROWS, moment.revision());
+    while (true) {
+      PageAnswer answer = store.page(query);
+      if (!(answer instanceof PageAnswer.Page page)) {
+        return answer instanceof PageAnswer.Future;
+      }
+      for (Entry stored : decoded(page.objects())) {
+        if (!known.hasNext() || !isSame(known.next(), stored)) {
+          return true;
+        }
+      }
+      if (!page.more()) {
+        return known.hasNext();
+      }
+      query = query.after(page).limit(rows(page));
+    }
+  }
+
+  private static boolean isSame(Entry one, Entry other) {
+    return one.key().equals(other.key()) && one.revision() == other.revision() && one.length() == other.length();
+  }
+
   /** As many as the last page's objects let expect to be of a good size: each page makes an etcd count the rest. */
   private static int rows(PageAnswer.Page last) {
     long bytes = last.objects().stream().mapToLong(object -> object.value().length).sum();

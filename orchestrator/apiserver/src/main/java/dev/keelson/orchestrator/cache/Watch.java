@@ -43,9 +43,13 @@ public final class Watch implements AutoCloseable {
     feed.add(position);
   }
 
-  /** Waits for what comes next. An empty list is the end: time is over, it was closed, or it was too slow. */
+  /**
+   * Waits for what comes next. An empty list is the end: time is over, it was closed, or it was too slow.
+   *
+   * @throws dev.keelson.orchestrator.status.Refusal 410 if the store was restored meanwhile
+   */
   public List<WatchItem> next() throws InterruptedException {
-    while (!position.isClosed() && time.instant().isBefore(end)) {
+    while (!position.isOutdated(feed.restores()) && !position.isClosed() && time.instant().isBefore(end)) {
       List<WatchItem> batch = state();
       if (batch.isEmpty()) {
         // before the ring is read: all events up to it are there
@@ -61,6 +65,9 @@ public final class Watch implements AutoCloseable {
       position.sleep(timeout());
     }
     close();
+    if (position.isOutdated(feed.restores())) {
+      throw CacheRefusals.restored();
+    }
     return List.of();
   }
 

@@ -70,9 +70,11 @@ public final class WatchCache implements AutoCloseable {
 
   /** Starts a watch. It includes all changes since the call, even if the first one is read much later. */
   public Watch watch(WatchQuery query, Selection selection) {
+    int restores = feed.restores();
     return switch (query.start()) {
-      case WatchQuery.Start.After(var revision) -> after(revision, query, selection);
-      case WatchQuery.Start.State(var at, var announced) -> state(freshness.moment(at), announced, query, selection);
+      case WatchQuery.Start.After(var revision) -> after(revision, query, selection, restores);
+      case WatchQuery.Start.State(var at, var announced) ->
+          state(freshness.moment(at), announced, query, selection, restores);
     };
   }
 
@@ -94,19 +96,23 @@ public final class WatchCache implements AutoCloseable {
     });
   }
 
-  private Watch after(long revision, WatchQuery query, Selection selection) {
-    freshness.any();
-    return checked(revision, new Watch(
-        feed, new WatcherPosition(feed.ring(), selection, revision), time, query, Collections.emptyIterator(),
-        Optional.empty()));
+  private Watch after(long revision, WatchQuery query, Selection selection, int restores) {
+    if (freshness.any().revision() < revision) {
+      long head = store.currentRevision();
+      if (head < revision) {
+        throw CacheRefusals.watchTooNew(revision, head);
+      }
+    }
+    var position = new WatcherPosition(feed.ring(), selection, revision, restores);
+    return checked(revision, new Watch(feed, position, time, query, Collections.emptyIterator(), Optional.empty()));
   }
 
-  private Watch state(Moment moment, boolean announced, WatchQuery query, Selection selection) {
+  private Watch state(Moment moment, boolean announced, WatchQuery query, Selection selection, int restores) {
     Optional<WatchItem.Bookmark> end = announced
         ? Optional.of(new WatchItem.Bookmark(moment.revision(), true))
         : Optional.empty();
-    return checked(moment.revision(), new Watch(feed, new WatcherPosition(feed.ring(), selection, moment.revision()),
-        time, query,
+    var position = new WatcherPosition(feed.ring(), selection, moment.revision(), restores);
+    return checked(moment.revision(), new Watch(feed, position, time, query,
         moment.entries().from(selection.prefix(), selection.prefix()).iterator(), end));
   }
 

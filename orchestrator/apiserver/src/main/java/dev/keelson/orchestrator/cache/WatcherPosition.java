@@ -18,18 +18,29 @@ final class WatcherPosition {
   private final EventRing ring;
   private final Selection selection;
   private final long after;
+  private final int restores;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition woken = lock.newCondition();
   private long next;
   private boolean asleep;
   private boolean closed;
 
-  /** Wants what {@code selection} takes, after the revision {@code after}. */
-  WatcherPosition(EventRing ring, Selection selection, long after) {
+  /**
+   * Wants what {@code selection} takes, after the revision {@code after}.
+   *
+   * @param restores {@link Feed#restores} before anything was read for this watcher
+   */
+  WatcherPosition(EventRing ring, Selection selection, long after, int restores) {
+    this.restores = restores;
     this.ring = ring;
     this.selection = selection;
     this.after = after;
     this.next = ring.numberAfter(after);
+  }
+
+  /** Whether the store was restored since this watcher began. */
+  boolean isOutdated(int restoresNow) {
+    return restores != restoresNow;
   }
 
   Selection selection() {

@@ -109,7 +109,8 @@ final class ListOptions {
 
   private static long revision(String text) {
     try {
-      return Long.parseUnsignedLong(text);
+      long revision = Long.parseUnsignedLong(text);
+      return revision < 0 ? Long.MAX_VALUE : revision; // beyond 2^63: no store will ever have it
     } catch (NumberFormatException _) {
       throw Refusals.invalid("meta.k8s.io", "ListOptions", "", List.of(FieldError.invalid(
           "resourceVersion", text, "strconv.ParseUint: parsing \"" + text + "\": invalid syntax")));

@@ -51,7 +51,7 @@ final class WatchEndpoint implements Endpoint {
     var query = ListOptions.watch(call.query(), random);
     try (var watch = served.cache().watch(query, Selections.of(call, served))) {
       var events = open(call, form, watch::close);
-      pump(watch, events, item -> switch (item) {
+      pump(watch, events, form, item -> switch (item) {
         case Change change when acceptance.form() == Form.WHOLE && !served.isConverted() -> form.whole(change);
         case Change change -> form.event(
             change.type().name(), presenter.form(call, served, acceptance.form(), change.object().tree()));
@@ -70,14 +70,19 @@ final class WatchEndpoint implements Endpoint {
     return EventStream.open(call, form, form instanceof EventForm.Lines ? lines : frames, disconnected);
   }
 
-  private static void pump(Watch watch, EventStream events, Function<WatchItem, byte[]> form)
+  private static void pump(Watch watch, EventStream events, EventForm form, Function<WatchItem, byte[]> encoder)
       throws InterruptedException {
     try {
       for (var items = watch.next(); !items.isEmpty(); items = watch.next()) {
         var messages = new ArrayList<byte[]>(items.size());
-        items.forEach(item -> messages.add(form.apply(item)));
+        items.forEach(item -> messages.add(encoder.apply(item)));
         events.write(messages);
       }
+    } catch (Refusal refusal) {
+      if (refusal.reason() != Reason.EXPIRED) {
+        throw refusal;
+      }
+      events.write(List.of(form.event("ERROR", StatusJson.of(refusal))));
     } finally {
       events.end(); // also when an object cannot be converted: otherwise the client would wait forever
     }
@@ -94,7 +99,7 @@ final class WatchEndpoint implements Endpoint {
     return form == Form.METADATA ? Partial.of(object) : object;
   }
 
-  /** A watch from a compacted revision gets the error as an event. */
+  /** A watch from a compacted or a future revision gets the error as an event. */
   private void tooLate(ApiCall call, EventForm form, Refusal refusal) throws InterruptedException {
     var events = open(call, form, () -> { });
     events.write(List.of(form.event("ERROR", StatusJson.of(refusal))));

@@ -50,6 +50,11 @@ public interface ObjectStore extends AutoCloseable {
    */
   boolean confirmsProgress();
 
+  /** Whether the store runs in other processes, so that it can be restored from a backup while this server runs. */
+  default boolean isExternal() {
+    return true;
+  }
+
   /** Gives up history below {@code revision}; without effect when that has happened. */
   void compact(long revision);
 

@@ -236,11 +236,13 @@ class WatchCacheTest {
 
   @ParameterizedTest
   @EnumSource
-  void a_watch_from_the_future_begins_when_that_has_come(StoreUnderTest.Kind kind) throws Exception {
+  void a_watch_from_the_future_is_refused_until_that_has_come(StoreUnderTest.Kind kind) throws Exception {
     WatchCache cache = cache(kind, "/k/");
     long first = put(kind, "/k/1");
-    Watch watch = watch(cache, after(first + 1), Selection.all("/k/"));
+    assertEquals(410,
+        assertThrows(Refusal.class, () -> watch(cache, after(first + 1), Selection.all("/k/"))).code());
     put(kind, "/k/2");
+    Watch watch = watch(cache, after(first + 1), Selection.all("/k/"));
     put(kind, "/k/3");
     assertEquals("ADDED /k/3", reported(take(watch, 1).getFirst()));
   }

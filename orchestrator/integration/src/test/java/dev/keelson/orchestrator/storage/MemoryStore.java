@@ -71,6 +71,14 @@ public final class MemoryStore implements ObjectStore {
     return guarded(() -> current(at));
   }
 
+  /** Goes back to a revision, as by a restore from a backup. */
+  public void restore(long to) {
+    guarded(() -> {
+      revision = to;
+      return history.removeIf(step -> step.revision() > to);
+    });
+  }
+
   /** Ends every watch. */
   public void breakWatches() {
     cursors.forEach(Cursor::close);

@@ -95,6 +95,11 @@ public final class LocalStore implements ObjectStore {
   }
 
   @Override
+  public boolean isExternal() {
+    return false;
+  }
+
+  @Override
   public boolean confirmsProgress() {
     return true;
   }

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.storage.Limits;
 import dev.keelson.orchestrator.storage.StoreRefusals;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.ConnectivityState;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -33,6 +35,7 @@ final class EtcdChannel implements AutoCloseable {
 
   /** How often a read is tried; the deadline of all attempts together is that of one call. */
   private static final int ATTEMPTS_MAX = 40;
+  private static final Duration RECONNECT = Duration.ofSeconds(1);
 
   static {
     NameResolverRegistry.getDefaultRegistry().register(new EndpointResolver.Provider());
@@ -40,6 +43,7 @@ final class EtcdChannel implements AutoCloseable {
 
   private final ManagedChannel channel;
   private final ExecutorService callbacks;
+  private final AtomicLong lastReconnect = new AtomicLong(System.nanoTime());
 
   private EtcdChannel(ManagedChannel channel, ExecutorService callbacks) {
     this.channel = channel;
@@ -65,6 +69,7 @@ final class EtcdChannel implements AutoCloseable {
 
   /** A call that does no harm when it is made twice. */
   <Q, A> A repeatable(MethodDescriptor<Q, A> method, Q request) {
+    reconnectSoon();
     CallOptions options = limited();
     for (int attempt = 1; ; attempt++) {
       try {
@@ -75,6 +80,18 @@ final class EtcdChannel implements AutoCloseable {
         }
         LockSupport.parkNanos(PAUSE.toNanos());
       }
+    }
+  }
+
+  /** Left alone, gRPC waits up to two minutes between attempts to connect, also when the store is back. */
+  private void reconnectSoon() {
+    if (channel.getState(false) != ConnectivityState.TRANSIENT_FAILURE) {
+      return;
+    }
+    long now = System.nanoTime();
+    long last = lastReconnect.get();
+    if (now - last >= RECONNECT.toNanos() && lastReconnect.compareAndSet(last, now)) {
+      channel.resetConnectBackoff();
     }
   }
 

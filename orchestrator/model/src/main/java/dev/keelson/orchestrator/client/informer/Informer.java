@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.value.Trees;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +36,8 @@ public final class Informer implements AutoCloseable {
   private static final Duration PAUSE_MIN = Duration.ofMillis(800);
 
   private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
+  /** While the API is down: such attempts cost it nothing, and work must resume within seconds when it is back. */
+  private static final Duration OUTAGE_PAUSE_MAX = Duration.ofSeconds(2);
 
   private final ApiClient client;
   private final ResourceType type;
@@ -50,6 +53,7 @@ public final class Informer implements AutoCloseable {
   private volatile boolean closed;
   private String version = "";
   private Duration pause = PAUSE_MIN;
+  private String lastRefusal = "";
 
   private Informer(ApiClient client, ResourceType type, Selection selection, RandomGenerator random,
       Consumer<ObjectNode> trimming) {
@@ -117,7 +121,9 @@ public final class Informer implements AutoCloseable {
         relist(refused);
       } catch (Unreachable broken) {
         LOG.debug("{}: {}", type, broken.getMessage());
-        pause();
+        // The store may be restored meanwhile and pass this version again, so that no server could tell.
+        version = "";
+        pause(OUTAGE_PAUSE_MAX);
       } catch (RuntimeException broken) {
         if (!closed) {
           LOG.error("cannot follow {}; it is listed anew", type, broken);
@@ -141,8 +147,11 @@ public final class Informer implements AutoCloseable {
     }
     boolean fellBehind = refused.reason() == Reason.EXPIRED || refused.reason() == Reason.GONE;
     if (!fellBehind) {
-      LOG.warn("cannot follow {}: {}", type, refused.text());
-      pause();
+      if (!refused.text().equals(lastRefusal)) {
+        LOG.warn("cannot follow {}: {}", type, refused.text());
+      }
+      lastRefusal = refused.text();
+      pause(refused.code() >= 500 ? OUTAGE_PAUSE_MAX : PAUSE_MAX);
     }
   }
 
@@ -152,12 +161,14 @@ public final class Informer implements AutoCloseable {
     for (var object : page.items()) {
       gone.remove(ObjectKey.of(object));
       var known = objects.get(ObjectKey.of(object));
-      if (known.isEmpty() || !Metadata.resourceVersion(known.get()).equals(Metadata.resourceVersion(object))) {
+      // Not by version: after a restore of the store, the same one may stand for other content.
+      if (known.isEmpty() || !Trees.same(known.get(), object)) {
         put(object);
       }
     }
     gone.forEach(this::remove);
     version = page.resourceVersion();
+    lastRefusal = "";
     pause = PAUSE_MIN;
     synced.complete(null);
   }
@@ -235,12 +246,17 @@ public final class Informer implements AutoCloseable {
   }
 
   private void pause() {
+    pause(PAUSE_MAX);
+  }
+
+  private void pause(Duration max) {
     if (closed) {
       return;
     }
     try {
-      Thread.sleep(pause.plusMillis(random.nextLong(pause.toMillis())));
-      pause = pause.multipliedBy(2).compareTo(PAUSE_MAX) < 0 ? pause.multipliedBy(2) : PAUSE_MAX;
+      var now = pause.compareTo(max) < 0 ? pause : max;
+      Thread.sleep(now.plusMillis(random.nextLong(now.toMillis())));
+      pause = now.multipliedBy(2);
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     }

@@ -12,11 +12,13 @@ import dev.keelson.orchestrator.client.ChangeStream;
 import dev.keelson.orchestrator.client.ObjectPage;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,6 +136,29 @@ final class InformerTest {
         all.add(String.valueOf(received.poll(1, TimeUnit.MINUTES)));
         assertFalse(all.contains("null") || all.contains("a -"), () -> "heard: " + all);
       }
+    }
+  }
+
+  /** The store may have been restored meanwhile, and then uses the same versions for other content. */
+  @Test
+  void after_a_lost_connection_it_lists_again_and_compares_content() throws InterruptedException {
+    var restored = page("a", "1");
+    restored.items().getFirst().put("restored", true);
+    var pages = new ConcurrentLinkedQueue<>(List.of(page("a", "1"), restored));
+    var server = (ApiClient) Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {ApiClient.class},
+        (_, method, _) -> {
+          if (method.getName().equals("list")) {
+            return pages.size() > 1 ? pages.remove() : pages.element();
+          }
+          throw new Unreachable("connection refused", new IOException());
+        });
+    var seen = new CountDownLatch(1);
+
+    var informer = Informer.start(server, ResourceTypes.PODS, Selection.ALL, new SplittableRandom(1));
+    try (informer) {
+      informer.listen((_, after) -> after.filter(pod -> pod.has("restored")).ifPresent(_ -> seen.countDown()));
+
+      assertTrue(seen.await(1, TimeUnit.MINUTES));
     }
   }
 
