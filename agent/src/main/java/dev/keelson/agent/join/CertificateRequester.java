@@ -24,6 +24,15 @@ final class CertificateRequester {
   private final ApiClient client;
   private final InstantSource clock;
 
+  /** The cluster has denied the request or failed to sign it; its other servers would do the same. */
+  static final class RefusedException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    RefusedException(String message) {
+      super(message);
+    }
+  }
+
   CertificateRequester(ApiClient client, InstantSource clock) {
     this.client = client;
     this.clock = clock;
@@ -50,7 +59,7 @@ final class CertificateRequester {
     for (var condition : status.path("conditions")) {
       var type = condition.path("type").asText();
       if (type.equals("Denied") || type.equals("Failed")) {
-        throw new IOException("the certificate request " + key.name() + " was refused: "
+        throw new RefusedException("the certificate request " + key.name() + " was refused: "
             + condition.path("message").asText(condition.path("reason").asText()));
       }
     }

@@ -66,6 +66,8 @@ public final class Membership {
         var authorities = Discovery.authorities(ticket, server);
         keep(ticket.servers(), authorities, apply(ticket, server, authorities));
         return;
+      } catch (CertificateRequester.RefusedException refused) {
+        throw refused;
       } catch (IOException failed) {
         last = failed;
       }

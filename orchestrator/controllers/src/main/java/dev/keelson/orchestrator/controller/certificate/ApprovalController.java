@@ -18,7 +18,10 @@ import dev.keelson.orchestrator.pki.SigningRequest;
 import dev.keelson.orchestrator.value.Times;
 import java.time.InstantSource;
 
-/** Approves requests of nodes for client certificates, if the requester has permission. */
+/**
+ * Approves requests of nodes for client certificates, if the requester has permission. Denies the request of a
+ * bootstrap token for the name of a node that is Ready: that certificate would give access to the Secrets of its pods.
+ */
 public final class ApprovalController implements Controller {
   private static final ResourceType ACCESS_REVIEWS =
       new ResourceType("authorization.k8s.io", "v1", "subjectaccessreviews", "SubjectAccessReview");
@@ -26,11 +29,13 @@ public final class ApprovalController implements Controller {
   private final ApiClient client;
   private final InstantSource clock;
   private final Indexer requests;
+  private final Indexer nodes;
 
   public ApprovalController(ControllerContext context) {
     this.client = context.client();
     this.clock = context.clock();
     this.requests = context.informers().of(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS);
+    this.nodes = context.informers().of(ResourceTypes.NODES);
   }
 
   @Override
@@ -68,8 +73,24 @@ public final class ApprovalController implements Controller {
     if (parsed.commonName().equals(request.user()) && isAllowed(object, "selfnodeclient")) {
       approve(key, object, "Auto approving self kubelet client certificate after SubjectAccessReview.");
     } else if (isAllowed(object, "nodeclient")) {
-      approve(key, object, "Auto approving kubelet client certificate after SubjectAccessReview.");
+      var node = parsed.commonName().replaceFirst("^system:node:", "");
+      if (request.user().startsWith("system:bootstrap:") && isReady(node)) {
+        decide(key, object, new Condition("Denied", "True", "NodeNameInUse", nameInUse(node)));
+      } else {
+        approve(key, object, "Auto approving kubelet client certificate after SubjectAccessReview.");
+      }
     }
+  }
+
+  private static String nameInUse(String node) {
+    return "a node named \"" + node + "\" already exists and is Ready. Choose another name with --node-name. To replace"
+        + " that node, stop it and wait until it is NotReady, or run: kubectl delete node " + node;
+  }
+
+  private boolean isReady(String node) {
+    return nodes.get(ObjectKey.of(node)).stream()
+        .flatMap(object -> object.path("status").path("conditions").valueStream())
+        .anyMatch(each -> each.path("type").asText().equals("Ready") && each.path("status").asText().equals("True"));
   }
 
   private boolean isAllowed(ObjectNode object, String subresource) {
@@ -90,10 +111,13 @@ public final class ApprovalController implements Controller {
   }
 
   private void approve(ObjectKey key, ObjectNode object, String message) {
-    var approved = object.deepCopy();
+    decide(key, object, new Condition("Approved", "True", "AutoApproved", message));
+  }
+
+  private void decide(ObjectKey key, ObjectNode object, Condition decision) {
+    var decided = object.deepCopy();
     var now = Times.seconds(clock.instant());
-    Conditions.put(approved.withObjectProperty("status"),
-        new Condition("Approved", "True", "AutoApproved", message), now).put("lastUpdateTime", now);
-    client.put(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS, key, "approval", approved);
+    Conditions.put(decided.withObjectProperty("status"), decision, now).put("lastUpdateTime", now);
+    client.put(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS, key, "approval", decided);
   }
 }

@@ -12,11 +12,13 @@ public final class NodeRestriction implements Mutator {
   private static final String GROUP = "system:nodes";
   private static final String LEASES = "kube-node-lease";
 
+  private final Lookup lookup;
   private final NodePods pods;
   private final NodeTokens tokens;
   private final NodeVolumes volumes;
 
   public NodeRestriction(Lookup lookup) {
+    this.lookup = lookup;
     this.pods = new NodePods(lookup);
     this.tokens = new NodeTokens(lookup);
     this.volumes = new NodeVolumes(lookup);
@@ -34,7 +36,10 @@ public final class NodeRestriction implements Mutator {
     var resource = review.subject().resource();
     switch (resource.qualified()) {
       case "pods" -> pods.check(review, node);
-      case "nodes" -> NodeObjects.check(review, node);
+      case "nodes" -> {
+        NodeObjects.check(review, node);
+        PodRanges.check(review, node, lookup);
+      }
       case "persistentvolumeclaims" -> checkClaim(review, node);
       case "persistentvolumes" -> volumes.check(review, node);
       case "storageclasses.storage.k8s.io" -> volumes.checkClass(review, node);

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.admission.plugin.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
@@ -12,8 +13,10 @@ import dev.keelson.orchestrator.user.Names;
  * the one account that its agent uses for the pod network.
  */
 final class NodeTokens {
-  /** As the agent asks for. They are bound to nothing: a node that was thrown out reads on until they end. */
+  /** The lifetime that the agent requests. */
   private static final long AGENTS_SECONDS_MAX = 86_400;
+  /** The shortest lifetime that a token can have. */
+  private static final long UNBOUND_SECONDS = 600;
 
   private final Lookup lookup;
 
@@ -26,11 +29,32 @@ final class NodeTokens {
     if (review.operation() != Operation.CREATE || !subject.subresource().equals("token")) {
       return;
     }
-    var spec = review.object().orElseThrow().path("spec");
-    if (!new Names.ServiceAccount(subject.namespace(), subject.name()).equals(Names.NODE_AGENTS)) {
+    var spec = review.object().orElseThrow().withObjectProperty("spec");
+    if (new Names.ServiceAccount(subject.namespace(), subject.name()).equals(Names.NODE_AGENTS)) {
+      restrictAgentToken(review, node, spec);
+    } else {
       check(review, node, spec.path("boundObjectRef"));
-    } else if (spec.path("expirationSeconds").asLong(0) > AGENTS_SECONDS_MAX) {
-      throw review.forbidden("node requested token of \"" + subject.name() + "\" for more than a day");
+    }
+  }
+
+  /** Binds the token to the Node, so that deleting that revokes it. Before a node registers, it gets a short one. */
+  private void restrictAgentToken(Review review, String node, ObjectNode spec) {
+    var token = "node requested token of \"" + review.subject().name() + "\"";
+    if (spec.path("expirationSeconds").asLong(0) > AGENTS_SECONDS_MAX) {
+      throw review.forbidden(token + " for more than a day");
+    }
+    if (!spec.path("audiences").isEmpty()) {
+      throw review.forbidden(token + " with audiences; it is valid for the API server only");
+    }
+    var bound = spec.path("boundObjectRef");
+    if (bound.isObject()) {
+      if (!bound.path("kind").asText().equals("Node") || !bound.path("name").asText().equals(node)) {
+        throw review.forbidden(token + " bound to another object than its own Node");
+      }
+    } else if (lookup.read("", "nodes", "", node).isPresent()) {
+      spec.putObject("boundObjectRef").put("apiVersion", "v1").put("kind", "Node").put("name", node);
+    } else {
+      spec.put("expirationSeconds", UNBOUND_SECONDS);
     }
   }
 

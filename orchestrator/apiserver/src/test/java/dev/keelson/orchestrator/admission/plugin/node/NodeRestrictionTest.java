@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.admission.plugin.node;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.admission.FakeLookup;
 import dev.keelson.orchestrator.admission.Review;
@@ -24,6 +25,7 @@ class NodeRestrictionTest {
 
   private final NodeRestriction plugin = new NodeRestriction(new FakeLookup()
       .with("", "nodes", "{'metadata':{'name':'w1','uid':'u1'}}")
+      .with("", "nodes", "{'metadata':{'name':'w2'},'spec':{'podCIDRs':['10.1.2.0/24','fd00:2::/64']}}")
       .with("", "pods", "{'metadata':{'namespace':'n','name':'mine','uid':'p1'},'spec':{'nodeName':'w1'}}")
       .with("", "persistentvolumeclaims", "{'metadata':{'namespace':'n','name':'mine',"
           + "'annotations':{'volume.kubernetes.io/selected-node':'w1'}}}")
@@ -181,6 +183,36 @@ class NodeRestrictionTest {
     assertEquals("serviceaccounts \"keelson-node\" is forbidden: node requested token of \"keelson-node\" for more"
         + " than a day", refused(tokens.create(agents.formatted("kube-system").replace("{}",
             "{'expirationSeconds':86401}"))));
+  }
+
+  @Test
+  void a_token_of_the_agents_is_for_the_api_only_and_bound_to_its_node() {
+    var tokens = node("v1", "serviceaccounts/token");
+    var agents = "{'metadata':{'namespace':'kube-system','name':'keelson-node'},'spec':{%s}}";
+    assertTrue(refused(tokens.create(agents.replace("%s", "'audiences':['vault']"))).contains("with audiences"));
+    assertTrue(refused(tokens.create(agents.replace("%s", "'boundObjectRef':{'kind':'Node','name':'w2'}")))
+        .contains("bound to another object"));
+
+    var registered = tokens.create(agents.replace("%s", ""));
+    plugin.mutate(registered);
+    assertEquals("w1", registered.object().orElseThrow().at("/spec/boundObjectRef/name").asText());
+
+    var unregistered = tokens.by(new User("system:node:w3", "", List.of("system:nodes"), Map.of()))
+        .create(agents.replace("%s", "'expirationSeconds':86400"));
+    plugin.mutate(unregistered);
+    assertEquals(600, unregistered.object().orElseThrow().at("/spec/expirationSeconds").asInt());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"10.1.2.0/24", "10.1.2.128/25", "10.0.0.0/8", "10.1.2.9/024", "fd00:2::/80"})
+  void a_node_cannot_take_the_pod_range_of_another(String range) {
+    var claiming = "{'metadata':{'name':'w1'},'spec':{'podCIDRs':['" + range + "']}}";
+    var nodes = node("v1", "nodes");
+
+    assertTrue(refused(nodes.create(claiming)).endsWith("of node \"w2\""));
+    assertTrue(refused(nodes.update("{'metadata':{'name':'w1'}}", claiming)).endsWith("of node \"w2\""));
+    assertDoesNotThrow(() -> plugin.mutate(nodes.update(claiming, claiming)));
+    assertDoesNotThrow(() -> plugin.mutate(nodes.create(claiming.replace(range, "10.1.3.0/24"))));
   }
 
   private static String token(String kind, String name, String uid) {
