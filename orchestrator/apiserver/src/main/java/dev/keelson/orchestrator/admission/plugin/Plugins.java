@@ -68,6 +68,7 @@ public final class Plugins {
         Plugin.checking("CertificateSigning", new CertificateSigning(permission)),
         Plugin.checking("CertificateSubjectRestriction", new CertificateSubjectRestriction()),
         Plugin.mutating("DefaultIngressClass", new DefaultIngressClass(lookup)),
+        Plugin.checking("DenyServiceExternalIPs", new DenyServiceExternalIps()).optional(),
         Plugin.mutating("MutatingAdmissionWebhook", extensions.mutatingWebhooks()),
         Plugin.checking("ValidatingAdmissionPolicy", extensions.policies()),
         Plugin.checking("ValidatingAdmissionWebhook", extensions.validatingWebhooks()),

@@ -345,6 +345,22 @@ class PluginsTest {
   }
 
   @Test
+  void new_external_addresses_are_denied_when_that_is_wanted() {
+    var services = Reviews.of("v1", "services");
+    var two = "{'metadata':{'namespace':'n','name':'s'},'spec':{'externalIPs':['192.0.2.1','192.0.2.2']}}";
+    var one = two.replace(",'192.0.2.2'", "");
+    var denying = plugins("DenyServiceExternalIPs");
+
+    for (var review : List.of(services.create(one), services.update(one, two))) {
+      assertEquals("services \"s\" is forbidden: Use of external IPs is denied by admission control",
+          assertThrows(Refusal.class, () -> denying.check(review)).text());
+    }
+    denying.check(services.update(two, one));
+    denying.check(services.delete(two));
+    plugins().check(services.create(two));
+  }
+
+  @Test
   void plugins_can_be_turned_off() {
     var admission = Plugins.standard(lookup, (_, _, _, _, _) -> true,
         RandomGeneratorFactory.of("L64X128MixRandom").create(7), Extensions.NONE,
