@@ -28,7 +28,7 @@ public final class EventColumns {
 
   private static String lastSeen(Row row) {
     return first(row.text("series", "lastObservedTime"), row.text("lastTimestamp"),
-        row.text("deprecatedLastTimestamp"), row.text("eventTime"));
+        row.text("deprecatedLastTimestamp"), firstSeen(row));
   }
 
   private static String firstSeen(Row row) {

@@ -27,7 +27,8 @@ record Row(JsonNode object, Instant now) {
   }
 
   String text(String... path) {
-    return at(path).asText();
+    var value = at(path);
+    return value.isNull() ? "" : value.asText();
   }
 
   /** For what is absent or empty. */

@@ -152,6 +152,15 @@ final class TablesTest {
   }
 
   @Test
+  void an_event_without_a_last_time_is_as_old_as_its_first() {
+    var table = BuiltInKind.of("", "Event").table();
+
+    assertEquals("5m", cells(table, "{firstTimestamp: '2026-11-21T11:55:00Z', lastTimestamp: null}").split(" ", 2)[0]);
+    assertEquals("2m", cells(table, "{eventTime: '2026-11-21T11:58:00.000000Z', firstTimestamp: null,"
+        + " lastTimestamp: null}").split(" ", 2)[0]);
+  }
+
+  @Test
   void custom_resources_have_the_columns_of_their_definition() {
     var table = Tables.custom(Yaml.node("""
         - {name: Size, type: integer, jsonPath: .spec.size}
