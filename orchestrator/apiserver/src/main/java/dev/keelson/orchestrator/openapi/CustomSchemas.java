@@ -14,36 +14,37 @@ final class CustomSchemas {
 
   private CustomSchemas() {}
 
-  /** @param definition its schema, which is changed */
-  static ObjectNode kind(JsonNode definition, Dialect dialect, ObjectNode metadata) {
-    var schema = definition instanceof ObjectNode own ? own : metadata.objectNode();
+  /**
+   * @param definition its schema, which is changed
+   * @param common the schemas of apiVersion, kind and metadata, as built-in kinds have them
+   */
+  static ObjectNode kind(JsonNode definition, Dialect dialect, ObjectNode common) {
+    var schema = definition instanceof ObjectNode own ? own : common.objectNode();
     if (dialect == Dialect.V2) {
       if (schema.isEmpty() || isOpen(schema)) {
         // A type with some fields would have kubectl refuse all others.
-        return metadata.objectNode().put("type", "object");
+        return common.objectNode().put("type", "object");
       }
       simplify(schema);
     }
-    completeEmbedded(schema, dialect, metadata);
-    return complete(schema.put("type", "object"), dialect, metadata);
+    completeEmbedded(schema, common);
+    return complete(schema.put("type", "object"), common);
   }
 
-  private static ObjectNode complete(ObjectNode schema, Dialect dialect, ObjectNode metadata) {
-    var properties = schema.withObjectProperty("properties");
-    identity(properties.putObject("apiVersion"), "The version of the schema that this object keeps.");
-    identity(properties.putObject("kind"), "What this object is, as clients name it.");
-    properties.set("metadata", described(metadata.deepCopy(), dialect));
+  /** The common schemas are shared, not copied: a definition may have thousands of embedded objects. */
+  private static ObjectNode complete(ObjectNode schema, ObjectNode common) {
+    schema.withObjectProperty("properties").setAll(common);
     return schema;
   }
 
   /** Embedded objects have those fields too, and kubectl refuses what a schema does not name. */
-  private static void completeEmbedded(JsonNode schema, Dialect dialect, ObjectNode metadata) {
+  private static void completeEmbedded(JsonNode schema, ObjectNode common) {
     var parts = Stream.concat(schema.path("properties").valueStream(),
         Stream.of(schema.path("items"), schema.path("additionalProperties")));
     parts.filter(JsonNode::isObject).map(ObjectNode.class::cast).forEach(part -> {
-      completeEmbedded(part, dialect, metadata);
+      completeEmbedded(part, common);
       if (part.path("x-kubernetes-embedded-resource").asBoolean() && part.has("type")) {
-        var required = complete(part, dialect, metadata).withArrayProperty("required");
+        var required = complete(part, common).withArrayProperty("required");
         Stream.of("kind", "apiVersion")
             .filter(name -> required.valueStream().noneMatch(each -> each.asText().equals(name)))
             .forEach(required::add);
@@ -51,21 +52,8 @@ final class CustomSchemas {
     });
   }
 
-  /** In OpenAPI 3.0 nothing may stand beside a reference. */
-  private static ObjectNode described(ObjectNode metadata, Dialect dialect) {
-    var described = dialect == Dialect.V3 ? metadata.objectNode() : metadata;
-    if (dialect == Dialect.V3) {
-      described.putArray("allOf").add(metadata);
-    }
-    return described.put("description", StructFields.text("metadata"));
-  }
-
   private static boolean isOpen(ObjectNode schema) {
     return schema.path("x-kubernetes-preserve-unknown-fields").asBoolean();
-  }
-
-  private static void identity(ObjectNode schema, String description) {
-    schema.put("description", description).put("type", "string");
   }
 
   private static void simplify(ObjectNode schema) {
@@ -106,15 +94,12 @@ final class CustomSchemas {
     }
   }
 
-  static ObjectNode list(ObjectNode item, ObjectNode metadata) {
+  static ObjectNode list(ObjectNode item, ObjectNode common) {
     var schema = item.objectNode().put("description", "A list of " + item.path("$ref").asText()
         .replaceFirst(".*\\.", "") + " objects.").put("type", "object");
     schema.putArray("required").add("items");
-    var properties = schema.putObject("properties");
-    identity(properties.putObject("apiVersion"), "The version of the schema that this object keeps.");
-    properties.putObject("items").put("type", "array").set("items", item);
-    identity(properties.putObject("kind"), "What this object is, as clients name it.");
-    properties.set("metadata", metadata);
+    complete(schema, common).withObjectProperty("properties").putObject("items").put("type", "array")
+        .set("items", item);
     return schema;
   }
 }

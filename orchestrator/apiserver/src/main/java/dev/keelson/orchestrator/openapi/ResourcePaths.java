@@ -57,7 +57,7 @@ final class ResourcePaths {
     var name = TypeNames.of(resource);
     var identity = groupVersionKind(resource.version(), resource.kind());
     return resource.custom()
-        .map(custom -> schemas.addCustom(name, custom.published(), identity, type("meta/v1", "ObjectMeta")))
+        .map(custom -> schemas.addCustom(name, custom.published(), identity, type("core/v1", "ConfigMap")))
         .orElseGet(() -> schemas.addKind(name, resource.shape(), identity));
   }
 
@@ -131,7 +131,7 @@ final class ResourcePaths {
   private String list(Resource resource) {
     if (resource.isCustom()) {
       return schemas.addCustomList(TypeNames.of(resource) + "List", TypeNames.of(resource),
-          groupVersionKind(resource.version(), resource.listKind()), type("meta/v1", "ListMeta"));
+          groupVersionKind(resource.version(), resource.listKind()), type("core/v1", "ConfigMapList"));
     }
     var kind = resource.kind() + "List";
     return schema.type(resource.shape().groupVersion(), kind)

@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.schema.StructShape;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.SortedMap;
@@ -65,19 +66,28 @@ final class SchemaWriter {
   }
 
   /** Adds the kind of a custom resource, whose schema its definition has. */
-  String addCustom(String name, PackedJson schema, ObjectNode groupVersionKind, StructShape metadata) {
-    var common = add(metadata);
+  String addCustom(String name, PackedJson schema, ObjectNode groupVersionKind, StructShape model) {
+    var fields = commonFields(model);
     known.add(name);
     custom.put(name, () ->
-        identified(CustomSchemas.kind(schema.read(), dialect, reference(common)), groupVersionKind));
+        identified(CustomSchemas.kind(schema.read(), dialect, fields), groupVersionKind));
     return name;
   }
 
   /** Adds lists of a kind that was added. */
-  String addCustomList(String name, String kind, ObjectNode groupVersionKind, StructShape metadata) {
+  String addCustomList(String name, String kind, ObjectNode groupVersionKind, StructShape model) {
     known.add(name);
-    schemas.put(name, identified(CustomSchemas.list(reference(kind), reference(add(metadata))), groupVersionKind));
+    schemas.put(name, identified(CustomSchemas.list(reference(kind), commonFields(model)), groupVersionKind));
     return name;
+  }
+
+  /** The schemas of apiVersion, kind and metadata, as the built-in type {@code model} has them. */
+  private ObjectNode commonFields(StructShape model) {
+    var fields = NODES.objectNode();
+    for (var name : List.of("apiVersion", "kind", "metadata")) {
+      fields.set(name, field(model, model.fields().get(model.position(name))));
+    }
+    return fields;
   }
 
   private static ObjectNode identified(ObjectNode schema, ObjectNode groupVersionKind) {
@@ -144,6 +154,9 @@ final class SchemaWriter {
 
   private String description(StructShape struct, Field field) {
     var own = descriptions.field(struct, field.name());
+    if (own.isEmpty() && field.shape() instanceof StructShape shape && shape.type().equals("ListMeta")) {
+      return "Standard list metadata. It has the resourceVersion of the list and the token for its next page.";
+    }
     return own.isEmpty() && field.shape() instanceof StructShape ? StructFields.text(field.name()) : own;
   }
 

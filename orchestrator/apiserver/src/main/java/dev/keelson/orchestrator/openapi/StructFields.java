@@ -9,7 +9,7 @@ import java.util.Map;
  */
 final class StructFields {
   private static final String TABLE = """
-      metadata               Name, labels, annotations, owners, and what else every object has.
+      metadata               Standard object's metadata. It has the name, labels and annotations.
       spec                   What is wanted.
       status                 What was seen last. Controllers write it, not people.
       template               What new ones are made from.

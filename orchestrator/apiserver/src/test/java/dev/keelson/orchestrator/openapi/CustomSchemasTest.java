@@ -14,8 +14,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What older kubectls hold objects against before they send them. */
 final class CustomSchemasTest {
+  private static final ObjectNode COMMON = Yaml.object("{apiVersion: {description: a}, kind: {description: k},"
+      + " metadata: {description: m, allOf: [{$ref: meta}]}}");
+
   private static ObjectNode kind(String schema, Dialect dialect) {
-    return CustomSchemas.kind(Yaml.node(schema), dialect, Yaml.object("{$ref: meta}"));
+    return CustomSchemas.kind(Yaml.node(schema), dialect, COMMON);
   }
 
   private static JsonNode field(String schema) {
