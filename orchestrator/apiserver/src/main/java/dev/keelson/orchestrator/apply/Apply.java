@@ -37,12 +37,12 @@ final class Apply {
 
   ObjectNode apply(boolean force) {
     var last = managers.of(self).orElse(new ManagerFields(writer.apiVersion(), "", FieldSet.EMPTY));
-    var claimed = Extraction.of(desired, shape).without(writer.reset());
+    var claimed = Extraction.of(desired, shape).without(writer.ignored());
     managers.put(self, new ManagerFields(writer.apiVersion(), last.time(), claimed));
     var merged = Merge.of(live, desired, shape);
     var object = Nulls.dropped(Pruning.of(merged, shape, last.fields(), managers.owned()), shape);
 
-    var changes = Comparison.of(live, object, shape).without(writer.reset());
+    var changes = Comparison.of(live, object, shape).without(writer.ignored());
     var conflicts = new Conflicts(managers.contested(self, changes.written()));
     if (!conflicts.isEmpty() && !force && !LastApplied.allows(conflicts, live, shape, writer)) {
       throw conflicts.refusal();

@@ -35,7 +35,7 @@ public final class ManagedFields {
     var before = old.orElse(EMPTY);
     var own = Entries.in(object);
     Entries.remove(object);
-    var changes = Comparison.of(before, object, shape).without(writer.reset());
+    var changes = Comparison.of(before, object, shape).without(writer.ignored());
     var changed = !changes.removed().isEmpty() || !changes.written().difference(UnmanagedFields.META).isEmpty();
     if (!changed && isUntouched(own, Entries.in(before), writer)) {
       Entries.keep(object, before);

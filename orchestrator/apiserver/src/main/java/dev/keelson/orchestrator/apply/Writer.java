@@ -8,8 +8,10 @@ import dev.keelson.orchestrator.apply.fieldpath.FieldSet;
  * @param name the request's fieldManager, or its User-Agent up to the first slash
  * @param apiVersion in which they see the object
  * @param subresource through which they write; may be empty
+ * @param ignored the fields that this write cannot change, so that it does not own them either (registry strategies'
+ *     GetResetFields)
  */
-public record Writer(String name, String apiVersion, String subresource) {
+public record Writer(String name, String apiVersion, String subresource, FieldSet ignored) {
   /** The manager if the client has no name (apimachinery's buildManagerInfo). */
   private static final String NAMELESS = "unknown";
 
@@ -17,15 +19,12 @@ public record Writer(String name, String apiVersion, String subresource) {
     name = name.isEmpty() ? NAMELESS : name;
   }
 
-  /**
-   * The fields that such a write cannot change, so that it does not own them either: the status of an object, and all
-   * but the status through {@code /status} (registry strategies' GetResetFields).
-   */
-  FieldSet reset() {
-    return switch (subresource) {
+  /** For a resource whose status is written apart from the rest, and without any metadata. */
+  public Writer(String name, String apiVersion, String subresource) {
+    this(name, apiVersion, subresource, switch (subresource) {
       case "" -> UnmanagedFields.STATUS;
       case "status" -> UnmanagedFields.ALL_BUT_STATUS;
       default -> FieldSet.EMPTY;
-    };
+    });
   }
 }

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.verb.Kinds;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Finds a kind among the built-in and the custom ones: a custom kind may have the name of a built-in one. */
 public record AllKinds(Kinds builtIn, Kinds custom) implements Kinds {
@@ -26,6 +27,12 @@ public record AllKinds(Kinds builtIn, Kinds custom) implements Kinds {
   @Override
   public void prepareUpdate(Resource resource, ObjectNode object, ObjectNode old) {
     of(resource).prepareUpdate(resource, object, old);
+  }
+
+  @Override
+  public void prepareSubresource(
+      Resource resource, String subresource, ObjectNode object, ObjectNode old, Supplier<String> now) {
+    of(resource).prepareSubresource(resource, subresource, object, old, now);
   }
 
   @Override

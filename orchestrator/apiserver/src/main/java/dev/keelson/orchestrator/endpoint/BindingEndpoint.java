@@ -55,8 +55,9 @@ final class BindingEndpoint implements Endpoint {
     var subject = new Subject(pods.decided(), "binding", call.target().namespace(), Metadata.name(binding));
     var owner = new Owner(options.manager(), pods.resource().version().toString(), "binding");
     var write = new Write(subject, call.user(), options.dryRun(), options.given(), owner, call::warn);
+    // As in Kubernetes, a binding leaves managedFields as they are.
     var _ = update.update(write, pods.objects(),
-        old -> new Desired(Binding.applied(old.orElseThrow(), binding, now), false), Upsert.NEVER);
+        old -> new Desired(Binding.applied(old.orElseThrow(), binding, now), true), Upsert.NEVER);
     call.reply(201, StatusJson.created());
   }
 }

@@ -133,16 +133,16 @@ public final class EndpointWiring {
       endpoints.put(view, Map.of("get", get, "update", put, "patch", patch));
     }
     var scale = new ScaleEndpoint(
-        bodies, codec, shape("autoscaling/v1", "Scale"), settledUpdate, subresources, clock);
+        codec, shape("autoscaling/v1", "Scale"), settledUpdate, ownership, subresources, clock);
     endpoints.put("scale", Map.of("get", scale::get, "update", scale::put, "patch", scale::patch));
-    endpoints.put("finalize", Map.of("update", new FinalizeEndpoint(bodies, update, presenter)));
+    endpoints.put("finalize", Map.of("update", put));
     var binding = new BindingEndpoint(
         bodies, shape("core/v1", "Binding"), settledUpdate, subresources, clock);
     endpoints.put("binding", Map.of("create", binding));
     endpoints.put("eviction", Map.of("create", new EvictionEndpoint(
         bodies, shape("policy/v1", "Eviction"), settledDeletion, subresources, lookup, clock)));
     endpoints.put("token", Map.of("create", new TokenEndpoint(
-        bodies, shape("authentication/v1", "TokenRequest"), credentials.issuer(), subresources, lookup)));
+        bodies, shape("authentication/v1", "TokenRequest"), credentials.issuer(), subresources, lookup, clock)));
     passOn(endpoints);
     var pods = catalog.stored("", "pods").orElseThrow();
     Map<String, Endpoint> unstored = Map.of(

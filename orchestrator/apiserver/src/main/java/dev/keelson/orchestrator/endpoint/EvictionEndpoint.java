@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.subresource.Eviction;
+import dev.keelson.orchestrator.value.Times;
 import dev.keelson.orchestrator.verb.DeleteOptions;
 import dev.keelson.orchestrator.verb.Deletion;
 import dev.keelson.orchestrator.verb.Write;
@@ -66,7 +67,8 @@ final class EvictionEndpoint implements Endpoint {
       boolean asItIs = goesAsItIs(pod, dry);
       try {
         var _ = deletion.delete(
-            write, served.objects(), asItIs ? options.ifVersion(Metadata.resourceVersion(pod)) : options);
+            write, served.objects(), asItIs ? options.ifVersion(Metadata.resourceVersion(pod)) : options,
+            evicted -> Eviction.mark(evicted, Times.seconds(clock.instant())));
         return;
       } catch (Refusal refusal) {
         boolean changed = asItIs && refusal.reason() == Reason.CONFLICT && options.resourceVersion().isEmpty();

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /** PATCH of an object or one of its subresources, with each of the four patch types. */
 final class PatchEndpoint implements Endpoint {
-  private static final String APPLY = "application/apply-patch+yaml";
-  private static final List<String> ACCEPTED =
+  static final String APPLY = "application/apply-patch+yaml";
+  static final List<String> ACCEPTED =
       Stream.concat(PatchType.mediaTypes().stream(), Stream.of(APPLY)).toList();
 
   /** Custom resource definitions do not contain what a strategic merge needs. */
@@ -60,7 +60,7 @@ final class PatchEndpoint implements Endpoint {
     presenter.one(call, served, outcome.created() ? 201 : 200, outcome.object());
   }
 
-  private static void check(ApiCall call, boolean apply) {
+  static void check(ApiCall call, boolean apply) {
     if (apply && call.query().text("fieldManager").isEmpty()) {
       throw invalid(FieldError.required("fieldManager", "is required for apply patch"));
     }

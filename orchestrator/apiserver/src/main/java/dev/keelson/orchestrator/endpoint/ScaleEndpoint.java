@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.codec.Target;
 import dev.keelson.orchestrator.custom.ScalePaths;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
+import dev.keelson.orchestrator.endpoint.write.CodecBodies;
 import dev.keelson.orchestrator.endpoint.write.PatchType;
 import dev.keelson.orchestrator.endpoint.write.Writer;
 import dev.keelson.orchestrator.request.Acceptance;
@@ -19,6 +20,7 @@ import dev.keelson.orchestrator.table.CoreColumns;
 import dev.keelson.orchestrator.table.Tables.Include;
 import dev.keelson.orchestrator.verb.Change;
 import dev.keelson.orchestrator.verb.Change.Desired;
+import dev.keelson.orchestrator.verb.Ownership;
 import dev.keelson.orchestrator.verb.Update;
 import dev.keelson.orchestrator.verb.Upsert;
 import java.time.InstantSource;
@@ -32,14 +34,16 @@ final class ScaleEndpoint {
   private final Codec codec;
   private final Target target;
   private final Update update;
+  private final Ownership ownership;
   private final SubresourceAdmission admission;
   private final InstantSource clock;
 
   /** @param update without admission, which has already checked the scale */
   ScaleEndpoint(
-      BodyReader bodies, Codec codec, StructShape shape, Update update, SubresourceAdmission admission,
+      Codec codec, StructShape shape, Update update, Ownership ownership, SubresourceAdmission admission,
       InstantSource clock) {
-    this.bodies = bodies;
+    this.bodies = new CodecBodies(codec);
+    this.ownership = ownership;
     this.codec = codec;
     this.target = new Target("autoscaling/v1", "Scale", shape);
     this.update = update;
@@ -63,13 +67,41 @@ final class ScaleEndpoint {
   }
 
   void patch(ApiCall call, Served served) {
+    if (call.contentType().equals(PatchEndpoint.APPLY)) {
+      apply(call, served);
+      return;
+    }
     var type = PatchType.of(call.contentType())
-        .orElseThrow(() -> Refusals.unsupportedMediaType(PatchType.mediaTypes()));
+        .orElseThrow(() -> Refusals.unsupportedMediaType(PatchEndpoint.ACCEPTED));
     var document = Codec.parse(call.http().body(), Format.JSON).root();
     change(call, served, "PatchOptions", old -> {
       var patched = type.apply(old, document, target.shape());
       return codec.decode(patched, target).object();
     });
+  }
+
+  /** Applies the number of replicas to the object itself, so that it conflicts with other managers of that field. */
+  private void apply(ApiCall call, Served served) {
+    var options = Writer.options(call, "PatchOptions");
+    PatchEndpoint.check(call, true);
+    var write = Writer.write(call, served, options);
+    var document = Codec.parse(call.http().body(), Format.YAML).root();
+    Writer.checkPlace(call, served, codec.decode(call.http().body(), Format.YAML, target).object());
+    Change change = old -> {
+      var before = shown(served, old.orElseThrow().deepCopy());
+      var scale = codec.decode(PatchType.MERGE.apply(before.deepCopy(), document, target.shape()), target).object();
+      admission.update(call, served, scale, before, options);
+      if (!document.path("spec").hasNonNull("replicas")) {
+        return new Desired(old.get(), true);
+      }
+      var outline = scale.objectNode()
+          .put("apiVersion", write.manager().apiVersion()).put("kind", served.decided().kind());
+      var object = ownership.apply(
+          served.decided(), old, applied(served, outline, scale), write.manager(), call.query().flag("force"));
+      object.set("apiVersion", old.get().path("apiVersion"));
+      return new Desired(object, true);
+    };
+    call.reply(200, shown(served, update.update(write, served.objects(), change, Upsert.NEVER).object()));
   }
 
   /** @param scaling what becomes of the scale that is */

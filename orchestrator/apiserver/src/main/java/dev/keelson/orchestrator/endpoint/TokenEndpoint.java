@@ -17,7 +17,9 @@ import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.Names.ServiceAccount;
+import dev.keelson.orchestrator.value.Times;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,14 +39,17 @@ final class TokenEndpoint implements Endpoint {
   private final TokenIssuer issuer;
   private final SubresourceAdmission admission;
   private final Lookup lookup;
+  private final InstantSource clock;
 
   TokenEndpoint(
-      BodyReader bodies, StructShape shape, TokenIssuer issuer, SubresourceAdmission admission, Lookup lookup) {
+      BodyReader bodies, StructShape shape, TokenIssuer issuer, SubresourceAdmission admission, Lookup lookup,
+      InstantSource clock) {
     this.bodies = bodies;
     this.target = new Target("authentication.k8s.io/v1", "TokenRequest", shape);
     this.issuer = issuer;
     this.admission = admission;
     this.lookup = lookup;
+    this.clock = clock;
   }
 
   @Override
@@ -61,11 +66,11 @@ final class TokenEndpoint implements Endpoint {
     answer(call, request, account, seconds, issued);
   }
 
-  private static void answer(
+  private void answer(
       ApiCall call, ObjectNode request, ObjectNode account, long seconds, TokenIssuer.Issued issued) {
     var metadata = Metadata.of(request);
     metadata.put("name", Metadata.name(account)).put("namespace", Metadata.namespace(account));
-    metadata.putNull("creationTimestamp");
+    metadata.put("uid", Metadata.uid(account)).put("creationTimestamp", Times.seconds(clock.instant()));
     request.withObjectProperty("spec").put("expirationSeconds", seconds);
     request.putObject("status").put("token", issued.token())
         .put("expirationTimestamp", issued.expiration().toString());

@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.verb.Kinds;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds the {@link BuiltInKind} of a resource. */
@@ -25,6 +26,18 @@ public final class BuiltInKinds implements Kinds {
   @Override
   public void prepareUpdate(Resource resource, ObjectNode object, ObjectNode old) {
     BuiltInKind.of(resource).strategy().prepareUpdate(object, old);
+  }
+
+  @Override
+  public void prepareSubresource(
+      Resource resource, String subresource, ObjectNode object, ObjectNode old, Supplier<String> now) {
+    switch (resource.kind() + "/" + subresource) {
+      case "CertificateSigningRequest/approval" -> StatusUpdates.approval(object, old, now.get());
+      case "CertificateSigningRequest/status" -> StatusUpdates.signingRequest(object, old, now.get());
+      case "PersistentVolume/status" -> StatusUpdates.persistentVolume(object, old, now.get());
+      case "Pod/status" -> StatusUpdates.pod(object, old);
+      default -> { }
+    }
   }
 
   @Override

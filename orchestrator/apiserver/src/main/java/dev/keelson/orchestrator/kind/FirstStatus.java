@@ -26,6 +26,11 @@ final class FirstStatus {
     empty(volume).put("phase", "Pending");
   }
 
+  static void persistentVolume(ObjectNode volume) {
+    volume(volume);
+    empty(volume).set("lastPhaseTransitionTime", volume.path("metadata").get("creationTimestamp"));
+  }
+
   /** Of replica sets and replication controllers. */
   static void replicas(ObjectNode set) {
     empty(set).put("replicas", 0);

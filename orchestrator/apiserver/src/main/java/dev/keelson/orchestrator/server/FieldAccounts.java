@@ -3,13 +3,18 @@ package dev.keelson.orchestrator.server;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.apply.ManagedFields;
 import dev.keelson.orchestrator.apply.Writer;
+import dev.keelson.orchestrator.apply.fieldpath.FieldSet;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.verb.Ownership;
+import dev.keelson.orchestrator.verb.WritableMetadata;
 import java.time.InstantSource;
 import java.util.Optional;
 
 /** The {@link ManagedFields} for the schema of each resource. */
 final class FieldAccounts implements Ownership {
+  private static final FieldSet SPEC = FieldSet.names("spec");
+  private static final FieldSet STATUS = FieldSet.names("status");
+
   private final ManagedFields fields;
 
   FieldAccounts(InstantSource clock) {
@@ -18,16 +23,31 @@ final class FieldAccounts implements Ownership {
 
   @Override
   public void update(Resource resource, Optional<ObjectNode> old, ObjectNode object, Owner owner) {
-    fields.update(old, object, resource.shape(), writer(owner));
+    fields.update(old, object, resource.shape(), writer(resource, owner));
   }
 
   @Override
   public ObjectNode apply(
       Resource resource, Optional<ObjectNode> old, ObjectNode desired, Owner owner, boolean force) {
-    return fields.apply(old, desired, resource.shape(), writer(owner), force);
+    return fields.apply(old, desired, resource.shape(), writer(resource, owner), force);
   }
 
-  private static Writer writer(Owner owner) {
-    return new Writer(owner.name(), owner.apiVersion(), owner.subresource());
+  private static Writer writer(Resource resource, Owner owner) {
+    return new Writer(owner.name(), owner.apiVersion(), owner.subresource(), ignored(resource, owner.subresource()));
+  }
+
+  private static FieldSet ignored(Resource resource, String subresource) {
+    var ignored = switch (subresource) {
+      case "" -> resource.has("status") ? STATUS : FieldSet.EMPTY;
+      case "status", "approval" -> SPEC;
+      default -> STATUS;
+    };
+    var writable = WritableMetadata.of(resource, subresource);
+    for (var field : WritableMetadata.ALL) {
+      if (!writable.contains(field)) {
+        ignored = ignored.union(FieldSet.names("metadata", field));
+      }
+    }
+    return ignored;
   }
 }

@@ -85,6 +85,18 @@ public final class Eviction {
     return charged;
   }
 
+  /** Sets the condition from which Jobs' failure policies and other clients learn why the pod is terminating. */
+  public static void mark(ObjectNode pod, String now) {
+    var conditions = pod.withObjectProperty("status").withArrayProperty("conditions");
+    var condition = conditions.valueStream().filter(each -> each.path("type").asText().equals("DisruptionTarget"))
+        .map(ObjectNode.class::cast).findFirst().orElseGet(conditions::addObject);
+    if (!condition.path("status").asText().equals("True")) {
+      condition.putNull("lastProbeTime").put("lastTransitionTime", now);
+    }
+    condition.put("type", "DisruptionTarget").put("status", "True")
+        .put("reason", "EvictionByEvictionAPI").put("message", "Eviction API: evicting");
+  }
+
   private static Refusal refused(String why, int retryAfterSeconds) {
     return new Refusal(Reason.TOO_MANY_REQUESTS, "Cannot evict pod as it would violate the pod's disruption budget.",
         new Details("", "", "", "", List.of(new Cause("DisruptionBudget", why, "")), retryAfterSeconds));

@@ -51,6 +51,11 @@ public final class Creation {
     }
   }
 
+  /** The time as objects record it. */
+  String now() {
+    return systemFields.now();
+  }
+
   private ObjectNode store(Write write, Objects objects, ObjectNode object) {
     var claim = claims.create(write.resource(), object, write.dryRun());
     if (write.dryRun()) {

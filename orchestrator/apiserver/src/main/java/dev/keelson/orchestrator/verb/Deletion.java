@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Executes a delete: removes the object, or marks it for deletion while finalizers or a grace period keep it. */
 public final class Deletion {
@@ -39,11 +40,18 @@ public final class Deletion {
   }
 
   public Outcome delete(Write write, Objects objects, DeleteOptions options) {
+    return delete(write, objects, options, _ -> { });
+  }
+
+  /** Also applies {@code change} to the object, in the write that marks it for deletion. */
+  public Outcome delete(Write write, Objects objects, DeleteOptions options, Consumer<ObjectNode> change) {
     for (int tried = 1; tried <= TRIES_MAX; tried++) {
       var old = objects.find(write.subject().namespace(), write.subject().name()).orElseThrow(write::notFound);
       check(write, options, old);
       admit(write, old);
-      var outcome = once(write, objects, options, old);
+      var object = marked(write.resource(), old, options);
+      change.accept(object);
+      var outcome = once(write, objects, object, old);
       if (outcome.isPresent()) {
         return outcome.get();
       }
@@ -58,8 +66,7 @@ public final class Deletion {
   }
 
   /** @return empty if another write came first */
-  private Optional<Outcome> once(Write write, Objects objects, DeleteOptions options, ObjectNode old) {
-    var object = marked(write.resource(), old, options);
+  private Optional<Outcome> once(Write write, Objects objects, ObjectNode object, ObjectNode old) {
     if (isOver(object)) {
       var last = write.dryRun() ? Optional.of(object) : removed(write.resource(), objects, old);
       return last.map(_ -> new Outcome(object, true));

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.user.User;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** What the write steps need to know about kinds, for the stored version of their objects. */
 public interface Kinds {
@@ -16,6 +17,10 @@ public interface Kinds {
 
   /** Restores what an update cannot change silently. */
   void prepareUpdate(Resource resource, ObjectNode object, ObjectNode old);
+
+  /** Sets the fields that the server decides in a write to a subresource, such as the times of conditions. */
+  default void prepareSubresource(
+      Resource resource, String subresource, ObjectNode object, ObjectNode old, Supplier<String> now) {}
 
   List<FieldError> checkCreate(Resource resource, ObjectNode object);
 

@@ -6,45 +6,27 @@ import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.List;
-import java.util.Set;
 
 /** Restricts a write to the part of an object that it may change: the spec or the status. */
 final class Split {
   /** What only the server sets. */
   private static final List<String> SYSTEM =
       List.of("uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "generation");
+  private static final String MANAGED_FIELDS = "managedFields";
 
-  /** What a write of the status may change beside it. */
-  private static final List<String> WITH_STATUS = List.of("managedFields");
-
-  /** Groups whose objects can be labelled and annotated by a write of their status: only their spec is kept. */
-  private static final Set<String> LABELLED_WITH_STATUS = Set.of("", "apps", "autoscaling", "batch",
-      "certificates.k8s.io", "networking.k8s.io", "policy");
-
-  private static final List<String> WITH_LABELLED_STATUS = List.of("managedFields", "labels", "annotations");
-
-  /** Of their group, but they keep their labels. */
-  private static final Set<String> ANNOTATED_WITH_STATUS = Set.of("deployments.apps");
-
-  private static final List<String> WITH_ANNOTATED_STATUS = List.of("managedFields", "annotations");
 
   private Split() {}
 
   /** The other subresources have objects of their own, so that their changes touch only what they are for. */
   static void apply(Resource resource, String subresource, ObjectNode object, ObjectNode old) {
     switch (subresource) {
-      case "status" -> {
-        var asDesired = restored(object, old);
-        take(object, asDesired, "status");
-        besideStatus(resource).forEach(field -> Metadata.keep(object, asDesired, field));
-      }
-      case "approval" -> only("status", "conditions", object, old);
-      case "ephemeralcontainers" -> only("spec", "ephemeralContainers", object, old);
-      case "resize" -> {
-        var asDesired = restored(object, old);
-        take(object, asDesired, "spec"); // the rules know what may differ in it
-        Metadata.keep(object, asDesired, "managedFields");
-      }
+      case "status" -> take(object, restore(resource, subresource, object, old), "status");
+      case "approval" -> takeField(object, restore(resource, subresource, object, old), "status", "conditions");
+      case "finalize" -> takeField(object, restore(resource, subresource, object, old), "spec", "finalizers");
+      case "ephemeralcontainers" ->
+          takeField(object, restore(resource, subresource, object, old), "spec", "ephemeralContainers");
+      // Validation checks what may differ in the spec.
+      case "resize" -> take(object, restore(resource, subresource, object, old), "spec");
       case "" -> {
         if (resource.has("status")) {
           take(object, old, "status");
@@ -61,8 +43,8 @@ final class Split {
   static void restoreOtherParts(Resource resource, String subresource, ObjectNode object, ObjectNode old) {
     boolean crossed = switch (subresource) {
       case "" -> resource.has("status") && !Trees.same(object.path("status"), old.path("status"));
-      case "status" -> isSpecChanged(resource, object, old) || !Trees.same(
-          without(Metadata.of(object), besideStatus(resource)), without(Metadata.of(old), besideStatus(resource)));
+      case "status" -> isSpecChanged(resource, object, old)
+          || !Trees.same(fixedMetadata(resource, object), fixedMetadata(resource, old));
       default -> true;
     };
     if (crossed) {
@@ -70,32 +52,27 @@ final class Split {
     }
   }
 
-  private static ObjectNode without(ObjectNode node, List<String> fields) {
-    var rest = node.objectNode();
-    rest.setAll(node);
-    return rest.remove(fields);
+  /** The metadata that a write of the status cannot change. */
+  private static ObjectNode fixedMetadata(Resource resource, ObjectNode object) {
+    var rest = object.objectNode();
+    rest.setAll(Metadata.of(object));
+    rest.remove(MANAGED_FIELDS);
+    return rest.remove(WritableMetadata.of(resource, "status"));
   }
 
-  /** Permission to debug a pod, or to approve a certificate, must not allow other changes. */
-  private static void only(String part, String field, ObjectNode object, ObjectNode old) {
-    var asDesired = restored(object, old);
-    take(object.withObjectProperty(part), asDesired.path(part), field);
-    Metadata.keep(object, asDesired, "managedFields");
+  private static void takeField(ObjectNode object, ObjectNode desired, String part, String field) {
+    take(object.withObjectProperty(part), desired.path(part), field);
   }
 
-  /** Makes the object as the old one, and returns what it was. */
-  private static ObjectNode restored(ObjectNode object, ObjectNode old) {
-    var asDesired = object.deepCopy();
+  /** Resets the object to the old one, except for the metadata that may be written. Returns what it was before. */
+  private static ObjectNode restore(Resource resource, String subresource, ObjectNode object, ObjectNode old) {
+    var desired = object.objectNode();
+    desired.setAll(object);
     object.removeAll();
     object.setAll(old.deepCopy());
-    return asDesired;
-  }
-
-  private static List<String> besideStatus(Resource resource) {
-    if (ANNOTATED_WITH_STATUS.contains(resource.qualified())) {
-      return WITH_ANNOTATED_STATUS;
-    }
-    return LABELLED_WITH_STATUS.contains(resource.group()) ? WITH_LABELLED_STATUS : WITH_STATUS;
+    Metadata.keep(object, desired, MANAGED_FIELDS);
+    WritableMetadata.of(resource, subresource).forEach(field -> Metadata.keep(object, desired, field));
+    return desired;
   }
 
   static void keepSystem(ObjectNode object, ObjectNode old) {

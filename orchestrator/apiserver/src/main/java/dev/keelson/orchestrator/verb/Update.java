@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.admission.Admission;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.Objects;
+import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -15,7 +16,7 @@ import java.util.Set;
 /** Executes an update or any kind of patch. */
 public final class Update {
   /** Subresources for what an update of the object itself leaves as it is. */
-  private static final Set<String> APART = Set.of("status", "finalize");
+  private static final Set<String> APART = Set.of("status", "finalize", "binding");
 
   /** After that many conflicts, a patch fails (apiserver retries a patch five times). */
   private static final int TRIES_MAX = 6;
@@ -132,9 +133,12 @@ public final class Update {
     var review = write.review(Operation.UPDATE, Optional.of(object), Optional.of(old));
     admission.mutate(review);
     Split.restoreOtherParts(resource, subresource, object, old);
+    if (!subresource.isEmpty()) {
+      kinds.prepareSubresource(resource, subresource, object, old, creation::now);
+    }
     if (!APART.contains(subresource)) {
       kinds.prepareUpdate(resource, object, old);
-      if (resource.has(Trait.GENERATION) && Split.isSpecChanged(resource, object, old)) {
+      if (resource.has(Trait.GENERATION) && isNewGeneration(resource, object, old)) {
         Metadata.of(object).put("generation", Metadata.generation(old) + 1);
       }
     }
@@ -142,5 +146,18 @@ public final class Update {
     write.refuse(kinds.checkUpdate(resource, subresource, object, old), object);
     admission.check(review);
     return object;
+  }
+
+  /** A Deployment's annotations count too, because its controller copies them to the ReplicaSets. */
+  private static boolean isNewGeneration(Resource resource, ObjectNode object, ObjectNode old) {
+    if (Split.isSpecChanged(resource, object, old)) {
+      return true;
+    }
+    if (!resource.qualified().equals("deployments.apps")) {
+      return false;
+    }
+    var annotations = object.path("metadata").path("annotations");
+    var before = old.path("metadata").path("annotations");
+    return !annotations.equals(before) && !(annotations.isEmpty() && before.isEmpty());
   }
 }

@@ -53,7 +53,7 @@ public final class Rules {
 
   /** Of a certificate request that is approved or denied through its subresource. */
   public static List<FieldError> approval(ObjectNode request, ObjectNode old) {
-    return changed(request, old, (now, _) -> AccessRules.decided(now));
+    return changed(request, old, AccessRules::decided);
   }
 
   private static void finalizers(KindRules rules, FieldValue object) {

@@ -26,7 +26,7 @@ public final class AccessRules {
   private AccessRules() {}
 
   /** Of a certificate request that is approved or denied through its subresource. */
-  public static void decided(FieldValue request) {
-    SigningRequests.decided(request);
+  public static void decided(FieldValue request, FieldValue old) {
+    SigningRequests.decided(request, old);
   }
 }

@@ -81,10 +81,16 @@ final class SigningRequests {
     Values.unchanged(request.at("spec"), old.at("spec"));
   }
 
-  /** What is approved cannot be denied as well. */
-  static void decided(FieldValue request) {
+  /** What is approved cannot be denied as well, and a decision cannot be taken back. */
+  static void decided(FieldValue request, FieldValue old) {
+    var conditions = request.at("status", "conditions");
+    for (var type : List.of("Approved", "Denied", "Failed")) {
+      if (ofType(type, conditions).isEmpty() && !ofType(type, old.at("status", "conditions")).isEmpty()) {
+        conditions.forbidden("updates may not remove a condition of type \"" + type + "\"");
+      }
+    }
     var types = new HashSet<String>();
-    for (var condition : request.at("status", "conditions").items()) {
+    for (var condition : conditions.items()) {
       var type = condition.at("type");
       if (!types.add(type.text())) {
         type.duplicate();

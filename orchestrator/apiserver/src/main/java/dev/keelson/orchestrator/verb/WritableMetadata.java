@@ -1,0 +1,36 @@
+package dev.keelson.orchestrator.verb;
+
+import dev.keelson.orchestrator.resource.Resource;
+import java.util.Set;
+
+/** The fields of {@code metadata} that a write to a subresource may change, as in Kubernetes' registry strategies. */
+public final class WritableMetadata {
+  /** The fields that clients choose; the server sets the others. */
+  public static final Set<String> ALL =
+      Set.of("generateName", "labels", "annotations", "finalizers", "ownerReferences");
+  /** What apimachinery's ResetObjectMetaForStatus leaves to the client. */
+  private static final Set<String> NAME_PREFIX = Set.of("generateName");
+  private static final Set<String> ALL_BUT_OWNERS = Set.of("generateName", "labels", "annotations", "finalizers");
+  private static final Set<String> ALL_BUT_LABELS =
+      Set.of("generateName", "annotations", "finalizers", "ownerReferences");
+
+  private WritableMetadata() {}
+
+  public static Set<String> of(Resource resource, String subresource) {
+    return switch (subresource) {
+      case "status" -> resource.isCustom() ? Set.of() : withStatus(resource.plural());
+      case "ephemeralcontainers", "resize" -> NAME_PREFIX;
+      default -> ALL;
+    };
+  }
+
+  private static Set<String> withStatus(String plural) {
+    return switch (plural) {
+      case "pods" -> ALL_BUT_OWNERS;
+      case "deployments" -> ALL_BUT_LABELS;
+      case "apiservices", "servicecidrs", "validatingadmissionpolicies", "volumeattachments" -> NAME_PREFIX;
+      case "flowschemas", "prioritylevelconfigurations" -> Set.of();
+      default -> ALL;
+    };
+  }
+}
