@@ -18,6 +18,7 @@ public final class PodSpecs {
   public static void template(FieldValue template) {
     Metadata.template(template);
     spec(template.at("spec"), false);
+    LabelKeys.check(template.at("spec"));
     if (!template.at("spec", "ephemeralContainers").blank()) {
       template.at("spec", "ephemeralContainers").forbidden("ephemeral containers not allowed in pod template");
     }

@@ -14,6 +14,7 @@ public final class Pods {
   public static void created(FieldValue pod) {
     common(pod);
     var spec = pod.at("spec");
+    LabelKeys.check(spec); // an update cannot change them
     if (!spec.at("ephemeralContainers").blank()) {
       spec.at("ephemeralContainers").forbidden("cannot be set on create");
     }

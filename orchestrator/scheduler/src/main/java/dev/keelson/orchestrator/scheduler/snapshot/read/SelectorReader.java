@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Reads selectors of nodes and pods from valid JSON. */
 public final class SelectorReader {
@@ -34,22 +35,31 @@ public final class SelectorReader {
 
   /**
    * The {@code labelSelector} of a term or constraint, with what its matchLabelKeys add: the pod's own values of those
-   * labels, wanted or not (KEP-3243, KEP-3633).
+   * labels, wanted or not (KEP-3243, KEP-3633). Where the API server has added a key, the value at the pod's creation
+   * stays, whatever its label is now.
    */
   static Optional<LabelSelector> pods(JsonNode term, Map<String, String> ownLabels) {
     if (!term.path("labelSelector").isObject()) {
       return Optional.empty();
     }
     var requirements = new ArrayList<>(LabelSelector.of(term.path("labelSelector")).requirements());
-    add(requirements, term.path("matchLabelKeys"), Operator.IN, ownLabels);
-    add(requirements, term.path("mismatchLabelKeys"), Operator.NOT_IN, ownLabels);
+    add(requirements, term, "matchLabelKeys", Operator.IN, ownLabels);
+    add(requirements, term, "mismatchLabelKeys", Operator.NOT_IN, ownLabels);
     return Optional.of(new LabelSelector(requirements));
   }
 
-  private static void add(List<Requirement> to, JsonNode keys, Operator operator, Map<String, String> ownLabels) {
+  private static void add(
+      List<Requirement> to, JsonNode term, String field, Operator operator, Map<String, String> ownLabels) {
+    var keys = term.path(field);
+    if (keys.isEmpty()) {
+      return;
+    }
+    var merged = term.path("labelSelector").path("matchExpressions").valueStream()
+        .filter(each -> each.path("operator").asText().equals(operator == Operator.IN ? "In" : "NotIn"))
+        .map(each -> each.path("key").asText()).collect(Collectors.toSet());
     for (var key : values(keys)) {
       var value = ownLabels.get(key);
-      if (value != null) {
+      if (value != null && !merged.contains(key)) {
         to.add(new Requirement(key, operator, List.of(value)));
       }
     }

@@ -52,6 +52,16 @@ final class InterPodAffinityTest {
   }
 
   @Test
+  void label_keys_stand_for_the_values_that_the_api_server_has_merged() {
+    var nodes = cluster(a1.plus(pod("old", "rev: one", "", "")), b1.plus(pod("new", "rev: two", "", "")));
+    var unmerged = NEAR.replace("{matchLabels: {app: web}}", "{}, matchLabelKeys: [rev]");
+    var merged = unmerged.replace("{},", "{matchExpressions: [{key: rev, operator: In, values: [one]}]},");
+
+    assertEquals("b1", outcome(pod("p", "rev: two", "", unmerged), nodes));
+    assertEquals("a1", outcome(pod("p", "rev: two", "", merged), nodes));
+  }
+
+  @Test
   void who_is_there_may_object_too() {
     var hermit = pod("hermit", "", FAR);
 

@@ -1,0 +1,73 @@
+package dev.keelson.orchestrator.rules.pod;
+
+import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.Values;
+import java.util.HashSet;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Validates the {@code matchLabelKeys} and {@code mismatchLabelKeys} of a new pod or of a template. */
+final class LabelKeys {
+  private static final String MATCH = "matchLabelKeys";
+  private static final String MISMATCH = "mismatchLabelKeys";
+  private static final String IN_BOTH = "exists in both matchLabelKeys and labelSelector";
+
+  private LabelKeys() {}
+
+  static void check(FieldValue spec) {
+    for (var kind : List.of("podAffinity", "podAntiAffinity")) {
+      var affinity = spec.at("affinity", kind);
+      affinity.at("requiredDuringSchedulingIgnoredDuringExecution").items().forEach(LabelKeys::ofAffinity);
+      affinity.at("preferredDuringSchedulingIgnoredDuringExecution").items()
+          .forEach(weighted -> ofAffinity(weighted.at("podAffinityTerm")));
+    }
+    spec.at("topologySpreadConstraints").items().forEach(LabelKeys::ofSpread);
+  }
+
+  /** The server has already added a pod's keys to the selector, so only a second occurrence there is an error. */
+  private static void ofAffinity(FieldValue term) {
+    names(term, MATCH);
+    names(term, MISMATCH);
+    var keys = term.at(MATCH).items();
+    if (keys.isEmpty()) {
+      return;
+    }
+    var seen = new HashSet<>(term.at("labelSelector", "matchLabels").keys());
+    var repeated = new HashSet<String>();
+    expressionKeys(term).filter(key -> !seen.add(key)).forEach(repeated::add);
+    var mismatched = term.at(MISMATCH).items().stream().map(FieldValue::text).collect(Collectors.toSet());
+    for (int i = 0; i < keys.size(); i++) {
+      var key = keys.get(i);
+      if (repeated.contains(key.text())) {
+        term.at(i).invalid(key.text(), IN_BOTH); // Kubernetes' path lacks the name of the list
+      }
+      if (mismatched.contains(key.text())) {
+        key.invalid("exists in both matchLabelKeys and mismatchLabelKeys");
+      }
+    }
+  }
+
+  private static void ofSpread(FieldValue constraint) {
+    if (constraint.at(MATCH).blank()) {
+      return;
+    }
+    names(constraint, MATCH);
+    var selected = new HashSet<>(constraint.at("labelSelector", "matchLabels").keys());
+    expressionKeys(constraint).forEach(selected::add);
+    constraint.at(MATCH).items().stream().filter(key -> selected.contains(key.text()))
+        .forEach(key -> key.invalid(IN_BOTH));
+  }
+
+  private static void names(FieldValue term, String field) {
+    var keys = term.at(field);
+    if (!keys.blank() && !term.at("labelSelector").present()) {
+      keys.forbidden("must not be specified when labelSelector is not set");
+    }
+    keys.items().forEach(Values::qualifiedName);
+  }
+
+  private static Stream<String> expressionKeys(FieldValue term) {
+    return term.at("labelSelector", "matchExpressions").items().stream().map(each -> each.at("key").text());
+  }
+}
