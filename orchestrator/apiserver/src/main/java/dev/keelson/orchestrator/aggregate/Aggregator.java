@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -46,9 +45,6 @@ public final class Aggregator {
   private final RandomGenerator random;
   private Identity shown;
   private final Map<String, Registration> registrations = new ConcurrentHashMap<>();
-
-  /** Those that have said what they serve when they were asked last. */
-  private final Set<GroupVersion> answering = ConcurrentHashMap.newKeySet();
 
   /** Released when a server does not answer a call. */
   private final Semaphore troubles = new Semaphore(0);
@@ -147,15 +143,6 @@ public final class Aggregator {
     return List.copyOf(registrations.values());
   }
 
-  /** A server was asked what it serves. */
-  void asked(GroupVersion version, boolean answered) {
-    if (answered) {
-      answering.add(version);
-    } else {
-      answering.remove(version);
-    }
-  }
-
   /** Whether another server has this version of a group. */
   public boolean has(GroupVersion version) {
     return find(version).isPresent();
@@ -170,17 +157,19 @@ public final class Aggregator {
    *
    * @return whether one has
    */
-  public boolean answer(ApiCall call) {
+  public boolean answer(ApiCall call, Availability availability) {
     var registration = version(call).flatMap(this::find);
-    registration.ifPresent(there -> pass(call, there));
+    registration.ifPresent(there -> pass(call, there, availability));
     return registration.isPresent();
   }
 
   /**
    * Requests for all resources, as controllers send them at start, do not wait for each server that does not respond.
+   * Other requests have such a server checked first, so that discovery knows it before any client has a response.
    */
-  private void pass(ApiCall call, Registration registration) {
-    if (call.info().target().isEmpty() && !answering.contains(registration.version())) {
+  private void pass(ApiCall call, Registration registration, Availability availability) {
+    if (!availability.isAvailable(registration.version())
+        && (call.info().target().isEmpty() || !availability.checkNow(registration))) {
       throw Refusals.unavailable("service unavailable");
     }
     try {

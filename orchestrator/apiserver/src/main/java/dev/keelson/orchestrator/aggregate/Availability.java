@@ -16,22 +16,25 @@ import dev.keelson.orchestrator.webhook.ServiceAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Regularly reads discovery from the aggregated servers, and reports in their APIServices whether they respond. Owned
- * by one thread, which sleeps while there are none.
+ * Regularly reads discovery from the aggregated servers, and reports in their APIServices whether they respond. One
+ * thread does the rounds, and sleeps while there are no such servers; a request may have one of them checked at once.
  */
 public final class Availability implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Availability.class);
@@ -54,11 +57,20 @@ public final class Availability implements AutoCloseable {
   private final List<AggregatedVersion> own;
   private final AtomicReference<List<AggregatedVersion>> served;
 
-  /** Written by the thread alone. */
+  private final Map<GroupVersion, Result> results = new ConcurrentHashMap<>();
+  private final AtomicLong checks = new AtomicLong();
+  /** Written by the rounds alone. */
   private final Map<GroupVersion, AggregatedDocument> described = new ConcurrentSkipListMap<>(
       Comparator.comparing(GroupVersion::toString));
 
   private final Thread thread;
+
+  /**
+   * What a check has found.
+   *
+   * @param number of the check, in the order in which checks began
+   */
+  private record Result(long number, JsonNode resources) {}
 
   /** @param own what this server has beside its registry, unless another one is registered for it */
   public Availability(Aggregator aggregator, List<AggregatedVersion> own, Lookup lookup, InstantSource clock) {
@@ -73,15 +85,62 @@ public final class Availability implements AutoCloseable {
 
   /** Must be called when APIServices have changed. New ones are registered at once, before their first check. */
   public void look() {
-    var _ = served.updateAndGet(this::withNewcomers);
+    publish();
     changes.release();
   }
 
-  private List<AggregatedVersion> withNewcomers(List<AggregatedVersion> asked) {
-    var versions = asked.stream().map(AggregatedVersion::version).toList();
-    var newcomers = aggregator.registrations().stream().filter(each -> !versions.contains(each.version()))
-        .map(each -> each.serving(MissingNode.getInstance()));
-    return Stream.concat(asked.stream(), newcomers).toList();
+  /** Must be called when an APIService's status has changed: another API server may have reached its server first. */
+  public void reported(ObjectNode service) {
+    var spec = service.path("spec");
+    var version = new GroupVersion(spec.path("group").asText(), spec.path("version").asText());
+    boolean available = service.path("status").path("conditions").valueStream().anyMatch(
+        each -> each.path("type").asText().equals("Available") && each.path("status").asText().equals("True"));
+    if (available && aggregator.has(version) && !isAvailable(version)) {
+      changes.release();
+    }
+  }
+
+  private synchronized void publish() {
+    results.keySet().removeIf(version -> !aggregator.has(version));
+    var now = Stream.concat(
+        own.stream().filter(each -> !aggregator.has(each.version())),
+        aggregator.registrations().stream().map(each -> each.serving(lastResources(each.version())))).toList();
+    if (!now.equals(served.get())) {
+      served.set(now);
+    }
+  }
+
+  private JsonNode lastResources(GroupVersion version) {
+    var result = results.get(version);
+    return result == null ? MissingNode.getInstance() : result.resources();
+  }
+
+  /** Whether the server of this version answered its last check. */
+  boolean isAvailable(GroupVersion version) {
+    return lastResources(version).path("resources").isArray();
+  }
+
+  /**
+   * Checks one server on the caller's thread. The next round, which is due within a second, writes its condition.
+   *
+   * @throws Refusal that says why the server cannot be reached
+   */
+  boolean checkNow(Registration registration) {
+    long number = checks.incrementAndGet();
+    try {
+      record(registration, number, JSON.readTree(read(registration, "/apis/" + registration.version())));
+    } catch (IOException | CallFailed _) {
+      return false;
+    }
+    return isAvailable(registration.version());
+  }
+
+  /** Returns false, and changes nothing, if a check that began later has ended first. */
+  private boolean record(Registration registration, long number, JsonNode resources) {
+    var latest = results.merge(registration.version(), new Result(number, resources),
+        (known, found) -> known.number() > found.number() ? known : found);
+    publish();
+    return latest.number() == number;
   }
 
   /** What other servers have; another list whenever something has changed. */
@@ -110,32 +169,43 @@ public final class Availability implements AutoCloseable {
     }
   }
 
-  /** Returns whether all are well. */
+  /** Checks all servers at the same time, so that one that hangs delays no other. Returns whether all are well. */
   private boolean check() {
     aggregator.renew();
     described.keySet().removeIf(version -> !aggregator.has(version));
-    var all = new ArrayList<>(own.stream().filter(each -> !aggregator.has(each.version())).toList());
-    for (var registration : aggregator.registrations()) {
-      JsonNode resources = MissingNode.getInstance();
-      var condition = new Condition(true, "Passed", "all checks passed");
-      try {
-        resources = resources(registration);
-      } catch (Unavailable why) {
-        condition = why.condition;
-      }
-      var asked = registration.serving(resources);
-      aggregator.asked(asked.version(), asked.isCurrent());
-      say(registration.name(), condition);
-      if (asked.isCurrent()) {
-        describe(registration);
-      }
-      all.add(asked);
+    var well = new AtomicBoolean(true);
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      aggregator.registrations().forEach(registration -> threads.execute(() -> {
+        if (!check(registration)) {
+          well.set(false);
+        }
+      }));
     }
-    var _ = served.updateAndGet(before -> {
-      var now = withNewcomers(all);
-      return now.equals(before) ? before : now;
-    });
-    return all.stream().allMatch(AggregatedVersion::isCurrent);
+    return well.get();
+  }
+
+  /** Discovery is updated before the condition, for which clients wait before they read discovery. */
+  private boolean check(Registration registration) {
+    long number = checks.incrementAndGet();
+    JsonNode resources = MissingNode.getInstance();
+    var condition = new Condition(true, "Passed", "all checks passed");
+    try {
+      resources = resources(registration);
+    } catch (Unavailable why) {
+      condition = why.condition;
+    } catch (RuntimeException failed) {
+      LOG.warn("Failed to check APIService {}; will retry: {}", registration.name(), failed.toString());
+      return false;
+    }
+    if (!record(registration, number, resources)) {
+      return false;
+    }
+    say(registration.name(), condition);
+    boolean available = isAvailable(registration.version());
+    if (available) {
+      describe(registration);
+    }
+    return available;
   }
 
   private JsonNode resources(Registration registration) throws Unavailable {

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.server;
 
 import dev.keelson.orchestrator.aggregate.Aggregator;
+import dev.keelson.orchestrator.aggregate.Availability;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.discovery.DiscoveryPages;
 import dev.keelson.orchestrator.endpoint.Endpoints;
@@ -9,9 +10,10 @@ import dev.keelson.orchestrator.server.page.Pages;
 
 /** Finds the handler of a request. */
 record Router(
-    Aggregator others, ResourceMetrics metrics, Endpoints endpoints, DiscoveryPages discovery, Pages pages) {
+    Aggregator others, Availability availability, ResourceMetrics metrics, Endpoints endpoints,
+    DiscoveryPages discovery, Pages pages) {
   void answer(ApiCall call) {
-    if (others.answer(call)) {
+    if (others.answer(call, availability)) {
       return;
     }
     if (call.info().target().filter(target -> target.version().equals(ResourceMetrics.VERSION)).isPresent()) {

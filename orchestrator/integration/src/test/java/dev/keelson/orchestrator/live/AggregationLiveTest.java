@@ -62,8 +62,16 @@ final class AggregationLiveTest {
 
   /** The server is outside of the cluster: its service only has its name. */
   private static void register(LiveApi api, ExtensionServer server) {
+    createService(api);
+    createApiService(api, server);
+  }
+
+  private static void createService(LiveApi api) {
     api.admin().create(ResourceTypes.SERVICES, "default",
         Yaml.object("{metadata: {name: extra}, spec: {type: ExternalName, externalName: localhost}}"));
+  }
+
+  private static void createApiService(LiveApi api, ExtensionServer server) {
     api.admin().create(SERVICES, "", Yaml.object("{metadata: {name: v1.extra.example.com}, spec: {group:"
         + " extra.example.com, version: v1, groupPriorityMinimum: 100, versionPriority: 100, caBundle: "
         + server.authorities() + ", service: {namespace: default, name: extra, port: " + server.port() + "}}}"));
@@ -137,6 +145,34 @@ final class AggregationLiveTest {
     await("v1.extra.example.com", "False FailedDiscoveryCheck");
     admin.delete(SERVICES, new ObjectKey("", "v1.extra.example.com"), Deletion.usual());
     admin.delete(ResourceTypes.SERVICES, new ObjectKey("default", "extra"), Deletion.usual());
+  }
+
+  @Test
+  void discovery_knows_a_server_once_it_has_answered_a_request(@TempDir Path own, @TempDir Path keys)
+      throws IOException, GeneralSecurityException {
+    try (var fresh = LiveApi.startReachingLoopback(own);
+        var server = new ExtensionServer(fresh, keys, Map.of(ROOT, RESOURCES, ROOT + "/things", "{}"))) {
+      createApiService(fresh, server);
+      var patience = new Patience();
+      while (!condition(fresh, "v1.extra.example.com").equals("False ServiceNotFound")) {
+        assertTrue(patience.lasts(), "never checked");
+      }
+
+      createService(fresh);
+      while (!answers(fresh, ROOT + "/things")) {
+        assertTrue(patience.lasts(), "never reached");
+      }
+
+      assertEquals("things", fresh.admin().read(ROOT).at("/resources/0/name").asText());
+    }
+  }
+
+  private static boolean answers(LiveApi api, String path) {
+    try {
+      return api.admin().read(path).isObject();
+    } catch (Refusal _) {
+      return false;
+    }
   }
 
   private static String groups() {

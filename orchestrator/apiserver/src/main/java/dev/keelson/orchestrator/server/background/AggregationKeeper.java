@@ -10,11 +10,13 @@ public record AggregationKeeper(Aggregator aggregator, Availability availability
   public static final String GROUP = "apiregistration.k8s.io";
   public static final String PLURAL = "apiservices";
 
-  /** That a condition was written is no news: servers that disagree would look and write without end. */
+  /** Not every change of the condition starts a check: servers that disagree would check and write without end. */
   @Override
   public void put(ObjectNode service) {
     if (aggregator.put(service)) {
       availability.look();
+    } else {
+      availability.reported(service);
     }
   }
 
