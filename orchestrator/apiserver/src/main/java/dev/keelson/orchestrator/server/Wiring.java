@@ -154,7 +154,7 @@ final class Wiring {
         new AggregationKeeper(aggregator, availability))).synced().join();
     var discovery = new DiscoveryPages(catalog::registry, availability::served, settings.advertised());
     var traffic = parts.add(new Traffic(this::isServed));
-    var router = new Router(aggregator,
+    var router = new Router(aggregator, availability,
         new ResourceMetrics(lookup, new NodeFigures(pipelines::summary, clock)),
         pipelines.endpoints(catalog, components()), discovery,
         pages(discovery, availability).add("/metrics", metrics(traffic)));
@@ -251,15 +251,17 @@ final class Wiring {
     var documents = new IssuerDocuments(settings.access().issuer(),
         "https://" + settings.advertised() + IssuerDocuments.KEYS_PATH, keys.tokens().verifying());
     var openApi = new OpenApiPages(OpenApi.of(catalog::registry, availability::described, schema));
+    var healthz = new HealthPage("/healthz", live);
+    var livez = new HealthPage("/livez", live);
+    var readyz = new HealthPage("/readyz", ready);
     return new Pages().list(discovery::paths)
         .add("/openapi/v2", openApi::v2)
-        .add("/openapi/v3", openApi::v3)
-        .add("/version", new VersionPage())
-        .add("/healthz", new HealthPage("/healthz", live))
-        .add("/livez", new HealthPage("/livez", live))
-        .add("/readyz", new HealthPage("/readyz", ready))
-        .add(IssuerDocuments.CONFIGURATION_PATH, text("application/json", documents.configuration()))
-        .add(IssuerDocuments.KEYS_PATH, text(IssuerDocuments.KEYS_TYPE, documents.keys()));
+        .addTree("/openapi/v3", openApi::v3)
+        .addService("/version", new VersionPage())
+        .addTree("/healthz", healthz).addTree("/livez", livez).addTree("/readyz", readyz)
+        .add("/metrics/slis", HealthPage.indicators(List.of(healthz, livez, readyz)))
+        .addService(IssuerDocuments.CONFIGURATION_PATH, text("application/json", documents.configuration()))
+        .addService(IssuerDocuments.KEYS_PATH, text(IssuerDocuments.KEYS_TYPE, documents.keys()));
   }
 
   /** Whether the resource exists: clients must not be able to create new series. */

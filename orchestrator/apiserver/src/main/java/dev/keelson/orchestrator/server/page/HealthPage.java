@@ -1,8 +1,12 @@
 package dev.keelson.orchestrator.server.page;
 
+import dev.keelson.api.metrics.Family;
+import dev.keelson.api.metrics.Registry;
 import dev.keelson.orchestrator.call.ApiCall;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** /healthz, /livez and /readyz: all checks, or a single one by name. */
@@ -28,12 +32,24 @@ public final class HealthPage implements Page {
 
   @Override
   public void answer(ApiCall call) {
-    var name = call.info().path().substring(path.length()).replaceFirst("^/", "");
-    if (name.isEmpty()) {
+    var rest = call.info().path().substring(path.length());
+    if (rest.isEmpty()) {
       all(call);
     } else {
-      one(call, checks.stream().filter(check -> check.name().equals(name)).findFirst());
+      one(call, checks.stream().filter(check -> rest.equals("/" + check.name())).findFirst());
     }
+  }
+
+  /** The page /metrics/slis: the current result of each check of these pages. */
+  public static Page indicators(List<HealthPage> pages) {
+    var registry = new Registry(List.of(Family.labelled("kubernetes_healthcheck", Family.Kind.GAUGE,
+        "[STABLE] Result of a health check: 1 if it passes, else 0.", () -> {
+          var results = new LinkedHashMap<Map<String, String>, Double>();
+          pages.forEach(page -> page.checks.forEach(check -> results.put(
+              Map.of("name", check.name(), "type", page.path.substring(1)), check.probe().isWell() ? 1.0 : 0.0)));
+          return results;
+        })));
+    return call -> call.replyBytes(200, Registry.CONTENT_TYPE, registry.page());
   }
 
   private static void one(ApiCall call, Optional<Check> check) {

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.status.Refusals;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,21 +14,31 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** Finds the {@link Page} with the longest matching path. */
+/** Finds the {@link Page} of a path. */
 public final class Pages {
   private static final Set<String> READS = Set.of("GET", "HEAD");
 
   private final TreeMap<String, Page> pages = new TreeMap<>();
+  private final Set<String> withSlash = new HashSet<>();
+  private final Set<String> trees = new HashSet<>();
   private Supplier<? extends Collection<String>> others = List::of;
 
-  /**
-   * Adds a page with all paths below it.
-   *
-   * @param path without a slash at its end
-   */
+  /** Adds a page for exactly this path. */
   public Pages add(String path, Page page) {
     pages.put(path, page);
     return this;
+  }
+
+  /** Adds a page that may also be requested with a slash at the end, as those of go-restful's web services. */
+  public Pages addService(String path, Page page) {
+    withSlash.add(path);
+    return add(path, page);
+  }
+
+  /** Adds a page that also answers all paths below it. */
+  public Pages addTree(String path, Page page) {
+    trees.add(path);
+    return add(path, page);
   }
 
   /** Has the index of paths show more than the pages that were added. */
@@ -43,7 +54,9 @@ public final class Pages {
       return;
     }
     var page = find(path);
-    if (page.isEmpty()) {
+    if (page.isEmpty() && pages.keySet().stream().anyMatch(known -> path.startsWith(known + "/"))) {
+      unknown(call);
+    } else if (page.isEmpty()) {
       index(call, 404);
     } else if (!READS.contains(call.http().method())) {
       throw Refusals.methodNotAllowed();
@@ -53,8 +66,10 @@ public final class Pages {
   }
 
   private Optional<Page> find(String path) {
-    return pages.headMap(path, true).descendingMap().entrySet().stream()
-        .filter(entry -> path.equals(entry.getKey()) || path.startsWith(entry.getKey() + "/"))
+    return pages.entrySet().stream()
+        .filter(entry -> path.equals(entry.getKey())
+            || (withSlash.contains(entry.getKey()) && path.equals(entry.getKey() + "/"))
+            || (trees.contains(entry.getKey()) && path.startsWith(entry.getKey() + "/")))
         .map(Map.Entry::getValue)
         .findFirst();
   }
