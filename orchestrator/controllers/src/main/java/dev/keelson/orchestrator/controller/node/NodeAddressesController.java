@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.value.IpSyntax;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,10 +36,14 @@ public final class NodeAddressesController implements Controller {
   /** Only another node's end frees addresses. */
   private static final Duration UNTIL_NODES_LEAVE = Duration.ofSeconds(30);
 
+  /** Tells a node's agent the range of all pods. It routes no pod network outside that range. */
+  private static final String CLUSTER_CIDR = "keelson.dev/cluster-cidr";
+
   private final ApiClient client;
   private final EventRecorder events;
   private final Indexer nodes;
   private final List<CidrSet> sets;
+  private final List<String> ranges;
 
   /** What each node has, as this has seen or decided. There is one worker. */
   private final Map<ObjectKey, List<String>> given = new HashMap<>();
@@ -54,6 +59,7 @@ public final class NodeAddressesController implements Controller {
     this.events = context.events();
     this.nodes = context.informers().of(ResourceTypes.NODES);
     this.sets = sets(clusterCidrs, serviceCidrs);
+    this.ranges = Stream.of(clusterCidrs.split(",", -1)).map(String::strip).toList();
   }
 
   /**
@@ -114,8 +120,23 @@ public final class NodeAddressesController implements Controller {
       release(Optional.ofNullable(given.remove(key)).orElse(List.of()));
     } else if (!keep(node.get())) {
       return assign(key, node.get());
+    } else {
+      annotate(key, node.get());
     }
     return Outcome.SETTLED;
+  }
+
+  /** A node with networks from elsewhere gets no annotation: somebody else allocates them, from an unknown range. */
+  private void annotate(ObjectKey key, ObjectNode node) {
+    boolean inside = given.getOrDefault(key, List.of()).stream().allMatch(cidr -> IpSyntax.network(cidr).isEmpty()
+        && ranges.stream().anyMatch(range -> range.equals(cidr) || IpSyntax.contains(range, cidr)));
+    var wanted = inside ? String.join(",", ranges) : "";
+    if (!node.path("metadata").path("annotations").path(CLUSTER_CIDR).asText("").equals(wanted)) {
+      var body = JsonNodeFactory.instance.objectNode();
+      body.putObject("metadata").put("uid", Metadata.uid(node)).putObject("annotations")
+          .put(CLUSTER_CIDR, inside ? wanted : null);
+      client.patch(ResourceTypes.NODES, key, Patch.strategic(body));
+    }
   }
 
   /** Whether the node has addresses. */
@@ -156,7 +177,8 @@ public final class NodeAddressesController implements Controller {
       return Outcome.checkAgainAfter(UNTIL_NODES_LEAVE);
     }
     var body = JsonNodeFactory.instance.objectNode();
-    body.putObject("metadata").put("uid", Metadata.uid(node));
+    body.putObject("metadata").put("uid", Metadata.uid(node)).putObject("annotations")
+        .put(CLUSTER_CIDR, String.join(",", ranges));
     cidrs.forEach(body.putObject("spec").put("podCIDR", cidrs.getFirst()).putArray("podCIDRs")::add);
     client.patch(ResourceTypes.NODES, key, Patch.strategic(body));
     return Outcome.SETTLED;

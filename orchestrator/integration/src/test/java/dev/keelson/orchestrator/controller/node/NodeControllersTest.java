@@ -196,4 +196,21 @@ class NodeControllersTest {
     assertEquals(5, nodes.stream().map(node -> node.path("spec").path("podCIDRs").path(1).asText())
         .filter(cidr -> cidr.startsWith("fd00:244:") && cidr.endsWith("/64")).distinct().count());
   }
+
+  @Test
+  void nodes_with_addresses_of_the_cluster_are_told_its_range() {
+    for (var name : List.of("inside", "new", "outside")) {
+      node(name);
+    }
+    var spec = "{spec: {podCIDR: %1$s, podCIDRs: [%1$s]}}";
+    client.patch(ResourceTypes.NODES, ObjectKey.of("inside"),
+        Patch.merge(Yaml.object(spec.formatted("10.244.7.0/24"))));
+    client.patch(ResourceTypes.NODES, ObjectKey.of("outside"),
+        Patch.merge(Yaml.object(spec.formatted("10.9.0.0/24"))));
+    receive(ResourceTypes.NODES);
+    var addresses = new NodeAddressesController(context, "10.244.0.0/16", "");
+    api.informers().of(ResourceTypes.NODES).all().forEach(node -> addresses.reconcile(ObjectKey.of(node)));
+    assertEquals(List.of("10.244.0.0/16", "10.244.0.0/16", ""), client.list(ResourceTypes.NODES, Selection.ALL).items()
+        .stream().map(node -> node.at("/metadata/annotations/keelson.dev~1cluster-cidr").asText("")).toList());
+  }
 }
