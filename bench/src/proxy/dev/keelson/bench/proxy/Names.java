@@ -2,14 +2,19 @@ package dev.keelson.bench.proxy;
 
 import dev.keelson.agent.dns.ClusterDns;
 import dev.keelson.agent.dns.DnsSettings;
+import dev.keelson.agent.dns.RecordFeed;
 import dev.keelson.agent.service.ServiceBook;
 import dev.keelson.agent.tool.Tools;
+import java.io.IOException;
+import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -30,9 +35,9 @@ final class Names {
   static Result run(Services services, int count, int questions) throws Exception {
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     try (var book = ServiceBook.start(services.api(), new Random(1));
-        var dns = ClusterDns.start(new DnsSettings(address, "cluster.local", List.of(), Tools.HERE), book,
-            Instant::now, new Random(1), Throwable::printStackTrace)) {
-      dns.synced().join();
+        var feed = feed(book);
+        var dns = ClusterDns.start(new DnsSettings(address, "cluster.local", List.of(), Tools.HERE), feed,
+            Instant::now, new Random(1))) {
       ask(dns.address(), count, questions); // warm
       long before = processorNanos();
       var times = ask(dns.address(), count, questions);
@@ -40,6 +45,12 @@ final class Names {
       Arrays.sort(times);
       return new Result(times.length / seconds, times[times.length * 99 / 100] / 1e6);
     }
+  }
+
+  private static InputStream feed(ServiceBook book) throws IOException {
+    var pipe = Pipe.open();
+    Thread.ofVirtual().start(() -> RecordFeed.write(book, Channels.newOutputStream(pipe.sink())));
+    return Channels.newInputStream(pipe.source());
   }
 
   private static long processorNanos() {

@@ -1,7 +1,9 @@
 package dev.keelson.agent.balancer;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.firewall.Container;
 import dev.keelson.agent.firewall.Family;
+import dev.keelson.agent.firewall.RuleReporter;
 import dev.keelson.agent.firewall.RuleSet;
 import dev.keelson.agent.firewall.RuleSetBuilder;
 import dev.keelson.agent.firewall.RuleSync;
@@ -16,13 +18,14 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +47,9 @@ public final class BalancerAddresses implements AutoCloseable {
   private final Tables tables;
   private final Announcement.Wire wire;
   private final RuleSync rounds;
+  private final RuleReporter reporter;
+  /** Addresses that the kernel has refused and that were reported. They are retried in each round. */
+  private final Set<String> refused = new HashSet<>();
   private final Set<ObjectKey> balanced = ConcurrentHashMap.newKeySet();
   private final List<Runnable> silences = new ArrayList<>();
 
@@ -51,31 +57,31 @@ public final class BalancerAddresses implements AutoCloseable {
   private Optional<Set<String>> held = Optional.empty();
 
   private BalancerAddresses(BalancerSettings settings, ServiceBook services, Informer nodes, Announcement.Wire wire,
-      InstantSource clock, Consumer<Throwable> fault) {
+      InstantSource clock, RuleReporter reporter) {
     this.settings = settings;
     this.services = services;
     this.nodes = nodes;
     this.wire = wire;
+    this.reporter = reporter;
     this.device = new Device(settings.tools());
     this.tables = new Tables(settings.tools());
-    this.rounds = new RuleSync("load balancers", new Writing(), HEALING, clock, fault);
+    this.rounds = new RuleSync("load balancers", new Writing(), HEALING, clock, reporter);
   }
 
   /**
    * Starts.
    *
    * @param services closed by the caller, as are the nodes
-   * @param fault is called after an error, which leaves the addresses as they are
    */
   public static BalancerAddresses start(BalancerSettings settings, ServiceBook services, Informer nodes,
-      InstantSource clock, Consumer<Throwable> fault) {
-    return start(settings, services, nodes, EtherSocket::send, clock, fault);
+      InstantSource clock, RuleReporter reporter) {
+    return start(settings, services, nodes, EtherSocket::send, clock, reporter);
   }
 
   /** The same with another way to the wire. */
   public static BalancerAddresses start(BalancerSettings settings, ServiceBook services, Informer nodes,
-      Announcement.Wire wire, InstantSource clock, Consumer<Throwable> fault) {
-    var started = new BalancerAddresses(settings, services, nodes, wire, clock, fault);
+      Announcement.Wire wire, InstantSource clock, RuleReporter reporter) {
+    var started = new BalancerAddresses(settings, services, nodes, wire, clock, reporter);
     started.silences.add(services.listen(started::note));
     started.silences.add(nodes.listen((before, after) -> {
       if (!before.map(Shares::isReady).equals(after.map(Shares::isReady))) {
@@ -96,15 +102,16 @@ public final class BalancerAddresses implements AutoCloseable {
     }
   }
 
-  private Set<String> wanted() {
+  /** The addresses that this node announces, each with its service. */
+  private Map<String, ObjectNode> wanted() {
     var alive = nodes.indexer().all().stream().filter(Shares::isReady)
         .map(node -> node.path("metadata").path("name").asText()).collect(Collectors.toSet());
-    var wanted = new TreeSet<String>();
+    var wanted = new TreeMap<String, ObjectNode>();
     for (var key : balanced) {
       services.service(key).ifPresent(service -> Shares.addresses(service).stream()
           .filter(address -> Shares.owner(address, service, services.slices(key), alive)
               .equals(Optional.of(settings.nodeName())))
-          .forEach(wanted::add));
+          .forEach(address -> wanted.put(address, service)));
     }
     return wanted;
   }
@@ -123,7 +130,9 @@ public final class BalancerAddresses implements AutoCloseable {
   }
 
   private void move(boolean anew) throws ToolFailure, InterruptedException {
-    var wanted = wanted();
+    var owners = wanted();
+    var wanted = owners.keySet();
+    refused.retainAll(wanted);
     if (!anew && held.equals(Optional.of(wanted))) {
       return;
     }
@@ -138,18 +147,35 @@ public final class BalancerAddresses implements AutoCloseable {
             LOG.info("another node announces {}, or nobody", address);
           }
         }
-        var news = wanted.stream().filter(address -> !present.contains(address)).toList();
-        for (var address : news) {
-          device.add(address);
-          LOG.info("announcing {}", address);
+        var announced = new ArrayList<String>();
+        for (var each : owners.entrySet()) {
+          if (present.contains(each.getKey()) ? anew : add(each.getKey(), each.getValue())) {
+            announced.add(each.getKey());
+          }
         }
-        announce(anew ? wanted : news);
+        announce(announced);
       }
       held = Optional.of(wanted);
     } catch (ToolFailure failed) {
       throw failed;
     } catch (IOException failed) {
       LOG.warn("neighbours have not heard of addresses of load balancers: {}", failed.getMessage());
+    }
+  }
+
+  /** Returns whether the kernel took the address. */
+  private boolean add(String address, ObjectNode service) throws InterruptedException {
+    try {
+      device.add(address);
+      refused.remove(address);
+      LOG.info("announcing {}", address);
+      return true;
+    } catch (ToolFailure failed) {
+      if (refused.add(address)) {
+        reporter.warn("v1", "Service", service, "FailedToAnnounce",
+            "Failed to announce load balancer IP " + address + ": " + failed.getMessage());
+      }
+      return false;
     }
   }
 

@@ -1,24 +1,19 @@
 package dev.keelson.agent.dns;
 
-import dev.keelson.agent.service.ServiceBook;
-import dev.keelson.agent.tool.ToolFailure;
 import dev.keelson.api.accept.Acceptor;
-import dev.keelson.orchestrator.client.ObjectKey;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,64 +35,50 @@ public final class ClusterDns implements AutoCloseable {
   /** However busy they are: clients connect again, and others may wait for the place. */
   private static final Duration CONNECTION_MAX = Duration.ofMinutes(1);
 
-  private final ServiceBook services;
-  private final ServiceRecords serviceRecords = new ServiceRecords();
   private final Responder responder;
   private final Ports ports;
   private final DatagramSocket datagrams;
-  private final ServerSocket connections;
-  private final Consumer<Throwable> fault;
   private final Semaphore freeQuestions = new Semaphore(WAITING_MAX);
-  private final List<Runnable> silences = new ArrayList<>();
 
-  private ClusterDns(DnsSettings settings, ServiceBook services, InstantSource clock, RandomGenerator random,
-      Consumer<Throwable> fault) throws IOException {
-    this.services = services;
-    this.fault = fault;
-    this.responder = new Responder(new Zone(settings.domain(), settings.address().getAddress(), serviceRecords),
-        new Upstreams(settings.upstreams(), clock, random), random);
-    this.ports = Ports.open(settings.address());
+  private ClusterDns(Responder responder, Ports ports) {
+    this.responder = responder;
+    this.ports = ports;
     this.datagrams = ports.datagrams();
-    this.connections = ports.connections();
   }
 
   /**
-   * Answers immediately; the names of the cluster are complete when {@link #synced} is.
+   * Reads all services from the feed before it opens its ports, because it would deny existing names until then. When
+   * the feed ends, it continues with the records that it has.
    *
-   * @param services closed by the caller
-   * @param fault is called after an error, which stops the server
-   * @throws IOException if the address is in use
+   * @param feed written by {@link RecordFeed#write}
+   * @throws IOException if the address is in use, or the feed ends before it is complete
    */
-  public static ClusterDns start(DnsSettings settings, ServiceBook services, InstantSource clock,
-      RandomGenerator random, Consumer<Throwable> fault) throws IOException, InterruptedException {
-    claim(settings);
-    try {
-      var dns = new ClusterDns(settings, services, clock, random, fault);
-      dns.silences.add(services.listen(dns::renew));
-      Thread.ofPlatform().daemon().name("dns").start(dns::answerDatagrams);
-      // Earlier, names that are there would be denied.
-      var _ = services.synced().thenRun(
-          () -> new Acceptor(dns.connections, CONNECTIONS_MAX, Acceptor.within(CONNECTION_MAX, dns::serve))
-              .start("dns connections"));
-      return dns;
-    } catch (IOException taken) {
-      throw new IOException("cannot answer names at " + settings.address() + ": " + taken.getMessage()
-          + "; another DNS on this machine has to leave that address alone", taken);
-    }
+  public static ClusterDns start(DnsSettings settings, InputStream feed, InstantSource clock, RandomGenerator random)
+      throws IOException {
+    var records = new ServiceRecords();
+    var responder = new Responder(new Zone(settings.domain(), settings.address().getAddress(), records),
+        new Upstreams(settings.upstreams(), clock, random), random);
+    var changes = new DataInputStream(new BufferedInputStream(feed));
+    read(changes, records);
+    var dns = new ClusterDns(responder, Ports.open(settings.address()));
+    Thread.ofPlatform().daemon().name("dns records").start(() -> {
+      try {
+        read(changes, records);
+      } catch (IOException ended) {
+        LOG.debug("The feed of DNS records has ended: {}", ended.toString());
+      }
+    });
+    Thread.ofPlatform().daemon().name("dns").start(dns::answerDatagrams);
+    new Acceptor(dns.ports.connections(), CONNECTIONS_MAX, Acceptor.within(CONNECTION_MAX, dns::serve))
+        .start("dns connections");
+    return dns;
   }
 
-  /** On the loopback device: pods find it on their own node, and it is on no wire. */
-  private static void claim(DnsSettings settings) throws ToolFailure, InterruptedException {
-    var address = settings.address().getAddress();
-    if (!address.isLoopbackAddress()) {
-      int bits = address.getAddress().length * Byte.SIZE;
-      settings.tools().run("ip", "addr", "replace", address.getHostAddress() + "/" + bits, "dev", "lo");
+  private static void read(DataInputStream changes, ServiceRecords records) throws IOException {
+    boolean more = true;
+    while (more) {
+      more = RecordFeed.read(changes, records);
     }
-  }
-
-  /** Completes when all services that there were at the start have their names. */
-  public CompletableFuture<Void> synced() {
-    return services.synced();
   }
 
   /** Where it answers. */
@@ -105,28 +86,16 @@ public final class ClusterDns implements AutoCloseable {
     return (InetSocketAddress) datagrams.getLocalSocketAddress();
   }
 
-  private synchronized void renew(ObjectKey key) {
-    services.service(key).ifPresentOrElse(
-        service -> serviceRecords.put(key, ServiceNames.of(service, services.slices(key))),
-        () -> serviceRecords.remove(key));
-  }
-
   private void answerDatagrams() {
-    services.synced().join(); // earlier, names that are there would be denied; questions wait in the socket
     var packet = new DatagramPacket(new byte[DATAGRAM_MAX], DATAGRAM_MAX);
     while (!datagrams.isClosed()) {
       try {
         packet.setLength(DATAGRAM_MAX);
         datagrams.receive(packet);
         answer(Arrays.copyOf(packet.getData(), packet.getLength()), packet.getSocketAddress());
-      } catch (IOException broken) {
-        // A client that has gone is reported here, too.
+      } catch (IOException | RuntimeException broken) {
+        // A client that has gone is reported here, too. Any pod can cause this, so it is no warning.
         LOG.debug("a datagram failed: {}", broken.getMessage());
-      } catch (RuntimeException broken) {
-        LOG.warn("a question has no answer", broken);
-      } catch (AssertionError broken) {
-        fault.accept(broken);
-        return;
       }
     }
   }
@@ -183,7 +152,6 @@ public final class ClusterDns implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    silences.forEach(Runnable::run);
     ports.close();
   }
 }

@@ -1,9 +1,11 @@
 package dev.keelson.agent.dns;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * An endpoint that has its own name below the name of its service.
@@ -13,7 +15,14 @@ import java.util.Locale;
 record Host(String name, InetAddress address, List<Port> ports) {
   /** A port by which services are found. */
   record Port(String name, String protocol, int number) {
-    static Port of(JsonNode port) {
+    private static final int NUMBER_MAX = 65_535;
+
+    /** The API does not check the range of a slice's port, so those outside it are left out. */
+    static List<Port> all(JsonNode ports) {
+      return ports.valueStream().map(Port::of).filter(port -> port.number >= 0 && port.number <= NUMBER_MAX).toList();
+    }
+
+    private static Port of(JsonNode port) {
       return new Port(port.path("name").asText("").toLowerCase(Locale.ROOT),
           port.path("protocol").asText("TCP").toLowerCase(Locale.ROOT), port.path("port").asInt());
     }
@@ -23,9 +32,9 @@ record Host(String name, InetAddress address, List<Port> ports) {
     }
   }
 
-  static Host of(JsonNode endpoint, List<Port> ports) {
-    var address = endpoint.path("addresses").path(0).asText();
-    return new Host(endpoint.path("hostname").asText(address.replace('.', '-').replace(':', '-')),
-        InetAddress.ofLiteral(address), ports);
+  /** Empty if the endpoint has no IP address. */
+  static Optional<Host> of(JsonNode endpoint, List<Port> ports) {
+    return IpSyntax.parse(endpoint.path("addresses").path(0).asText()).map(address -> new Host(
+        endpoint.path("hostname").asText(IpSyntax.text(address).replace('.', '-').replace(':', '-')), address, ports));
   }
 }

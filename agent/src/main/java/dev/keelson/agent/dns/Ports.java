@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.StandardSocketOptions;
 
 /** Opens the same port for UDP and TCP: clients repeat a query over TCP when the response is too long for UDP. */
 record Ports(DatagramSocket datagrams, ServerSocket connections) implements AutoCloseable {
@@ -12,11 +13,18 @@ record Ports(DatagramSocket datagrams, ServerSocket connections) implements Auto
 
   static Ports open(InetSocketAddress address) throws IOException {
     for (int tried = 1; ; tried++) {
-      var datagrams = new DatagramSocket(address);
+      var datagrams = new DatagramSocket(null);
+      var connections = new ServerSocket();
       try {
-        return new Ports(datagrams, new ServerSocket(datagrams.getLocalPort(), 0, address.getAddress()));
+        // A new server shares the port with its predecessor for a moment, so that no query finds it closed.
+        datagrams.setOption(StandardSocketOptions.SO_REUSEPORT, address.getPort() != 0);
+        connections.setOption(StandardSocketOptions.SO_REUSEPORT, address.getPort() != 0);
+        datagrams.bind(address);
+        connections.bind(datagrams.getLocalSocketAddress());
+        return new Ports(datagrams, connections);
       } catch (IOException taken) {
         datagrams.close();
+        connections.close();
         if (address.getPort() != 0 || tried == TRIES_MAX) {
           throw taken;
         }

@@ -6,6 +6,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
@@ -18,6 +20,7 @@ import org.xbill.DNS.Type;
 
 /** Answers a DNS query, both as bytes. */
 final class Responder {
+  private static final Logger LOG = LoggerFactory.getLogger(Responder.class);
   /** What fits where a client says nothing (RFC 1035), and what travels in one piece anywhere (DNS flag day). */
   private static final int DATAGRAM_USUAL = 512;
   private static final int DATAGRAM_MAX = 1_232;
@@ -64,7 +67,7 @@ final class Responder {
     Message message;
     try {
       message = new Message(wire);
-    } catch (IOException | IllegalArgumentException _) {
+    } catch (IOException | RuntimeException _) {
       return new Read.Wrong(bare(wire, Rcode.FORMERR));
     }
     var question = Optional.ofNullable(message.getQuestion());
@@ -91,6 +94,18 @@ final class Responder {
 
   /** Waits if {@link Question#takesTime}. */
   byte[] answer(Question question, boolean datagram) {
+    int offered = Optional.ofNullable(question.message().getOPT()).map(OPTRecord::getPayloadSize).orElse(0);
+    int sizeMax = datagram ? Math.clamp(offered, DATAGRAM_USUAL, DATAGRAM_MAX) : Message.MAXLENGTH;
+    try {
+      return Truncation.toWire(reply(question, question.answer()), sizeMax);
+    } catch (RuntimeException failed) {
+      // Any pod can repeat such a query, so it is no warning.
+      LOG.debug("DNS query for {} failed", question.record().getName(), failed);
+      return reply(question, new Answer.Failed()).toWire();
+    }
+  }
+
+  private Message reply(Question question, Answer answer) {
     var reply = new Message(question.message().getHeader().getID());
     reply.getHeader().setFlag(Flags.QR);
     reply.getHeader().setFlag(Flags.RA);
@@ -98,11 +113,10 @@ final class Responder {
       reply.getHeader().setFlag(Flags.RD);
     }
     reply.addRecord(question.record(), Section.QUESTION);
-    fill(reply, question.record(), question.answer());
+    fill(reply, question.record(), answer);
     var options = Optional.ofNullable(question.message().getOPT());
     options.ifPresent(_ -> reply.addRecord(new OPTRecord(DATAGRAM_MAX, 0, 0), Section.ADDITIONAL));
-    int sizeMax = options.map(OPTRecord::getPayloadSize).orElse(DATAGRAM_USUAL);
-    return reply.toWire(datagram ? Math.clamp(sizeMax, DATAGRAM_USUAL, DATAGRAM_MAX) : Message.MAXLENGTH);
+    return reply;
   }
 
   private void fill(Message reply, Record question, Answer answer) {
@@ -125,6 +139,7 @@ final class Responder {
         follow(reply, question, alias);
       }
       case Answer.Foreign _ -> pass(reply, question);
+      case Answer.Failed _ -> reply.getHeader().setRcode(Rcode.SERVFAIL);
     }
   }
 
@@ -153,6 +168,8 @@ final class Responder {
     }
     if (answer instanceof Answer.Known known) {
       known.records().forEach(record -> reply.addRecord(record, Section.ANSWER));
+    } else if (answer instanceof Answer.Failed) {
+      reply.getHeader().setRcode(Rcode.SERVFAIL);
     }
   }
 

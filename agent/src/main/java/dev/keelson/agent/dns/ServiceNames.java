@@ -1,6 +1,7 @@
 package dev.keelson.agent.dns;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,20 +17,20 @@ import java.util.List;
 record ServiceNames(List<InetAddress> addresses, String alias, List<Host.Port> ports, List<Host> hosts) {
   static ServiceNames of(JsonNode service, Collection<? extends JsonNode> slices) {
     var spec = service.path("spec");
-    var addresses = spec.path("clusterIPs").valueStream().map(JsonNode::asText)
-        .filter(address -> !address.isEmpty() && !address.equals("None")).map(InetAddress::ofLiteral).toList();
+    var addresses = spec.path("clusterIPs").valueStream()
+        .flatMap(address -> IpSyntax.parse(address.asText()).stream()).toList();
     var alias = spec.path("type").asText("").equals("ExternalName") ? spec.path("externalName").asText("") : "";
     var hosts = new ArrayList<Host>();
     for (var slice : slices) {
-      var ports = slice.path("ports").valueStream().map(Host.Port::of).toList();
+      var ports = Host.Port.all(slice.path("ports"));
       for (var endpoint : slice.path("endpoints")) {
         if (endpoint.path("conditions").path("ready").asBoolean(true)
             && !slice.path("addressType").asText("").equals("FQDN")) {
-          hosts.add(Host.of(endpoint, ports));
+          Host.of(endpoint, ports).ifPresent(hosts::add);
         }
       }
     }
-    return new ServiceNames(addresses, alias, spec.path("ports").valueStream().map(Host.Port::of).toList(), hosts);
+    return new ServiceNames(addresses, alias, Host.Port.all(spec.path("ports")), hosts);
   }
 
   /** The same with some of its hosts only, each by itself as those of a headless one. */

@@ -66,6 +66,14 @@ final class Zone {
   }
 
   Answer find(Name name, int type) {
+    try {
+      return lookUp(name, type);
+    } catch (IllegalArgumentException inexpressible) {
+      return new Answer.Failed();
+    }
+  }
+
+  private Answer lookUp(Name name, int type) {
     if (name.subdomain(domain)) {
       var labels = new ArrayList<String>();
       for (int i = name.labels() - domain.labels() - 1; i >= 0; i--) {

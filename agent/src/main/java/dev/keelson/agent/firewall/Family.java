@@ -1,5 +1,8 @@
 package dev.keelson.agent.firewall;
 
+import java.net.Inet4Address;
+import java.net.InetAddress;
+
 /** An address family. Each has its own rules. */
 public enum Family {
   IPV4("ip", "ipv4_addr"), IPV6("ip6", "ipv6_addr");
@@ -15,6 +18,10 @@ public enum Family {
   /** Of an address or a network. */
   public static Family of(String address) {
     return address.indexOf(':') < 0 ? IPV4 : IPV6;
+  }
+
+  public static Family of(InetAddress address) {
+    return address instanceof Inet4Address ? IPV4 : IPV6;
   }
 
   /** How nftables calls a table of the family, and the header of a packet. */

@@ -1,13 +1,14 @@
 package dev.keelson.agent.firewall;
 
 import dev.keelson.agent.tool.ToolFailure;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,23 +21,26 @@ public final class RuleSync implements AutoCloseable {
 
   /** What refuses now, refuses again at once. */
   private static final Duration PAUSE = Duration.ofSeconds(2);
+  /** So many rounds in a row make the node NotReady. A single one also fails when another program flushes the rules. */
+  private static final int FAILURES_MAX = 3;
 
   private final String name;
   private final Work work;
   private final Duration healing;
   private final InstantSource clock;
-  private final Consumer<Throwable> fault;
+  private final RuleReporter reporter;
   private final Semaphore changed = new Semaphore(0);
   private final Thread thread;
   private volatile boolean closed;
+  private final AtomicInteger failures = new AtomicInteger();
 
   /** What is done in each round. */
   public interface Work {
     /** Called after a change. */
-    void apply() throws ToolFailure, InterruptedException;
+    void apply() throws IOException, InterruptedException;
 
     /** Writes all rules again, in case somebody else has changed them. */
-    void rewrite() throws ToolFailure, InterruptedException;
+    void rewrite() throws IOException, InterruptedException;
   }
 
   /**
@@ -44,14 +48,13 @@ public final class RuleSync implements AutoCloseable {
    *
    * @param name of the rules, for logs
    * @param healing how long rules may remain damaged by others
-   * @param fault is called after an error, which leaves the rules as they are
    */
-  public RuleSync(String name, Work work, Duration healing, InstantSource clock, Consumer<Throwable> fault) {
+  public RuleSync(String name, Work work, Duration healing, InstantSource clock, RuleReporter reporter) {
     this.name = name;
     this.work = work;
     this.healing = healing;
     this.clock = clock;
-    this.fault = fault;
+    this.reporter = reporter;
     this.thread = Thread.ofVirtual().name("rules of " + name).unstarted(this::run);
   }
 
@@ -61,7 +64,7 @@ public final class RuleSync implements AutoCloseable {
       if (failed == null) {
         thread.start();
       } else {
-        fault.accept(failed);
+        reporter.fault().accept(failed);
       }
     });
   }
@@ -69,6 +72,11 @@ public final class RuleSync implements AutoCloseable {
   /** Any thread. */
   public void news() {
     changed.release();
+  }
+
+  /** Whether rules can be written at present. Any thread. */
+  public boolean isWorking() {
+    return failures.get() < FAILURES_MAX;
   }
 
   private void run() {
@@ -81,8 +89,8 @@ public final class RuleSync implements AutoCloseable {
       }
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
-    } catch (RuntimeException | AssertionError broken) {
-      fault.accept(broken);
+    } catch (AssertionError broken) {
+      reporter.fault().accept(broken);
     }
   }
 
@@ -92,16 +100,30 @@ public final class RuleSync implements AutoCloseable {
       if (news) {
         work.apply();
       }
-      if (clock.instant().isBefore(healed.plus(healing))) {
-        return healed;
+      boolean due = !clock.instant().isBefore(healed.plus(healing));
+      if (due) {
+        work.rewrite();
       }
-      work.rewrite();
-      return clock.instant();
-    } catch (ToolFailure failed) {
-      LOG.warn("rules of {} are not written yet: {}", name, failed.getMessage());
+      failures.set(0);
+      reporter.health().working();
+      return due ? clock.instant() : healed;
+    } catch (IOException | RuntimeException failed) {
+      report(failed);
       Thread.sleep(PAUSE);
       changed.release();
       return healed;
+    }
+  }
+
+  /** Logs only the first failure of a series: the node's condition has the current cause. */
+  private void report(Exception failed) {
+    var cause = failed instanceof ToolFailure ? String.valueOf(failed.getMessage()) : failed.toString();
+    if (failures.getAndIncrement() == 0) {
+      LOG.warn("Failed to write the rules of {}, will retry: {}", name, cause);
+      LOG.debug("The failure in detail", failed);
+    }
+    if (!isWorking()) {
+      reporter.health().failing(cause);
     }
   }
 

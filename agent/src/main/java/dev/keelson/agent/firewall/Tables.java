@@ -50,6 +50,11 @@ public final class Tables {
     applied.put(family, rules);
   }
 
+  /** Lets the kernel check the rules, without applying them. */
+  public void check(RuleSet rules) throws ToolFailure, InterruptedException {
+    tools.feed(Transaction.first(rules, Map.of()), "nft", "--check", "-f", "-");
+  }
+
   private Map<String, List<String>> remembered(RuleSet desired) throws InterruptedException {
     if (desired.containers().values().stream().noneMatch(Container::filledByPackets)) {
       return Map.of();

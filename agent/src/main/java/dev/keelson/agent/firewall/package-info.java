@@ -5,7 +5,8 @@
  * dev.keelson.agent.firewall.RuleSetBuilder} creates a {@link dev.keelson.agent.firewall.RuleSet}, and {@link
  * dev.keelson.agent.firewall.Transaction} writes the difference. For tables with thousands of owners, {@link
  * dev.keelson.agent.firewall.PartedRules} finds it without looking at all of them. {@code Tables} and that have state:
- * what is applied.
+ * what is applied. {@link dev.keelson.agent.firewall.RuleSync} is the worker that writes rules, and {@link
+ * dev.keelson.agent.firewall.Culprits} finds the objects whose rules the kernel refuses.
  *
  * <p>Must not know: what the rules are for.
  */

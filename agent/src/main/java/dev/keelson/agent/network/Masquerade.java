@@ -1,10 +1,12 @@
 package dev.keelson.agent.network;
 
+import dev.keelson.agent.address.Network;
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.net.InetAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Replaces the source address of packets from pods by the node's address when they leave the cluster, and only then.
@@ -21,9 +23,14 @@ final class Masquerade {
    */
   static String rules(Collection<Peer> peers, String self, Predicate<String> near) {
     var own = peers.stream().filter(peer -> peer.name().equals(self)).flatMap(peer -> peer.podNetworks().stream());
-    var inside = new TreeSet<String>();
-    peers.forEach(peer -> Stream.concat(peer.podNetworks().stream(), peer.addresses().stream().filter(near))
-        .forEach(inside::add));
+    var all = new TreeSet<Network>();
+    for (var peer : peers) {
+      peer.podNetworks().forEach(network -> Network.parse(network).ifPresent(all::add));
+      peer.addresses().stream().filter(near).forEach(address -> all.add(Network.of(InetAddress.ofLiteral(address))));
+    }
+    var inside = Network.withoutOverlaps(all).stream()
+        .map(network -> network.equals(Network.of(network.address())) ? IpSyntax.text(network.address())
+            : network.toString()).sorted().toList();
     var text = new StringBuilder();
     for (var network : own.toList()) {
       boolean six = Peer.isSix(network);

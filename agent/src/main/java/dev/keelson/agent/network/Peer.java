@@ -1,6 +1,8 @@
 package dev.keelson.agent.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.address.Network;
+import dev.keelson.agent.address.PodRanges;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.List;
 import java.util.Optional;
@@ -20,13 +22,15 @@ record Peer(String name, List<String> addresses, List<String> podNetworks) {
   }
 
   /** Nodes write their addresses themselves, and they are not validated, so invalid ones are ignored. */
-  static Peer of(JsonNode node) {
-    return new Peer(node.path("metadata").path("name").asText(),
+  static Peer of(JsonNode node, PodRanges ranges) {
+    var name = node.path("metadata").path("name").asText();
+    return new Peer(name,
         node.path("status").path("addresses").valueStream()
             .filter(address -> address.path("type").asText().equals("InternalIP"))
             .flatMap(address -> IpSyntax.parse(address.path("address").asText()).stream())
+            .filter(address -> !address.isAnyLocalAddress() && !address.isMulticastAddress())
             .map(IpSyntax::text).toList(),
-        node.path("spec").path("podCIDRs").valueStream().map(JsonNode::asText).toList());
+        ranges.ownedBy(name).stream().map(Network::toString).toList());
   }
 
   /** The node's own address of the same kind as that network. */

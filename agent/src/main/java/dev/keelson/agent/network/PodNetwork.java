@@ -1,23 +1,26 @@
 package dev.keelson.agent.network;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.agent.address.PodRanges;
+import dev.keelson.agent.firewall.RuleReporter;
+import dev.keelson.agent.firewall.RuleSync;
 import dev.keelson.agent.tool.ToolFailure;
 import dev.keelson.agent.tool.Tools;
+import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Informer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,24 +36,27 @@ public final class PodNetwork implements AutoCloseable {
   private final NetworkSettings settings;
   private final Tools tools;
   private final Informer nodes;
-  private final Consumer<Throwable> fault;
-  private final Semaphore changed = new Semaphore(0);
+  private final RuleReporter reporter;
+  private final RuleSync rounds;
   private final CompletableFuture<Void> guarded;
   private final Runnable silence;
-  private final Thread thread;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
+  /** Why the pods of a node had no route in the last round, so that each cause is reported once. */
+  private Map<String, String> unrouted = Map.of();
+  private boolean kernelIsSet;
 
-  private PodNetwork(NetworkSettings settings, Informer nodes, CompletableFuture<Void> guarded,
-      Consumer<Throwable> fault) {
+  private PodNetwork(NetworkSettings settings, Informer nodes, CompletableFuture<Void> guarded, InstantSource clock,
+      RuleReporter reporter) {
     this.settings = settings;
     this.tools = settings.tools();
     this.nodes = nodes;
-    this.fault = fault;
-    this.thread = Thread.ofVirtual().name("pod network").unstarted(this::run);
-    this.guarded = guarded.thenRun(changed::release);
+    this.reporter = reporter;
+    this.rounds = new RuleSync("the pod network", new Writing(), ROUND, clock, reporter);
+    this.guarded = guarded;
+    var _ = guarded.thenRun(rounds::news);
     this.silence = nodes.listen((before, after) -> {
-      if (!before.map(Peer::of).equals(after.map(Peer::of))) {
-        changed.release();
+      if (!before.map(PodRanges.Claim::of).equals(after.map(PodRanges.Claim::of))) {
+        rounds.news();
       }
     });
   }
@@ -60,12 +66,12 @@ public final class PodNetwork implements AutoCloseable {
    *
    * @param nodes of the whole cluster; closed by the caller
    * @param guarded completes when network policies are in force, and pods may be connected
-   * @param fault is called after an error, which leaves the network as it is
    */
   public static PodNetwork start(NetworkSettings settings, Informer nodes, CompletableFuture<Void> guarded,
-      Consumer<Throwable> fault) {
-    var network = new PodNetwork(settings, nodes, guarded, fault);
-    network.thread.start();
+      InstantSource clock, RuleReporter reporter) {
+    var network = new PodNetwork(settings, nodes, guarded, clock, reporter);
+    network.rounds.news();
+    network.rounds.begin(nodes.synced());
     return network;
   }
 
@@ -79,45 +85,55 @@ public final class PodNetwork implements AutoCloseable {
     return ready;
   }
 
-  private void run() {
-    try {
-      nodes.synced().get();
-      KernelSettings.write(tools);
-      while (true) {
-        look();
-        changed.tryAcquire(ROUND.toMillis(), TimeUnit.MILLISECONDS);
-        changed.drainPermits();
+  private final class Writing implements RuleSync.Work {
+    @Override
+    public void apply() throws IOException, InterruptedException {
+      if (!kernelIsSet) {
+        KernelSettings.write(tools);
+        kernelIsSet = true;
       }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    } catch (Exception | AssertionError broken) {
-      ready.completeExceptionally(broken);
-      fault.accept(broken);
+      write();
+    }
+
+    @Override
+    public void rewrite() throws IOException, InterruptedException {
+      write();
     }
   }
 
-  private void look() throws InterruptedException {
-    var peers = nodes.indexer().all().stream().map(Peer::of).toList();
-    try {
-      var self = peers.stream().filter(peer -> peer.name().equals(settings.nodeName())).findFirst()
-          .orElse(Peer.NOBODY);
-      var underlays = underlays(self);
-      Predicate<String> near = address -> underlays.stream()
-          .filter(underlay -> Peer.areAlike(underlay.address(), address)).allMatch(each -> each.reaches(address));
-      var wanted = Routes.wanted(peers, settings.nodeName(), near);
-      var tunnelled = underlays.stream().filter(underlay -> wanted.values().stream()
-          .anyMatch(hop -> hop.tunnelled() && Peer.areAlike(hop.gateway(), underlay.address()))).toList();
-      for (var underlay : tunnelled) {
-        dig(underlay, self);
-      }
-      route(wanted);
-      hide(peers, near);
-      configure(self, underlays.stream()
-          .map(underlay -> tunnelled.contains(underlay) ? Tunnel.mtu(underlay) : underlay.mtu())
-          .min(Comparator.naturalOrder()));
-    } catch (IOException failed) {
-      LOG.warn("the network of pods is not complete, next try in {} s: {}", ROUND.toSeconds(), failed.getMessage());
+  private void write() throws IOException, InterruptedException {
+    var all = nodes.indexer().all();
+    var ranges = PodRanges.of(all, settings.nodeName());
+    var peers = all.stream().map(node -> Peer.of(node, ranges)).toList();
+    var self = peers.stream().filter(peer -> peer.name().equals(settings.nodeName())).findFirst().orElse(Peer.NOBODY);
+    var underlays = underlays(self);
+    Predicate<String> near = address -> underlays.stream()
+        .filter(underlay -> Peer.areAlike(underlay.address(), address)).allMatch(each -> each.reaches(address));
+    var wanted = Routes.wanted(peers, settings.nodeName(), near);
+    var tunnelled = underlays.stream().filter(underlay -> wanted.values().stream()
+        .anyMatch(hop -> hop.tunnelled() && Peer.areAlike(hop.gateway(), underlay.address()))).toList();
+    var failures = route(wanted, tunnelled, self);
+    var causes = new TreeMap<>(ranges.refusals());
+    peers.forEach(peer -> peer.podNetworks().stream().filter(failures::containsKey)
+        .forEach(network -> causes.putIfAbsent(peer.name(), String.valueOf(failures.get(network)))));
+    report(causes);
+    hide(peers, near);
+    if (ranges.refusals().containsKey(self.name())) {
+      throw new IOException(ranges.refusals().get(self.name()) + "; delete the node and let it join again");
     }
+    configure(self, underlays.stream()
+        .map(underlay -> tunnelled.contains(underlay) ? Tunnel.mtu(underlay) : underlay.mtu())
+        .min(Comparator.naturalOrder()));
+  }
+
+  private void report(Map<String, String> causes) {
+    causes.forEach((name, cause) -> {
+      if (!cause.equals(unrouted.get(name))) {
+        nodes.indexer().get(ObjectKey.of(name)).ifPresent(node -> reporter.warn("v1", "Node", node,
+            "FailedToCreateRoute", "Node " + settings.nodeName() + " has no route to the pods of this node: " + cause));
+      }
+    });
+    unrouted = causes;
   }
 
   private List<Underlay> underlays(Peer self) throws IOException, InterruptedException {
@@ -141,7 +157,21 @@ public final class PodNetwork implements AutoCloseable {
     }
   }
 
-  private void route(Map<String, NextHop> wanted) throws IOException, InterruptedException {
+  /** Returns the error for each network that has no route. The other networks are not affected by it. */
+  private Map<String, String> route(Map<String, NextHop> wanted, List<Underlay> tunnelled, Peer self)
+      throws IOException, InterruptedException {
+    var failures = new HashMap<String, String>();
+    for (var underlay : tunnelled) {
+      try {
+        dig(underlay, self);
+      } catch (ToolFailure failed) {
+        wanted.forEach((network, hop) -> {
+          if (hop.tunnelled() && Peer.areAlike(hop.gateway(), underlay.address())) {
+            failures.put(network, String.valueOf(failed.getMessage()));
+          }
+        });
+      }
+    }
     var present = new TreeMap<>(routes("-4"));
     present.putAll(routes("-6"));
     for (var step : Routes.steps(present, wanted)) {
@@ -149,10 +179,13 @@ public final class PodNetwork implements AutoCloseable {
         for (var command : step) {
           tools.run(command.toArray(String[]::new));
         }
-      } catch (ToolFailure unreachable) { // the other nodes are not to suffer from one
-        LOG.warn("pods of one node cannot be reached: {}", unreachable.getMessage());
+      } catch (ToolFailure failed) {
+        Routes.network(step).filter(wanted::containsKey).ifPresentOrElse(
+            network -> failures.putIfAbsent(network, String.valueOf(failed.getMessage())),
+            () -> LOG.warn("Failed to remove a route: {}", failed.getMessage()));
       }
     }
+    return failures;
   }
 
   private Map<String, NextHop> routes(String family) throws IOException, InterruptedException {
@@ -192,6 +225,6 @@ public final class PodNetwork implements AutoCloseable {
   @Override
   public void close() {
     silence.run();
-    thread.interrupt();
+    rounds.close();
   }
 }

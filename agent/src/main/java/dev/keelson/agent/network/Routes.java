@@ -1,10 +1,13 @@
 package dev.keelson.agent.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.address.Network;
+import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -39,9 +42,19 @@ final class Routes {
   /** Parses the output of {@code ip -j route show}. */
   static SortedMap<String, NextHop> present(JsonNode listing) {
     var routes = new TreeMap<String, NextHop>();
-    listing.forEach(route -> routes.put(route.path("dst").asText(),
+    listing.forEach(route -> routes.put(network(route.path("dst").asText()),
         new NextHop(route.path("gateway").asText(""), Tunnel.is(route.path("dev").asText("")))));
     return routes;
+  }
+
+  /** {@code ip} prints a network of one address without its prefix length. */
+  private static String network(String destination) {
+    return IpSyntax.parse(destination).map(address -> Network.of(address).toString()).orElse(destination);
+  }
+
+  /** The network whose route a step changes, if it changes one. */
+  static Optional<String> network(List<List<String>> step) {
+    return Optional.of(step.getLast()).filter(command -> command.get(1).equals("route")).map(command -> command.get(3));
   }
 
   /** The commands of each change; those of one belong together. */

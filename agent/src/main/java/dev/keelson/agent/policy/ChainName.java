@@ -1,6 +1,9 @@
 package dev.keelson.agent.policy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.keelson.orchestrator.client.ObjectKey;
+import java.util.UUID;
 
 /**
  * Names chains after their policy, so that people can find them. The kernel allows 255 characters, and a policy's name
@@ -14,7 +17,7 @@ final class ChainName {
   static String of(Direction direction, ObjectKey policy) {
     var name = policy.name();
     return direction.word() + "/" + policy.namespace() + "/" + (name.length() <= POLICY_CHARACTERS_MAX ? name
-        : name.substring(0, POLICY_CHARACTERS_MAX) + "/" + Integer.toHexString(name.hashCode()) + "-" + name.length());
+        : name.substring(0, POLICY_CHARACTERS_MAX) + "/" + UUID.nameUUIDFromBytes(name.getBytes(UTF_8)));
   }
 
   /** Of the chain of a pod: a colon may not stand in names. */

@@ -23,6 +23,11 @@ enum Direction {
     this.other = other;
   }
 
+  /** Its name in {@code policyTypes}. */
+  String type() {
+    return type;
+  }
+
   /** How rules and names call it. */
   String word() {
     return word;

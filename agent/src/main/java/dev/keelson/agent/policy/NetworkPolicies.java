@@ -2,7 +2,10 @@ package dev.keelson.agent.policy;
 
 import static dev.keelson.orchestrator.client.ResourceTypes.NETWORK_POLICIES;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.firewall.Family;
+import dev.keelson.agent.firewall.RuleReporter;
+import dev.keelson.agent.firewall.RuleSet;
 import dev.keelson.agent.firewall.RuleSync;
 import dev.keelson.agent.firewall.Tables;
 import dev.keelson.agent.tool.ToolFailure;
@@ -14,12 +17,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Enforces network policies for the pods of a node. The rules stay when the agent stops; pods that start while it is
@@ -28,6 +33,8 @@ import java.util.random.RandomGenerator;
 public final class NetworkPolicies implements AutoCloseable {
   /** Loading another firewall may have deleted the rules. */
   private static final Duration HEALING = Duration.ofSeconds(30);
+  /** Refused policies are retried every five minutes, because finding them again is costly. */
+  private static final int HEALINGS_PER_RETRY = 10;
 
   /** Missing where the kernel was started without IPv6. */
   private static final Path IPV6 = Path.of("/proc/net/if_inet6");
@@ -38,6 +45,7 @@ public final class NetworkPolicies implements AutoCloseable {
   private final Informer policies;
   private final Informer nodes;
   private final Tables tables;
+  private final RefusedPolicies refused;
   private final RuleSync rounds;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
 
@@ -45,14 +53,15 @@ public final class NetworkPolicies implements AutoCloseable {
   private final AtomicReference<Optional<PolicyPods>> pods = new AtomicReference<>(Optional.empty());
 
   private NetworkPolicies(PolicySettings settings, ApiClient client, Informer nodes, InstantSource clock,
-      RandomGenerator random, Consumer<Throwable> fault) {
+      RandomGenerator random, RuleReporter reporter) {
     this.settings = settings;
     this.client = client;
     this.random = random;
     this.nodes = nodes;
     this.tables = new Tables(settings.tools());
+    this.refused = new RefusedPolicies(reporter);
     this.policies = Informer.start(client, NETWORK_POLICIES, Selection.ALL, random);
-    this.rounds = new RuleSync("network policies", new Writing(), HEALING, clock, fault);
+    this.rounds = new RuleSync("network policies", new Writing(), HEALING, clock, reporter);
   }
 
   /**
@@ -60,11 +69,10 @@ public final class NetworkPolicies implements AutoCloseable {
    *
    * @param client with the right to watch policies, pods and namespaces
    * @param nodes of the whole cluster; closed by the caller
-   * @param fault is called after an error, after which the rules no longer change
    */
   public static NetworkPolicies start(PolicySettings settings, ApiClient client, Informer nodes, InstantSource clock,
-      RandomGenerator random, Consumer<Throwable> fault) {
-    var started = new NetworkPolicies(settings, client, nodes, clock, random, fault);
+      RandomGenerator random, RuleReporter reporter) {
+    var started = new NetworkPolicies(settings, client, nodes, clock, random, reporter);
     started.policies.listen((before, after) -> {
       if (!before.map(each -> each.path("spec")).equals(after.map(each -> each.path("spec")))) {
         started.rounds.news();
@@ -86,6 +94,8 @@ public final class NetworkPolicies implements AutoCloseable {
   }
 
   private final class Writing implements RuleSync.Work {
+    private int healings;
+
     @Override
     public void apply() throws ToolFailure, InterruptedException {
       var protectedNode = nodes.indexer().get(ObjectKey.of(settings.nodeName())).map(ProtectedNode::of);
@@ -94,10 +104,14 @@ public final class NetworkPolicies implements AutoCloseable {
         return;
       }
       var podsByNamespace = all.isEmpty() ? PodsByNamespace.NOBODY : known().podsByNamespace();
-      for (var family : Family.values()) {
-        if (family == Family.IPV4 || Files.exists(IPV6)) {
-          tables.apply(PolicyRules.of(all, podsByNamespace, protectedNode.get(), family));
-        }
+      Function<List<ObjectNode>, List<RuleSet>> rules = some -> Stream.of(Family.values())
+          .filter(family -> family == Family.IPV4 || Files.exists(IPV6))
+          .map(family -> PolicyRules.of(some, podsByNamespace, protectedNode.get(), family)).toList();
+      try {
+        write(rules.apply(refused.effective(all)));
+      } catch (ToolFailure | RuntimeException failed) {
+        refused.find(all, some -> check(rules.apply(some)));
+        write(rules.apply(refused.effective(all)));
       }
       if (!protectedNode.get().podNetworks().isEmpty()) {
         ready.complete(null);
@@ -106,9 +120,24 @@ public final class NetworkPolicies implements AutoCloseable {
 
     @Override
     public void rewrite() throws ToolFailure, InterruptedException {
+      if (++healings % HEALINGS_PER_RETRY == 0 && refused.retry()) {
+        apply();
+      }
       if (!policies.indexer().all().isEmpty()) {
         tables.rewrite();
       }
+    }
+  }
+
+  private void write(List<RuleSet> rules) throws ToolFailure, InterruptedException {
+    for (var table : rules) {
+      tables.apply(table);
+    }
+  }
+
+  private void check(List<RuleSet> rules) throws ToolFailure, InterruptedException {
+    for (var table : rules) {
+      tables.check(table);
     }
   }
 

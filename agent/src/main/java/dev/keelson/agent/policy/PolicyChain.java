@@ -2,6 +2,7 @@ package dev.keelson.agent.policy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.address.Network;
 import dev.keelson.agent.firewall.Container;
 import dev.keelson.agent.firewall.RuleSetBuilder;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
 final class PolicyChain {
   private static final Container PODS = Container.set("ADDRESS");
   private static final Container PODS_WITH_PORTS = Container.set("ADDRESS . inet_proto . inet_service");
+  /** Each rule may have a set of all pods of the cluster, so one policy could use up the memory of every agent. */
+  private static final int RULES_MAX = 1_000;
 
   private final RuleSetBuilder ruleSetBuilder;
   private final Direction direction;
@@ -40,6 +43,10 @@ final class PolicyChain {
 
   /** The way there. */
   String write() {
+    if (direction.rules(policy).size() > RULES_MAX) {
+      throw new IllegalArgumentException(
+          "it has more than " + RULES_MAX + " " + direction.word() + " rules; combine their peers or ports");
+    }
     ruleSetBuilder.chain(name, () -> {
       var rules = new ArrayList<String>();
       int number = 0;
@@ -72,8 +79,7 @@ final class PolicyChain {
       conditions.add(ip + " " + direction.other() + " @" + part + " ");
     }
     peers.valueStream().map(peer -> peer.path("ipBlock"))
-        .filter(block -> !block.isMissingNode()
-        && Network.of(block.path("cidr").asText()).family() == ruleSetBuilder.family())
+        .filter(block -> !block.isMissingNode() && network(block.path("cidr")).family() == ruleSetBuilder.family())
         .forEach(block -> conditions.add(block(block)));
     return conditions;
   }
@@ -85,10 +91,16 @@ final class PolicyChain {
 
   private String block(JsonNode block) {
     var side = ip + " " + direction.other() + " ";
-    var condition = new StringBuilder(side + Network.of(block.path("cidr").asText()) + " ");
-    block.path("except").forEach(part -> condition.append(side).append("!= ").append(Network.of(part.asText()))
-        .append(" "));
-    return condition.toString();
+    var exceptions = Network.withoutOverlaps(block.path("except").valueStream().map(PolicyChain::network).toList())
+        .stream().filter(network -> network.family() == ruleSetBuilder.family()).map(Network::toString).toList();
+    // One set for all exceptions, because the kernel takes at most 128 expressions in a rule.
+    return side + network(block.path("cidr")) + " "
+        + (exceptions.isEmpty() ? "" : side + "!= { " + String.join(", ", exceptions) + " } ");
+  }
+
+  /** Throws for invalid text, because skipping an exception would allow more than the policy does. */
+  private static Network network(JsonNode text) {
+    return Network.parse(text.asText()).orElseThrow(() -> new IllegalArgumentException(text + " is not a valid CIDR"));
   }
 
   /** A condition for each protocol, and one for ports that have names; without any, every packet is meant. */

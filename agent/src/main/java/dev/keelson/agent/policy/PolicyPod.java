@@ -25,8 +25,8 @@ record PolicyPod(ObjectKey key, String born, String node, JsonNode labels, List<
   static Optional<PolicyPod> of(ObjectNode pod) {
     var spec = pod.path("spec");
     var status = pod.path("status");
-    var addresses = status.path("podIPs").valueStream().map(ip -> ip.path("ip").asText(""))
-        .filter(ip -> IpSyntax.parse(ip).isPresent()).toList(); // others would spoil the rules of all
+    var addresses = status.path("podIPs").valueStream()
+        .flatMap(ip -> IpSyntax.parse(ip.path("ip").asText("")).stream()).map(IpSyntax::text).distinct().toList();
     if (spec.path("hostNetwork").asBoolean(false) || addresses.isEmpty()
         || status.path("phase").asText("").matches("Succeeded|Failed")) {
       return Optional.empty();

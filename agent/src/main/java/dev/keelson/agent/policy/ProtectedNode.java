@@ -1,6 +1,7 @@
 package dev.keelson.agent.policy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.address.Network;
 import dev.keelson.agent.firewall.Family;
 import java.util.List;
 
@@ -16,7 +17,7 @@ record ProtectedNode(String node, List<String> podNetworks) {
 
   static ProtectedNode of(JsonNode node) {
     return new ProtectedNode(node.path("metadata").path("name").asText(),
-        node.path("spec").path("podCIDRs").valueStream().map(JsonNode::asText).toList());
+        Network.parseAll(node.path("spec").path("podCIDRs")).stream().map(Network::toString).toList());
   }
 
   List<String> podNetworks(Family family) {

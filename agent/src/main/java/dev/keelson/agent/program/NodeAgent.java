@@ -157,11 +157,11 @@ final class NodeAgent {
     // From here on the cluster is needed. It may be one of the static pods that serves it.
     heartbeats.awaitRegistered();
     LOG.info("registered as node {}", settings.name());
-    new Connections(settings, cluster, random, fault::complete).open(nodes, parts);
+    var network = new Connections(settings, cluster, random, events, readiness, fault::complete).open(nodes, parts);
     parts.add(LocalVolumes.start(cluster, client, settings.data().resolve("volumes"), settings.name(), events,
         SystemTime.CLOCK, random));
     reports.catchUp();
-    follow(node, mirrors);
+    follow(node, mirrors, network);
     var pods = new RuntimePods(node, equipment, place);
     var upkeep = new NodeMaintenance(settings, equipment, pods, contents);
     upkeep.start(node, LOGS, now -> {
@@ -242,7 +242,7 @@ final class NodeAgent {
         .ifPresent(own -> node.leaveNetworks(FormerNetworks.among(before, own)))); // ends with the informer
   }
 
-  private void follow(PodNode node, MirrorPods mirrors) {
+  private void follow(PodNode node, MirrorPods mirrors, Listener network) {
     var here = Selection.ofFields("spec.nodeName=" + settings.name());
     var pods = parts.add(Informer.start(client, ResourceTypes.PODS, here, random, StaticPods::removeMirrorMark));
     pods.listen((before, after) -> {
@@ -250,6 +250,7 @@ final class NodeAgent {
           after.filter(pod -> !MirrorPods.isMirror(pod)));
       notify(mirrors::changed, before.filter(MirrorPods::isMirror), after.filter(MirrorPods::isMirror));
     });
+    pods.listen(network);
     pods.synced().join();
     node.complete();
   }

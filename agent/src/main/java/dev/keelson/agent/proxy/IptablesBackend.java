@@ -9,6 +9,7 @@ import dev.keelson.agent.proxy.plan.NodeLocation;
 import dev.keelson.agent.proxy.plan.PortPlan;
 import dev.keelson.agent.tool.ToolFailure;
 import dev.keelson.agent.tool.Tools;
+import dev.keelson.orchestrator.client.ObjectKey;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
@@ -87,6 +88,19 @@ public final class IptablesBackend implements Backend {
           new Chains(left, new TreeMap<>()), new Chains(new TreeMap<>(), new TreeMap<>())));
     } catch (ToolFailure used) {
       LOG.debug("chains of former services stay: {}", used.getMessage());
+    }
+  }
+
+  @Override
+  public void check(NodeLocation place, Map<ObjectKey, List<PortPlan>> services)
+      throws ToolFailure, InterruptedException {
+    var plans = PlanChange.flat(services);
+    for (var family : Family.values()) {
+      if (PlanChange.concerns(plans, family)) {
+        // With --test, iptables only parses. In an empty network namespace the kernel checks the rules too.
+        tools.feed(RestoreScript.all(chains(plans, place, family)),
+            "unshare", "--net", program(family) + "-restore", "-w", "5");
+      }
     }
   }
 

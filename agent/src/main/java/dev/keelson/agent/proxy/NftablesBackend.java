@@ -63,6 +63,17 @@ public final class NftablesBackend implements Backend {
   }
 
   @Override
+  public void check(NodeLocation place, Map<ObjectKey, List<PortPlan>> services)
+      throws ToolFailure, InterruptedException {
+    var plans = PlanChange.flat(services);
+    for (var family : Family.values()) {
+      if (PlanChange.concerns(plans, family)) {
+        tables.check(Rules.all(services, place, family).whole());
+      }
+    }
+  }
+
+  @Override
   public void rewrite() throws ToolFailure, InterruptedException {
     tables.rewrite();
   }

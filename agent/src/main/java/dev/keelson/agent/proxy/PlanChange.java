@@ -29,8 +29,11 @@ public record PlanChange(NodeLocation place, SortedMap<ObjectKey, List<PortPlan>
 
   /** Whether there may be something to write for such addresses, of which the node may have none at all. */
   boolean concerns(Family family) {
-    return family == Family.IPV4
-        || flat(restIsWritten ? next() : services).stream().anyMatch(plan -> plan.family() == family);
+    return family == Family.IPV4 || concerns(flat(restIsWritten ? next() : services), family);
+  }
+
+  static boolean concerns(List<PortPlan> plans, Family family) {
+    return family == Family.IPV4 || plans.stream().anyMatch(plan -> plan.family() == family);
   }
 
   static List<PortPlan> flat(Map<ObjectKey, List<PortPlan>> plans) {

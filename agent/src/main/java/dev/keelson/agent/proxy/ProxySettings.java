@@ -2,6 +2,8 @@ package dev.keelson.agent.proxy;
 
 import dev.keelson.agent.proxy.iptables.Layout;
 import dev.keelson.agent.tool.Tools;
+import java.net.InetSocketAddress;
+import java.util.Optional;
 
 /**
  * Settings of the service proxy.
@@ -9,9 +11,12 @@ import dev.keelson.agent.tool.Tools;
  * @param nodeName as the API has it
  * @param mode how the kernel is told
  * @param layout of chains, in the mode that has them
+ * @param agentPort of the agent's API
+ * @param dns where the node's DNS server listens; queries for port 53 of that address are redirected there
  * @param tools run where the node's network is
  */
-public record ProxySettings(String nodeName, Mode mode, Layout layout, Tools tools) {
+public record ProxySettings(String nodeName, Mode mode, Layout layout, int agentPort,
+    Optional<InetSocketAddress> dns, Tools tools) {
   /** The ways there are. */
   public enum Mode {
     /** Maps, in which a packet finds its service at once, however many there are. */

@@ -1,14 +1,20 @@
 package dev.keelson.agent.proxy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.keelson.agent.firewall.RuleReporter;
 import dev.keelson.agent.proxy.plan.ClusterAddresses;
 import dev.keelson.agent.proxy.plan.NodeLocation;
 import dev.keelson.agent.proxy.plan.Planner;
 import dev.keelson.agent.proxy.plan.PortPlan;
 import dev.keelson.agent.service.ServiceBook;
 import dev.keelson.orchestrator.client.ObjectKey;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -26,12 +32,22 @@ final class ServicePlans {
 
   /** Plans as they were last written, of services that have changed since. */
   private final SortedMap<ObjectKey, List<PortPlan>> former = new TreeMap<>();
-  private final ClusterAddresses addresses = new ClusterAddresses();
+  /** Plans that the kernel has refused. Their services have no rules until the plans change or are retried. */
+  private final Map<ObjectKey, List<PortPlan>> refused = new HashMap<>();
+  /** The last warning about each service that has a problem, so that it is not repeated at each change. */
+  private final Map<ObjectKey, String> warnings = new HashMap<>();
+  private final ClusterAddresses addresses;
+  private final RuleReporter reporter;
   private Optional<NodeLocation> madeFor = Optional.empty();
   private boolean written;
 
-  ServicePlans(ServiceBook services) {
+  /** The plans of a service with all addresses that it claims, or the reason why it has none. */
+  private record Draft(JsonNode service, List<PortPlan> plans, Optional<String> failure) {}
+
+  ServicePlans(ServiceBook services, ClusterAddresses addresses, RuleReporter reporter) {
     this.services = services;
+    this.addresses = addresses;
+    this.reporter = reporter;
   }
 
   /** Any thread. */
@@ -45,25 +61,76 @@ final class ServicePlans {
       madeFor = Optional.of(nodeLocation);
       written = false;
       due.addAll(plans.keySet());
+      retryRefused();
     }
-    var fresh = new TreeMap<ObjectKey, List<PortPlan>>();
+    var fresh = new TreeMap<ObjectKey, Draft>();
     var claimants = new HashSet<ObjectKey>();
     for (var key : List.copyOf(due)) {
       due.remove(key); // before it is read: a change after this brings it back
-      fresh.put(key, plan(key, nodeLocation));
-      claimants.addAll(addresses.put(key, services.service(key), fresh.getOrDefault(key, List.of())));
+      var draft = plan(key, nodeLocation);
+      fresh.put(key, draft);
+      claimants.addAll(addresses.put(key, draft.service(), draft.plans()));
     }
     claimants.forEach(key -> fresh.computeIfAbsent(key, _ -> plan(key, nodeLocation)));
-    fresh.forEach((key, wanted) -> replace(key, addresses.permitted(wanted)));
+    fresh.forEach(this::adopt);
     boolean restIsWritten = written;
     written = false;
     return new PlanChange(nodeLocation, Collections.unmodifiableSortedMap(plans),
         Collections.unmodifiableSortedMap(former), restIsWritten);
   }
 
-  private List<PortPlan> plan(ObjectKey key, NodeLocation nodeLocation) {
-    return services.service(key).map(service -> Planner.plan(service, services.slices(key), nodeLocation))
-        .orElse(List.of());
+  private Draft plan(ObjectKey key, NodeLocation nodeLocation) {
+    var service = service(key);
+    try {
+      return new Draft(service, Planner.plan(service, services.slices(key), nodeLocation), Optional.empty());
+    } catch (RuntimeException failed) {
+      return new Draft(service, List.of(), Optional.of(String.valueOf(failed.getMessage())));
+    }
+  }
+
+  private JsonNode service(ObjectKey key) {
+    return services.service(key).<JsonNode>map(found -> found).orElse(MissingNode.getInstance());
+  }
+
+  private void adopt(ObjectKey key, Draft draft) {
+    var ignored = new ArrayList<String>();
+    var wanted = addresses.permitted(key, draft.plans(), ignored::add);
+    if (wanted.equals(refused.get(key))) {
+      return;
+    }
+    refused.remove(key);
+    replace(key, wanted);
+    if (draft.failure().isPresent()) {
+      warnOfFailure(key, draft.failure().get());
+    } else if (!ignored.isEmpty()) {
+      warn(key, "AddressIgnored",
+          ignored.getFirst() + (ignored.size() == 1 ? "" : " (and " + (ignored.size() - 1) + " more are ignored)"));
+    } else {
+      warnings.remove(key);
+    }
+  }
+
+  /** Leaves out a service whose rules the kernel refuses. Without rules it is closed to all clients. */
+  void refuse(ObjectKey key, String cause) {
+    refused.put(key, plans.getOrDefault(key, List.of()));
+    replace(key, List.of());
+    warnOfFailure(key, cause);
+  }
+
+  /** Gives the refused services another try, because the kernel may have changed. */
+  void retryRefused() {
+    due.addAll(refused.keySet());
+    warnings.keySet().removeAll(refused.keySet());
+    refused.clear();
+  }
+
+  private void warnOfFailure(ObjectKey key, String cause) {
+    warn(key, "FailedToWriteRules", "The Service is unreachable through this node: " + cause);
+  }
+
+  private void warn(ObjectKey key, String reason, String message) {
+    services.service(key).filter(_ -> !message.equals(warnings.put(key, message)))
+        .ifPresent(service -> reporter.warn("v1", "Service", service, reason, message));
   }
 
   private void replace(ObjectKey key, List<PortPlan> wanted) {

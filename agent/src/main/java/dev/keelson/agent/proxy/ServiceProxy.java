@@ -1,8 +1,13 @@
 package dev.keelson.agent.proxy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.firewall.Culprits;
 import dev.keelson.agent.firewall.Family;
+import dev.keelson.agent.firewall.RuleReporter;
 import dev.keelson.agent.firewall.RuleSync;
+import dev.keelson.agent.proxy.plan.ClusterAddresses;
+import dev.keelson.agent.proxy.plan.NodeAddresses;
 import dev.keelson.agent.proxy.plan.NodeLocation;
 import dev.keelson.agent.proxy.plan.PortPlan;
 import dev.keelson.agent.service.ServiceBook;
@@ -11,16 +16,19 @@ import dev.keelson.agent.tool.Tools;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Informer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -41,36 +49,54 @@ public final class ServiceProxy implements AutoCloseable {
 
   /** Of the mode that is not in use; an agent before this one may have used it. */
   private final Backend former;
+  private final ClusterAddresses addresses;
   private final ServicePlans plans;
+  private final ReservedTraffic reserved;
+  private final String nodeName;
+  private final Informer nodes;
+  private final RuleReporter reporter;
+  private final AtomicBoolean nodesChanged = new AtomicBoolean(true);
   private final RuleSync rounds;
   private final AtomicReference<Optional<NodeLocation>> place = new AtomicReference<>(Optional.empty());
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final Tools tools;
   private final List<Runnable> silences = new ArrayList<>();
+  private NodeAddresses nodeAddresses = NodeAddresses.NONE;
 
-  private ServiceProxy(ProxySettings settings, ServiceBook services, InstantSource clock, Consumer<Throwable> fault) {
+  private ServiceProxy(ProxySettings settings, ServiceBook services, Informer nodes, InstantSource clock,
+      RuleReporter reporter) {
+    this.nodeName = settings.nodeName();
+    this.nodes = nodes;
+    this.reporter = reporter;
     this.tools = settings.tools();
     boolean chained = settings.mode() == ProxySettings.Mode.IPTABLES;
     var tables = new NftablesBackend(tools);
     var chains = new IptablesBackend(tools, settings.layout());
     this.backend = chained ? chains : tables;
     this.former = chained ? tables : chains;
-    plans = new ServicePlans(services);
-    rounds = new RuleSync("services", new Writing(), HEALING, clock, fault);
+    addresses = new ClusterAddresses(settings.dns().map(InetSocketAddress::getAddress));
+    plans = new ServicePlans(services, addresses, reporter);
+    reserved = new ReservedTraffic(settings);
+    rounds = new RuleSync("services", new Writing(), HEALING, clock, reporter);
   }
 
   /**
    * Starts. The first rules are written when all services and the node are known.
    *
    * @param services closed by the caller, as are the nodes
-   * @param fault is called after an error, which leaves the rules as they are
    */
   public static ServiceProxy start(ProxySettings settings, ServiceBook services, Informer nodes, InstantSource clock,
-      Consumer<Throwable> fault) {
-    var proxy = new ServiceProxy(settings, services, clock, fault);
+      RuleReporter reporter) {
+    var proxy = new ServiceProxy(settings, services, nodes, clock, reporter);
     proxy.silences.add(services.listen(proxy::note));
     proxy.silences.add(nodes.listen((_, after) -> after.map(NodeLocation::of)
         .filter(here -> here.node().equals(settings.nodeName())).ifPresent(proxy::move)));
+    proxy.silences.add(nodes.listen((before, after) -> {
+      if (!before.map(NodeAddresses::inputs).equals(after.map(NodeAddresses::inputs))) {
+        proxy.nodesChanged.set(true);
+        proxy.rounds.news();
+      }
+    }));
     proxy.rounds.begin(CompletableFuture.allOf(services.synced(), nodes.synced()));
     return proxy;
   }
@@ -91,19 +117,53 @@ public final class ServiceProxy implements AutoCloseable {
     @Override
     public void apply() throws ToolFailure, InterruptedException {
       var here = place.get();
-      if (here.isPresent()) {
-        write(plans.renew(here.get()));
+      if (here.isEmpty()) {
+        return;
       }
+      if (nodesChanged.getAndSet(false)) {
+        nodeAddresses = NodeAddresses.of(nodes.indexer().all(), nodeName);
+        addresses.put(nodeAddresses).forEach(plans::note);
+      }
+      finish(write(plans.renew(here.get())));
     }
 
     @Override
     public void rewrite() throws ToolFailure, InterruptedException {
+      plans.retryRefused();
+      reserved.findServers(addresses.serverPorts());
+      apply();
       backend.rewrite();
+      reserved.rewrite();
+      for (var flow : reserved.unredirectedFlows()) {
+        forget(flow);
+      }
     }
   }
 
-  private void write(PlanChange change) throws ToolFailure, InterruptedException {
-    backend.apply(change);
+  /** Returns what was written: the change without the services whose rules the kernel refuses. */
+  private PlanChange write(PlanChange change) throws ToolFailure, InterruptedException {
+    try {
+      backend.apply(change);
+      return change;
+    } catch (ToolFailure | RuntimeException failed) {
+      var all = Map.copyOf(change.services());
+      var changedLast = change.services().keySet().stream()
+          .sorted(Comparator.comparing(key -> change.former().containsKey(key))).toList();
+      Culprits.find(changedLast, some ->
+          backend.check(change.place(), some.stream().collect(Collectors.toMap(key -> key, all::get))))
+          .forEach(plans::refuse);
+      // Without a culprit, another program has changed the rules, and writing all of them repairs that.
+      var rest = plans.renew(change.place());
+      backend.apply(rest);
+      return rest;
+    }
+  }
+
+  private void finish(PlanChange change) throws ToolFailure, InterruptedException {
+    if (!ready.isDone() || change.former().containsKey(ClusterAddresses.SERVERS)) {
+      reserved.findServers(addresses.serverPorts());
+    }
+    reserved.apply(change, nodeAddresses);
     if (!ready.isDone()) {
       former.remove(); // its endpoints would stay what they were
     }
@@ -117,7 +177,7 @@ public final class ServiceProxy implements AutoCloseable {
   }
 
   private Collection<List<String>> left(List<PortPlan> wanted) throws InterruptedException {
-    var stale = new ArrayList<List<String>>();
+    var stale = new ArrayList<>(reserved.unredirectedFlows());
     for (var family : Family.values()) {
       if (wanted.stream().anyMatch(plan -> plan.family() == family && StaleFlows.isDatagrams(plan))) {
         try {
@@ -152,6 +212,24 @@ public final class ServiceProxy implements AutoCloseable {
   /** Completes when services that there were at the start can be reached. */
   public CompletableFuture<Void> ready() {
     return ready;
+  }
+
+  /** Whether the rules have been written, and changes can be written too. Any thread. */
+  public boolean isHealthy() {
+    return ready.isDone() && rounds.isWorking();
+  }
+
+  /** Records an event if a host port of this pod gets no traffic because the node needs the port. Any thread. */
+  public void checkHostPorts(ObjectNode pod) {
+    var spec = pod.path("spec");
+    var ports = Stream.of("initContainers", "containers").flatMap(kind -> spec.path(kind).valueStream())
+        .flatMap(container -> container.path("ports").valueStream()).filter(port -> port.has("hostPort")).toList();
+    if (!ports.isEmpty() && !spec.path("hostNetwork").asBoolean(false)) {
+      var _ = ready.thenRun(() -> ports.stream()
+          .filter(port -> reserved.isReserved(port.path("protocol").asText("TCP"), port.path("hostPort").asInt()))
+          .forEach(port -> reporter.warn("v1", "Pod", pod, "HostPortReserved", "Host port " + port.path("hostPort")
+              + " is not forwarded to the pod, because the node needs it; choose another port")));
+    }
   }
 
   @Override

@@ -27,9 +27,7 @@ public final class Tools {
 
   /** The same with {@code input} to read. */
   public String feed(String input, String... command) throws ToolFailure, InterruptedException {
-    var words = new ArrayList<>(prefix);
-    words.addAll(List.of(command));
-    var process = start(words);
+    var process = start(command);
     try {
       // A thread of its own: a program that complains before it has read everything would wait for us, and we for it.
       Thread.ofVirtual().name("input of " + command[0]).start(() -> write(process.getOutputStream(), input));
@@ -46,7 +44,10 @@ public final class Tools {
     }
   }
 
-  private static Process start(List<String> words) throws ToolFailure {
+  /** Starts a program and does not wait for it. Its errors are part of its output. */
+  public Process start(String... command) throws ToolFailure {
+    var words = new ArrayList<>(prefix);
+    words.addAll(List.of(command));
     try {
       return new ProcessBuilder(words).redirectErrorStream(true).start();
     } catch (IOException missing) {

@@ -10,9 +10,10 @@ import dev.keelson.agent.linux.EtherSocket;
 import dev.keelson.agent.network.KernelSettings;
 import dev.keelson.agent.proxy.ProxySettings;
 import dev.keelson.agent.proxy.SampleCluster;
+import dev.keelson.agent.proxy.SampleProxy;
 import dev.keelson.agent.proxy.ServiceProxy;
-import dev.keelson.agent.proxy.iptables.Layout;
 import dev.keelson.agent.sample.MemoryApi;
+import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.agent.service.ServiceBook;
 import dev.keelson.agent.tool.Answerer;
 import dev.keelson.agent.tool.TestNetwork;
@@ -119,14 +120,16 @@ class BalancerAddressesTest {
       KernelSettings.write(machine.tools());
       start(Answerer.start(network.pod(i, 2), "pod " + i, 8080));
       start(Answerer.start(machine, "node " + i, 9090));
-      start(ServiceProxy.start(new ProxySettings("m" + i, ProxySettings.Mode.NFTABLES, Layout.USUAL, machine.tools()),
+      start(ServiceProxy.start(SampleProxy.settings("m" + i, ProxySettings.Mode.NFTABLES, machine.tools()),
           services,
-          nodes, () -> Instant.EPOCH, Throwable::printStackTrace)).ready().join();
+          nodes, () -> Instant.EPOCH,
+            new SampleReporter().reporter())).ready().join();
       start(BalancerAddresses.start(new BalancerSettings("m" + i, "10.99.0." + i, machine.tools()), services, nodes,
           (device, frame) -> machine.inside(() -> {
             EtherSocket.send(device, frame);
             return frame;
-          }), () -> Instant.EPOCH, Throwable::printStackTrace));
+          }), () -> Instant.EPOCH,
+            new SampleReporter().reporter()));
     }
     int owner = Shares.owner(address, service("Cluster"), List.of(), Set.of("m1", "m2")).orElseThrow()
         .equals("m1") ? 1 : 2;

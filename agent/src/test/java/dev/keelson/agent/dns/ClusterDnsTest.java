@@ -7,20 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.proxy.SampleCluster;
 import dev.keelson.agent.sample.MemoryApi;
-import dev.keelson.agent.service.ServiceBook;
-import dev.keelson.agent.tool.TestNetwork;
-import dev.keelson.agent.tool.Tools;
 import dev.keelson.orchestrator.client.ObjectKey;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -52,13 +46,9 @@ class ClusterDnsTest {
   ClusterDnsTest() throws Exception {}
 
   private ClusterDns start(String domain, List<InetSocketAddress> upstreams, MemoryApi objects) throws Exception {
-    var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    var services = ServiceBook.start(objects, new Random(1));
-    open.add(services);
-    var server = ClusterDns.start(new DnsSettings(address, domain, upstreams, Tools.HERE), services,
-        () -> Instant.EPOCH, new Random(1), broken -> broken.printStackTrace());
-    open.add(server);
-    return server;
+    var started = SampleDns.start(domain, upstreams, objects);
+    open.add(started);
+    return started.server();
   }
 
   private void service(String name, String spec) {
@@ -89,8 +79,12 @@ class ClusterDnsTest {
     service("elsewhere", "{type: 'ExternalName', externalName: 'dns-version.outside.test'}");
     service("nickname", "{type: 'ExternalName', externalName: 'web.shop.svc.cluster.local'}");
     service("byname", "{type: 'ExternalName', externalName: 'nickname.shop.svc.cluster.local'}");
+    service("long", "{type: 'ExternalName', externalName: '" + "a".repeat(64) + ".example.test'}");
+    service("to-long", "{type: 'ExternalName', externalName: 'long.shop.svc.cluster.local'}");
+    service("odd", "{clusterIP: 'None', ports: [{name: 'a', port: 1}]}");
+    slice("odd", "IPv6", "[{name: 'a', port: 70000}, {name: 'b', port: 2}]", "[{addresses: ['FD00:0:0::A']}]");
+    slice("odd", "FQDN", "[{name: 'b', port: 2}]", "[{addresses: ['db.example.test']}]");
     dns = start("cluster.local", List.of(dns.address()), api);
-    dns.synced().join();
   }
 
   @AfterEach
@@ -151,6 +145,8 @@ class ClusterDnsTest {
       "nickname.shop.svc.cluster.local           | A    | A 10.96.1.1, CNAME web.shop.svc.cluster.local.",
       "byname.shop.svc.cluster.local             | A    | A 10.96.1.1, CNAME nickname.shop.svc.cluster.local., "
           + "CNAME web.shop.svc.cluster.local.",
+      "long.shop.svc.cluster.local               | A    | SERVFAIL",
+      "odd.shop.svc.cluster.local                | SRV  | SRV 0 100 2 fd00--a.odd.shop.svc.cluster.local.",
       "dns-version.cluster.local                 | TXT  | TXT 1.1.0",
       "shop.svc.cluster.local                    | A    | NOERROR",
       "empty.svc.cluster.local                   | A    | NXDOMAIN",
@@ -168,23 +164,22 @@ class ClusterDnsTest {
   }
 
   @Test
-  void a_pod_asks_its_own_node_at_the_address_of_the_cluster() throws Exception {
-    var address = new InetSocketAddress("10.96.0.10", 53);
-    try (var network = new TestNetwork().build(1, 1);
-        var services = ServiceBook.start(api, new Random(1));
-        var _ = network.machine(1).inside(() -> ClusterDns.start(
-            new DnsSettings(address, "cluster.local", List.of(), network.machine(1).tools()), services,
-            () -> Instant.EPOCH, new Random(1), Throwable::printStackTrace));
-        var pod = network.pod(1, 2).inside(() -> new DatagramSocket())) {
-      pod.connect(address);
-      pod.setSoTimeout(20_000);
-      var question = Record.newRecord(Name.fromString("ns.dns.cluster.local."), Type.A, DClass.IN);
-      var wire = Message.newQuery(question).toWire();
-      pod.send(new DatagramPacket(wire, wire.length));
-      var packet = new DatagramPacket(new byte[512], 512);
-      pod.receive(packet);
-      assertEquals("A 10.96.0.10", answers(new Message(Arrays.copyOf(packet.getData(), packet.getLength()))));
-    }
+  void an_alias_of_a_name_that_dns_cannot_express_fails() throws IOException {
+    assertEquals(Rcode.SERVFAIL, ask("to-long.shop.svc.cluster.local", Type.A).getRcode());
+  }
+
+  /** Header and question have 46 bytes, the option of EDNS 11, and each address 16. */
+  @ParameterizedTest
+  @CsvSource({"0, 29", "512, 28", "800, 46", "1232, 73", "4096, 73"})
+  void a_truncated_answer_has_as_many_records_as_fit(int ednsSize, int records) throws IOException {
+    var client = client();
+    client.setIgnoreTruncation(true);
+    client.setEDNS(ednsSize == 0 ? -1 : 0, ednsSize, 0, List.of());
+    var answer = client.send(
+        Message.newQuery(Record.newRecord(Name.fromString("crowd.shop.svc.cluster.local."), Type.A, DClass.IN)));
+    assertTrue(answer.getHeader().getFlag(Flags.TC));
+    assertEquals(records, answer.getSection(Section.ANSWER).size());
+    assertEquals(ednsSize != 0, answer.getOPT() != null);
   }
 
   @Test

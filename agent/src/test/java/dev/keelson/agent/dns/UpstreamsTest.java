@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.sample.MemoryApi;
-import dev.keelson.agent.service.ServiceBook;
-import dev.keelson.agent.tool.Tools;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -30,10 +28,9 @@ class UpstreamsTest {
     var anywhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     var millis = new AtomicInteger();
     try (var silent = new DatagramSocket(anywhere);
-        var services = ServiceBook.start(new MemoryApi(), new Random(1));
-        var other = ClusterDns.start(new DnsSettings(anywhere, "outside.test", List.of(), Tools.HERE), services,
-            () -> Instant.EPOCH, new Random(1), Throwable::printStackTrace)) {
-      var upstreams = new Upstreams(List.of((InetSocketAddress) silent.getLocalSocketAddress(), other.address()),
+        var other = SampleDns.start("outside.test", List.of(), new MemoryApi())) {
+      var upstreams = new Upstreams(
+          List.of((InetSocketAddress) silent.getLocalSocketAddress(), other.server().address()),
           () -> Instant.EPOCH.plusMillis(millis.incrementAndGet()), new Random(1));
       int failed = 0;
       for (int type : new int[] {Type.TXT, Type.A, Type.AAAA, Type.MX}) {

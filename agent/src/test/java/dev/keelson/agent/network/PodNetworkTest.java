@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.sample.MemoryApi;
+import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.agent.tool.Answerer;
 import dev.keelson.agent.tool.TestNetwork;
 import dev.keelson.orchestrator.client.Selection;
@@ -16,6 +17,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -129,8 +131,37 @@ class PodNetworkTest {
     }
   }
 
+  @Test
+  void a_node_that_names_the_range_of_another_gets_no_route_and_is_not_ready() throws Exception {
+    for (int i = 1; i <= 3; i++) {
+      var node = i == 3 ? node(3, "10.244.2.0/025", "10.99.0.3") : node(i);
+      node.withObjectProperty("metadata").put("creationTimestamp", "200" + i + "-01-01T00:00:00Z");
+      api.put(NODES, node);
+    }
+    var reports = new SampleReporter();
+    try (var network = new TestNetwork().build(3, 1);
+        var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
+        var one = start(network, nodes, 1);
+        var two = start(network, nodes, 2);
+        var _ = start(network, nodes, 3, reports);
+        var _ = Answerer.start(network.pod(2, 2), "pod", 8080)) {
+      one.ready().join();
+      two.ready().join();
+      assertEquals("pod to 10.244.1.2", Answerer.ask(network.pod(1, 2), "10.244.2.2", 8080));
+      var cause = "pod CIDR 10.244.2.0/25 overlaps 10.244.2.0/24 of the older node m2";
+      assertTrue(reports.nextHealth().contains(cause));
+      assertEquals(List.of("Warning FailedToCreateRoute Node m3: Node m3 has no route to the pods of this node: "
+          + cause), reports.events());
+    }
+  }
+
   private PodNetwork start(TestNetwork network, Informer nodes, int number) {
+    return start(network, nodes, number, new SampleReporter());
+  }
+
+  private PodNetwork start(TestNetwork network, Informer nodes, int number, SampleReporter reports) {
     var settings = new NetworkSettings("m" + number, directory.resolve("m" + number), network.machine(number).tools());
-    return PodNetwork.start(settings, nodes, CompletableFuture.completedFuture(null), Throwable::printStackTrace);
+    return PodNetwork.start(settings, nodes, CompletableFuture.completedFuture(null), InstantSource.system(),
+        reports.reporter());
   }
 }

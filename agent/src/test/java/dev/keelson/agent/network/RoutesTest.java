@@ -3,6 +3,7 @@ package dev.keelson.agent.network;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.agent.address.PodRanges;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,7 +34,7 @@ class RoutesTest {
   void what_is_no_address_is_left_out() throws Exception {
     assertEquals(new Peer("m1", List.of("10.99.0.1"), List.of()), Peer.of(new ObjectMapper().readTree("""
         {"metadata": {"name": "m1"}, "status": {"addresses": [{"type": "InternalIP", "address": "m1.example"},
-          {"type": "InternalIP", "address": "10.99.0.1"}]}}""")));
+          {"type": "InternalIP", "address": "10.99.0.1"}]}}"""), PodRanges.of(List.of(), "m1")));
   }
 
   @Test

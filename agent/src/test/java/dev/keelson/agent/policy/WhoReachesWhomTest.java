@@ -12,9 +12,10 @@ import dev.keelson.agent.firewall.Family;
 import dev.keelson.agent.network.KernelSettings;
 import dev.keelson.agent.proxy.ProxySettings;
 import dev.keelson.agent.proxy.SampleCluster;
+import dev.keelson.agent.proxy.SampleProxy;
 import dev.keelson.agent.proxy.ServiceProxy;
-import dev.keelson.agent.proxy.iptables.Layout;
 import dev.keelson.agent.sample.MemoryApi;
+import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.agent.service.ServiceBook;
 import dev.keelson.agent.tool.Answerer;
 import dev.keelson.agent.tool.Space;
@@ -108,11 +109,13 @@ class WhoReachesWhomTest {
     for (int machine = 1; machine <= 2; machine++) {
       var tools = network.machine(machine).tools();
       KernelSettings.write(tools);
-      start(ServiceProxy.start(new ProxySettings("m" + machine, ProxySettings.Mode.NFTABLES, Layout.USUAL, tools),
+      start(ServiceProxy.start(SampleProxy.settings("m" + machine, ProxySettings.Mode.NFTABLES, tools),
           services, nodes,
-          () -> Instant.EPOCH, Throwable::printStackTrace)).ready().join();
+          () -> Instant.EPOCH,
+            new SampleReporter().reporter())).ready().join();
       start(NetworkPolicies.start(new PolicySettings("m" + machine, tools), api, nodes, () -> Instant.EPOCH,
-          new Random(1), Throwable::printStackTrace)).ready().join();
+          new Random(1),
+            new SampleReporter().reporter())).ready().join();
     }
     for (var name : ADDRESSES.keySet()) {
       start(Answerer.start(place(name), name, 8080));

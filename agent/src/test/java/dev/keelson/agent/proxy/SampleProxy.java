@@ -2,19 +2,23 @@ package dev.keelson.agent.proxy;
 
 import dev.keelson.agent.firewall.Family;
 import dev.keelson.agent.firewall.Transaction;
+import dev.keelson.agent.proxy.iptables.Layout;
 import dev.keelson.agent.proxy.nftables.Rules;
 import dev.keelson.agent.proxy.plan.NodeLocation;
 import dev.keelson.agent.proxy.plan.PortPlan;
+import dev.keelson.agent.tool.Tools;
 import dev.keelson.orchestrator.client.ObjectKey;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Tells a backend of one cluster after the other, and what differs, as the proxy does. */
-final class SampleProxy {
+public final class SampleProxy {
   private final Backend backend;
   private final NodeLocation place;
   private SortedMap<ObjectKey, List<PortPlan>> written = new TreeMap<>();
@@ -23,6 +27,12 @@ final class SampleProxy {
   SampleProxy(Backend backend, NodeLocation place) {
     this.backend = backend;
     this.place = place;
+  }
+
+  /** With the usual ports of agent and DNS. */
+  public static ProxySettings settings(String node, ProxySettings.Mode mode, Tools tools) {
+    return new ProxySettings(
+        node, mode, Layout.USUAL, 10_250, Optional.of(new InetSocketAddress("10.96.0.10", 10_253)), tools);
   }
 
   private static SortedMap<ObjectKey, List<PortPlan>> services(SampleCluster cluster, NodeLocation place) {

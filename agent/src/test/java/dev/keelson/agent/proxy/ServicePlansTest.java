@@ -4,16 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.agent.proxy.plan.ClusterAddresses;
 import dev.keelson.agent.sample.MemoryApi;
+import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.agent.service.ServiceBook;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class ServicePlansTest {
   private static final String CLAIM = "{clusterIP: '10.96.1.1', externalIPs: ['10.96.1.2'], ports: [{port: 53}]}";
+
+  private static ServicePlans plans(ServiceBook services) {
+    return new ServicePlans(services, new ClusterAddresses(Optional.empty()), new SampleReporter().reporter());
+  }
 
   /** The names of services that change. */
   private static List<String> changed(PlanChange change) {
@@ -44,7 +51,7 @@ class ServicePlansTest {
          spec: {clusterIP: '10.96.0.10', ports: [{port: 53}]}}"""));
     try (var services = ServiceBook.start(api, new Random(1))) {
       services.synced().join();
-      var book = new ServicePlans(services);
+      var book = plans(services);
       var silence = services.listen(book::note);
       assertEquals(List.of(List.of("10.99.0.50"), List.of()), external(book));
       silence.run();
@@ -60,7 +67,7 @@ class ServicePlansTest {
         .service("kubernetes", "{clusterIP: '10.96.0.1', ports: [{port: 443}]}").endpoints(6443, "10.99.0.1").put(api);
     try (var services = ServiceBook.start(api, new Random(1))) {
       services.synced().join();
-      var book = new ServicePlans(services);
+      var book = plans(services);
       var silence = services.listen(book::note);
       assertEquals(List.of(List.of(), List.of("10.99.0.1"), List.of()), external(book));
       silence.run();
@@ -74,7 +81,7 @@ class ServicePlansTest {
         .service("other", "{clusterIP: '10.96.1.3', ports: [{port: 53}]}").endpoints(8080, "10.244.1.3").put(api);
     try (var services = ServiceBook.start(api, new Random(1))) {
       services.synced().join();
-      var plans = new ServicePlans(services);
+      var plans = plans(services);
       var silence = services.listen(plans::note);
       until(plans, "claimant", "other");
       assertFalse(plans.renew(SampleCluster.PLACE).restIsWritten(), "a change that was not written");

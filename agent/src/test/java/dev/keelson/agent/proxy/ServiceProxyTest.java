@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.network.KernelSettings;
-import dev.keelson.agent.proxy.iptables.Layout;
 import dev.keelson.agent.proxy.plan.NodeLocation;
 import dev.keelson.agent.sample.MemoryApi;
+import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.agent.service.ServiceBook;
 import dev.keelson.agent.tool.Answerer;
 import dev.keelson.agent.tool.TestNetwork;
@@ -71,10 +71,11 @@ class ServiceProxyTest {
 
   /** Does the work while a proxy runs. */
   private void run(Work work) throws Exception {
-    var settings = new ProxySettings("m1", ProxySettings.Mode.NFTABLES, Layout.USUAL, network.machine(1).tools());
+    var settings = SampleProxy.settings("m1", ProxySettings.Mode.NFTABLES, network.machine(1).tools());
     try (var services = ServiceBook.start(api, new Random(1));
         var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
-        var proxy = ServiceProxy.start(settings, services, nodes, () -> Instant.EPOCH, Throwable::printStackTrace)) {
+        var proxy = ServiceProxy.start(settings, services, nodes, () -> Instant.EPOCH,
+            new SampleReporter().reporter())) {
       proxy.ready().join();
       work.run();
     }

@@ -6,6 +6,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,21 @@ public record Space(String name) {
   /** Programs that run here. */
   public Tools tools() {
     return new Tools(List.of("ip", "netns", "exec", name));
+  }
+
+  /**
+   * The same on a machine whose kernel lacks a feature: in the input of each program, every text that matches the
+   * pattern is replaced by one that the program refuses.
+   */
+  public Tools toolsThatRefuse(String pattern) {
+    return new Tools(
+        List.of("sh", "-c", "sed -E \"s/$0/unsupported/\" | \"$@\"", pattern, "ip", "netns", "exec", name));
+  }
+
+  /** The same with one program missing while the file exists. */
+  public Tools toolsWithout(String program, Path flag) {
+    return new Tools(List.of("sh", "-c", "if [ -e \"$0\" ] && [ \"$5\" = " + program + " ]; then exit 127; fi; \"$@\"",
+        flag.toString(), "ip", "netns", "exec", name));
   }
 
   /** What the work returns, done by a thread that stands here and ends afterwards. */

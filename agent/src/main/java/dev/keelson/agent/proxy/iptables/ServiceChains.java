@@ -154,7 +154,8 @@ public final class ServiceChains {
     if (plan.policy().sourceRanges().isEmpty()) {
       nat(chain, commentText + "-j " + next);
     } else {
-      plan.policy().sourceRanges().forEach(range -> nat(chain, "-s " + range + " " + commentText + "-j " + next));
+      plan.policy().sourceRanges().get()
+          .forEach(range -> nat(chain, "-s " + range + " " + commentText + "-j " + next));
       // A node that has the address itself comes from there.
       plan.addresses().balancer().forEach(
           address -> nat(chain, "-s " + host(address) + " " + commentText + "-j " + next));

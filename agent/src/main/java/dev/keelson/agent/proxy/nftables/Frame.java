@@ -20,8 +20,9 @@ final class Frame {
     ruleSetBuilder.container("hairpins", Contents.HAIRPINS);
     var ip = ruleSetBuilder.family().ip();
     var loopback = ruleSetBuilder.family() == Family.IPV4 ? "127.0.0.0/8" : "::1";
-    ruleSetBuilder.baseChain("prerouting", "nat hook prerouting priority -100", List.of("jump find"));
-    ruleSetBuilder.baseChain("output", "nat hook output priority -100", List.of("jump find"));
+    // Before the host ports, which the CNI plugin writes at -100.
+    ruleSetBuilder.baseChain("prerouting", "nat hook prerouting priority -110", List.of("jump find"));
+    ruleSetBuilder.baseChain("output", "nat hook output priority -110", List.of("jump find"));
     ruleSetBuilder.chain("find", () -> List.of(
         ip + " daddr . meta l4proto . th dport vmap @services",
         "fib daddr type local meta l4proto . th dport vmap @node-ports"));

@@ -1,5 +1,6 @@
 package dev.keelson.agent.proxy.nftables;
 
+import dev.keelson.agent.address.Network;
 import dev.keelson.agent.firewall.RuleSetBuilder;
 import dev.keelson.agent.proxy.plan.Endpoint;
 import dev.keelson.agent.proxy.plan.NodeLocation;
@@ -61,10 +62,11 @@ final class OwnChains {
   }
 
   /** Only for allowed source addresses. A node that has the load balancer's address itself uses it as the source. */
-  String guarded() {
+  String guarded(List<Network> sourceRanges) {
+    var sources = sourceRanges.stream().map(Network::toString).toList();
     return ruleSetBuilder.chain("guarded" + name, () -> List.of(
         ip + " saddr != { " + String.join(", ", plan.addresses().balancer()) + " } "
-            + ip + " saddr != { " + String.join(", ", plan.policy().sourceRanges()) + " } drop", outer()));
+            + (sources.isEmpty() ? "" : ip + " saddr != { " + String.join(", ", sources) + " } ") + "drop", outer()));
   }
 
   private List<String> choice(List<Endpoint> endpoints) {

@@ -88,8 +88,8 @@ public final class Rules {
     var destination = destination(plan, address);
     if (plan.everywhere().isEmpty()) {
       ruleSetBuilder.put("refused", destination);
-    } else if (plan.addresses().balancer().contains(address) && !plan.policy().sourceRanges().isEmpty()) {
-      ruleSetBuilder.put("services", destination, chains(plan).guarded());
+    } else if (plan.addresses().balancer().contains(address) && plan.policy().sourceRanges().isPresent()) {
+      ruleSetBuilder.put("services", destination, chains(plan).guarded(plan.policy().sourceRanges().get()));
     } else if (!plan.policy().outerLocal() && wantsEqualShares(plan, plan.everywhere())) {
       addresses.give(destination, plan.everywhere());
     } else {

@@ -1,23 +1,22 @@
 package dev.keelson.agent.proxy.plan;
 
 import dev.keelson.orchestrator.client.ObjectKey;
-import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which services have an address, found from either side. */
-final class Holders {
-  private final Map<ObjectKey, Set<InetAddress>> addresses = new HashMap<>();
-  private final Map<InetAddress, Set<ObjectKey>> services = new HashMap<>();
+/** Which services have an address or a port, found from either side. */
+final class Holders<T> {
+  private final Map<ObjectKey, Set<T>> addresses = new HashMap<>();
+  private final Map<T, Set<ObjectKey>> services = new HashMap<>();
 
   /** Returns the addresses that the service has got or lost. */
-  Set<InetAddress> put(ObjectKey service, Set<InetAddress> now) {
+  Set<T> put(ObjectKey service, Set<T> now) {
     var before = now.isEmpty() ? addresses.remove(service) : addresses.put(service, now);
-    var changed = new HashSet<InetAddress>();
-    for (var address : before == null ? Set.<InetAddress>of() : before) {
+    var changed = new HashSet<T>();
+    for (var address : before == null ? Set.<T>of() : before) {
       if (!now.contains(address)) {
         changed.add(address);
         services.computeIfPresent(address, (_, known) -> without(known, service));
@@ -37,7 +36,12 @@ final class Holders {
   }
 
   /** Those that have the address. */
-  Set<ObjectKey> of(InetAddress address) {
+  Set<ObjectKey> of(T address) {
     return services.getOrDefault(address, Set.of());
+  }
+
+  /** The services that have any. */
+  Set<ObjectKey> all() {
+    return addresses.keySet();
   }
 }

@@ -1,6 +1,7 @@
 package dev.keelson.agent.proxy.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.address.Network;
 import dev.keelson.agent.firewall.Family;
 import java.util.List;
 
@@ -20,7 +21,7 @@ public record NodeLocation(String node, String zone, List<String> podNetworks) {
     var metadata = node.path("metadata");
     return new NodeLocation(metadata.path("name").asText(),
         metadata.path("labels").path("topology.kubernetes.io/zone").asText(""),
-        node.path("spec").path("podCIDRs").valueStream().map(JsonNode::asText).toList());
+        Network.parseAll(node.path("spec").path("podCIDRs")).stream().map(Network::toString).toList());
   }
 
   /** Those of one kind. */

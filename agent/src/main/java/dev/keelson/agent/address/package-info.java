@@ -1,0 +1,12 @@
+/**
+ * IP networks as parsed values, and the pod networks of the nodes. Rules and routes are written from these, never from
+ * the text of an object.
+ *
+ * <p>Enter at {@link dev.keelson.agent.address.Network} or {@link dev.keelson.agent.address.PodRanges}. No state.
+ *
+ * <p>Must not know: services, pods, the kernel.
+ */
+@NullMarked
+package dev.keelson.agent.address;
+
+import org.jspecify.annotations.NullMarked;

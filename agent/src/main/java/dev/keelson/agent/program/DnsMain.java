@@ -1,0 +1,12 @@
+package dev.keelson.agent.program;
+
+import dev.keelson.agent.dns.DnsProgram;
+
+/** The entry point of the DNS process that an agent starts. */
+public final class DnsMain {
+  private DnsMain() {}
+
+  public static void main(String[] args) {
+    DnsProgram.run(args, SystemTime.CLOCK);
+  }
+}

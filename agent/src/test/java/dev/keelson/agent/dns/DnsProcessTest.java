@@ -1,0 +1,136 @@
+package dev.keelson.agent.dns;
+
+import static dev.keelson.orchestrator.client.ResourceTypes.NODES;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.keelson.agent.program.DnsMain;
+import dev.keelson.agent.proxy.ProxySettings;
+import dev.keelson.agent.proxy.SampleCluster;
+import dev.keelson.agent.proxy.SampleProxy;
+import dev.keelson.agent.proxy.ServiceProxy;
+import dev.keelson.agent.sample.MemoryApi;
+import dev.keelson.agent.sample.SampleReporter;
+import dev.keelson.agent.service.ServiceBook;
+import dev.keelson.agent.tool.Answerer;
+import dev.keelson.agent.tool.TestNetwork;
+import dev.keelson.agent.tool.Tools;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.informer.Informer;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+
+/** The DNS server as a process on a machine of its own, asked by a pod at the cluster's DNS address. */
+class DnsProcessTest {
+  private static final InetSocketAddress QUERIED = new InetSocketAddress("10.96.0.10", 53);
+
+  private final MemoryApi api = new MemoryApi();
+  private final SampleReporter reports = new SampleReporter();
+  private final TestNetwork network = new TestNetwork();
+
+  @TempDir
+  private Path directory;
+
+  @BeforeEach
+  void build() throws Exception {
+    network.build(1, 1);
+    api.put(NODES, SampleCluster.read("{metadata: {name: 'm1'}, spec: {podCIDRs: ['10.244.1.0/24']}}"));
+    service("10.96.1.1");
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    DnsProgram.stop(directory.resolve("dns.sock"));
+    network.close();
+  }
+
+  private void service(String address) {
+    new SampleCluster().service("web", "{clusterIP: '%1$s', clusterIPs: ['%1$s']}".formatted(address)).put(api);
+  }
+
+  private DnsProcess start(ServiceBook services) {
+    var settings = new DnsSettings(
+        new InetSocketAddress("10.96.0.10", 10_253), "cluster.local", List.of(), network.machine(1).tools());
+    return DnsProcess.start(settings, DnsMain.class, directory.resolve("dns.sock"), services, reports);
+  }
+
+  private List<ProcessHandle> servers() throws Exception {
+    return Tools.HERE.run("ip", "netns", "pids", network.machine(1).name()).lines()
+        .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+        .filter(process -> process.info().command().orElse("").endsWith("/java")).toList();
+  }
+
+  private String ask(String name) throws IOException {
+    try (var pod = network.pod(1, 2).inside(() -> new DatagramSocket())) {
+      pod.connect(QUERIED);
+      pod.setSoTimeout(20_000);
+      var wire = Message.newQuery(Record.newRecord(Name.fromString(name + ".cluster.local."), Type.A, DClass.IN))
+          .toWire();
+      pod.send(new DatagramPacket(wire, wire.length));
+      var packet = new DatagramPacket(new byte[512], 512);
+      pod.receive(packet);
+      return new Message(Arrays.copyOf(packet.getData(), packet.getLength())).getSection(Section.ANSWER).getFirst()
+          .rdataToString();
+    }
+  }
+
+  @Test
+  void answers_without_an_agent_until_the_server_of_the_next_agent_takes_over() throws Exception {
+    try (var services = ServiceBook.start(api, new Random(1));
+        var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
+        var proxy = ServiceProxy.start(
+            SampleProxy.settings("m1", ProxySettings.Mode.NFTABLES, network.machine(1).tools()), services, nodes,
+            () -> Instant.EPOCH, reports.reporter());
+        var dns = start(services)) {
+      proxy.ready().join();
+      dns.ready().join();
+      assertEquals("10.96.0.10", ask("ns.dns"));
+    }
+    service("10.96.1.2");
+    var first = servers().getFirst();
+    try (var _ = Answerer.start(network.machine(1), "a pod with hostNetwork", 53)) {
+      assertEquals("10.96.1.1", ask("web.default.svc"));
+    }
+    try (var services = ServiceBook.start(api, new Random(1)); var dns = start(services)) {
+      dns.ready().join();
+      first.onExit().join();
+      assertEquals("10.96.1.2", ask("web.default.svc"));
+    }
+  }
+
+  @Test
+  void a_server_that_cannot_start_is_reported_and_one_that_is_killed_starts_again() throws Exception {
+    var blocker = network.machine(1).inside(() -> new ServerSocket(10_253));
+    try (var services = ServiceBook.start(api, new Random(1)); var _ = start(services)) {
+      try (blocker) {
+        assertTrue(reports.nextHealth().endsWith("Address already in use"));
+      }
+      assertEquals("working", reports.nextHealth());
+      var first = servers().getFirst();
+      first.destroyForcibly();
+      first.onExit().join();
+      while (!network.machine(1).tools().run("ss", "-Hlx").contains("dns.sock")) {
+        Thread.onSpinWait();
+      }
+      assertEquals(1, servers().size());
+    }
+  }
+}
