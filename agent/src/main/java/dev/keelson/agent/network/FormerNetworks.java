@@ -3,6 +3,7 @@ package dev.keelson.agent.network;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.tool.Tools;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,9 +33,16 @@ public final class FormerNetworks {
     return own.isEmpty() ? List.of() : networks.stream().filter(network -> !own.contains(network)).toList();
   }
 
+  /** Removes the node's addresses in former networks from its devices. */
+  static void removeAddresses(Tools tools, List<String> podNetworks) throws IOException, InterruptedException {
+    for (var command : cleanUp(JSON.readTree(tools.run("ip", "-j", "addr", "show")), podNetworks)) {
+      tools.run(command.toArray(String[]::new));
+    }
+  }
+
   /**
    * The commands that remove former addresses. The bridge plugin refuses to connect pods while the bridge has one, and
-   * its route would hide the node that has the network now. A tunnel is deleted, and created again when it is needed.
+   * its route would hide the node that has the network now. A tunnel gets its new address first, to keep its routes.
    *
    * @param listing of {@code ip -j addr show}
    */
@@ -42,12 +50,15 @@ public final class FormerNetworks {
     var commands = new ArrayList<List<String>>();
     for (var link : listing) {
       var device = link.path("ifname").asText();
-      var former = link.path("addr_info").valueStream().filter(address -> isFormer(address, podNetworks)).toList();
-      if (device.equals("cni0")) {
-        former.forEach(address -> commands.add(List.of("ip", "addr", "del",
-            address.path("local").asText() + "/" + address.path("prefixlen").asInt(), "dev", device)));
-      } else if (Tunnel.is(device) && !former.isEmpty()) {
-        commands.add(List.of("ip", "link", "del", device));
+      if (!device.equals("cni0") && !Tunnel.is(device)) {
+        continue;
+      }
+      for (var former : link.path("addr_info").valueStream().filter(each -> isFormer(each, podNetworks)).toList()) {
+        var local = former.path("local").asText();
+        var length = "/" + former.path("prefixlen").asInt();
+        podNetworks.stream().filter(network -> Tunnel.is(device) && Peer.areAlike(network, local)).forEach(network ->
+            commands.add(List.of("ip", "addr", "replace", network.replaceFirst("/.*", length), "dev", device)));
+        commands.add(List.of("ip", "addr", "del", local + length, "dev", device));
       }
     }
     return commands;

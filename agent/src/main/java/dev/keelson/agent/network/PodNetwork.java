@@ -201,7 +201,7 @@ public final class PodNetwork implements AutoCloseable {
   }
 
   /** Last, as the runtime counts the network as ready from then on. */
-  private void configure(Peer self, Optional<Integer> mtu) throws IOException {
+  private void configure(Peer self, Optional<Integer> mtu) throws IOException, InterruptedException {
     var own = self.podNetworks();
     if (own.isEmpty() || !guarded.isDone()) {
       return;
@@ -212,6 +212,7 @@ public final class PodNetwork implements AutoCloseable {
       Files.createDirectories(settings.configurations());
       replace(file, text);
     }
+    FormerNetworks.removeAddresses(tools, own);
     ready.complete(null);
   }
 

@@ -38,7 +38,8 @@ final class FormerNetworksTest {
     assertEquals(List.of(), FormerNetworks.cleanUp(listing, FORMER));
     assertEquals(List.of(), FormerNetworks.cleanUp(listing, List.of()));
     assertEquals(
-        List.of("ip link del keelson-vxlan", "ip addr del 10.244.2.1/24 dev cni0", "ip addr del fd00:2::1/64 dev cni0"),
+        List.of("ip addr replace 10.244.3.0/32 dev keelson-vxlan", "ip addr del 10.244.2.0/32 dev keelson-vxlan",
+            "ip addr del 10.244.2.1/24 dev cni0", "ip addr del fd00:2::1/64 dev cni0"),
         FormerNetworks.cleanUp(listing, List.of("10.244.3.0/24", "fd00:3::/64")).stream()
             .map(command -> String.join(" ", command)).toList());
   }
