@@ -142,6 +142,7 @@ final class NodeAgent {
     var nodes = parts.add(Informer.start(cluster, ResourceTypes.NODES, Selection.ALL, random));
     var _ = nodes.listen(heartbeats::nodeChanged); // ends with the informer
     var equipment = equipment(cri, allocatable, reserve);
+    equipment.volumes().reportTo(events, readiness.part("volume setup"));
     var place = runtimeSettings(machine, runtime.getRuntimeName());
     var reports = parts.add(
         Reports.start(client, REPORTS_IN_FLIGHT, SystemTime.CLOCK, settings.data().resolve("reports")));
