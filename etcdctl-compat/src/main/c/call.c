@@ -17,6 +17,8 @@ static size_t waiting;
 static int64_t stream_window = WINDOW_BYTES_INITIAL, connection_window = WINDOW_BYTES_INITIAL;
 static int64_t initial_window = WINDOW_BYTES_INITIAL;
 
+static int call_stream = -1; /* 1 for the first call, 3 for the second */
+
 /* What cannot be sent shows when the answer is read. */
 static void flush(void) {
   channel_write(outgoing, waiting);
@@ -56,7 +58,7 @@ static void add_headers(const char *path) {
   for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
     length += add_field(block + length, fields[i][0], fields[i][1]);
   }
-  add_frame(HEADERS, END_HEADERS, 1, block, length);
+  add_frame(HEADERS, END_HEADERS, call_stream, block, length);
 }
 
 /* ---- receiving ---- */
@@ -215,7 +217,7 @@ static bool says_ok(struct bytes block) {
 /* A block of several frames is too long for good news. */
 static void take_headers(void) {
   struct bytes block;
-  if (frame.stream != 1 || !take_content(&block) || (frame.flags & END_HEADERS) == 0) {
+  if (frame.stream != call_stream || !take_content(&block) || (frame.flags & END_HEADERS) == 0) {
     state = FAILED;
   } else if ((frame.flags & END_STREAM) != 0) {
     bool whole = prefix_length == PREFIX_BYTES && message_length == message_whole;
@@ -251,14 +253,14 @@ static void receive(void) {
   }
   switch (frame.type) {
     case DATA:
-      state = frame.stream == 1 && (frame.flags & END_STREAM) == 0 && take_content(&content) && take_data(content)
-          ? state : FAILED;
+      state = frame.stream == call_stream && (frame.flags & END_STREAM) == 0 && take_content(&content) &&
+          take_data(content) ? state : FAILED;
       break;
     case HEADERS: take_headers(); break;
     case SETTINGS: take_settings(); break;
     case PING: take_ping(); break;
     case WINDOW_UPDATE: take_window(); break;
-    case GOAWAY: state = frame.length < 8 || (number_at(0) & INT32_MAX) < 1 ? FAILED : state; break;
+    case GOAWAY: state = frame.length < 8 || (int)(number_at(0) & INT32_MAX) < call_stream ? FAILED : state; break;
     case RST_STREAM:
     case PUSH_PROMISE:
     case CONTINUATION: state = FAILED; break;
@@ -292,6 +294,10 @@ static int64_t least(int64_t one, int64_t other) {
 
 /* False when it is not certain that all went well. */
 bool ask(const char *path, struct bytes request, struct bytes *answer) {
+  call_stream += 2;
+  stream_window = initial_window;
+  prefix_length = message_length = message_whole = 0;
+  state = OPEN;
   add_headers(path);
   while (request.length > 0 && state == OPEN) {
     int64_t length = least(least(stream_window, connection_window), least((int64_t)request.length, FRAME_BYTES_MAX));
@@ -299,7 +305,7 @@ bool ask(const char *path, struct bytes request, struct bytes *answer) {
       receive();
       continue;
     }
-    add_frame(DATA, (size_t)length == request.length ? END_STREAM : 0, 1, request.at, (size_t)length);
+    add_frame(DATA, (size_t)length == request.length ? END_STREAM : 0, call_stream, request.at, (size_t)length);
     request.at += length;
     request.length -= (size_t)length;
     stream_window -= length;

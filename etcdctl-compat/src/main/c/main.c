@@ -42,6 +42,13 @@ static void report_health(int64_t took_ns) {
       seconds ? "s" : millis ? "ms" : "µs");
 }
 
+static bool is_free_of_alarms(void) {
+  static const unsigned char empty_message[5] = {0}; /* asks for all alarms */
+  struct bytes answer;
+  return ask("/etcdserverpb.Maintenance/Alarm", (struct bytes){empty_message, sizeof empty_message}, &answer) &&
+      has_only_header(answer);
+}
+
 int main(int count, char **arguments) {
   if (count < 2) {
     return 0; /* the launcher has asked whether this program starts here at all */
@@ -68,9 +75,13 @@ int main(int count, char **arguments) {
   if (!ask(path, message, &answer) || !is_whole(answer)) {
     hand_over();
   }
+  int64_t took_ns = now_ns() - begin_ns;
+  if (line.command == HEALTH && !is_free_of_alarms()) {
+    hand_over();
+  }
   hand_over_after(0);
   if (line.command == HEALTH) {
-    report_health(now_ns() - begin_ns);
+    report_health(took_ns);
   }
   channel_close();
   print(answer);

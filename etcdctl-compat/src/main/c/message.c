@@ -235,6 +235,16 @@ bool is_whole(struct bytes answer) {
   return pairs(answer, false);
 }
 
+bool has_only_header(struct bytes answer) {
+  struct field field;
+  while (answer.length > 0) {
+    if (!take_field(&answer, &field) || field.number != 1) {
+      return false;
+    }
+  }
+  return true;
+}
+
 void print(struct bytes answer) {
   char text[64] = "";
   if (line.command == PUT) {

@@ -49,6 +49,7 @@ void read_line(int count, char **arguments);
 /* message.c: requests as protobuf, and what is printed of the answers. */
 struct bytes request(const char **path);
 bool is_whole(struct bytes answer);
+bool has_only_header(struct bytes answer);
 void print(struct bytes answer);
 
 /* value.c */

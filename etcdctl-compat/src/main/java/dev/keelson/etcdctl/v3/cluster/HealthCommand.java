@@ -1,9 +1,12 @@
 package dev.keelson.etcdctl.v3.cluster;
 
 import com.google.protobuf.ByteString;
+import dev.keelson.api.proto.etcd.AlarmRequest;
 import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.terminal.Failure;
+import dev.keelson.etcdctl.time.Deadline;
+import dev.keelson.etcdctl.v3.client.Client;
 import dev.keelson.etcdctl.v3.client.ErrorText;
 import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.session.Session;
@@ -42,22 +45,48 @@ final class HealthCommand {
   private static HealthReport.Entry probe(Session session, String endpoint) {
     var time = session.terminal().time();
     var beginNanos = time.monotonicNanos();
-    var error = error(session, endpoint);
-    var took = GoDuration.format(Duration.ofNanos(time.monotonicNanos() - beginNanos));
-    return new HealthReport.Entry(endpoint, error.isEmpty(), took, error);
+    long tookNanos;
+    String error;
+    try (var client = session.client().at(List.of(endpoint))) {
+      var deadline = session.deadline();
+      error = readError(client, deadline);
+      tookNanos = time.monotonicNanos() - beginNanos;
+      if (error.isEmpty()) {
+        error = alarms(client, deadline);
+      }
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
+      tookNanos = time.monotonicNanos() - beginNanos;
+      error = "interrupted";
+    }
+    return new HealthReport.Entry(endpoint, error.isEmpty(), GoDuration.format(Duration.ofNanos(tookNanos)), error);
   }
 
   /** Empty when all is well: also when it was refused for want of permission, since a quorum agreed on that. */
-  private static String error(Session session, String endpoint) {
-    try (var client = session.client().at(List.of(endpoint))) {
-      client.ask(Rpcs.range(), PROBE, session.deadline());
+  private static String readError(Client client, Deadline deadline) throws InterruptedException {
+    try {
+      client.ask(Rpcs.range(), PROBE, deadline);
       return "";
     } catch (RpcException refused) {
       var text = ErrorText.of(refused.status());
       return text.equals("etcdserver: permission denied") ? "" : text;
-    } catch (InterruptedException ended) {
-      Thread.currentThread().interrupt();
-      return "interrupted";
+    }
+  }
+
+  /** Empty when there is none. The texts are those of etcd 3.5. */
+  private static String alarms(Client client, Deadline deadline) throws InterruptedException {
+    try {
+      var text = new StringBuilder();
+      for (var member : client.ask(Rpcs.alarm(), AlarmRequest.getDefaultInstance(), deadline).getAlarmsList()) {
+        text.append(switch (member.getAlarm()) {
+          case NOSPACE -> "NOSPACE ";
+          case CORRUPT -> "CORRUPT ";
+          case NONE, UNRECOGNIZED -> "UNKNOWN ";
+        });
+      }
+      return text.isEmpty() ? "" : "Active Alarm(s): " + text;
+    } catch (RpcException refused) {
+      return "Unable to fetch the alarm list";
     }
   }
 }
