@@ -14,6 +14,7 @@ import dev.keelson.store.View;
 import dev.keelson.store.auth.AuthState;
 import dev.keelson.store.command.RangeQuery;
 import dev.keelson.store.model.Alarm;
+import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;
 import dev.keelson.store.model.KeyValue;
 import dev.keelson.store.model.Lease;
@@ -23,8 +24,10 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -73,11 +76,13 @@ final class Backup {
   private void keys(BoltWriter.Bucket bucket) throws IOException {
     var disk = new DiskReserve(directory, DiskReserve.FREE_BYTES_MIN);
     try (var sorted = new RevisionSorter(directory)) {
+      long newest = 0;
       if (view.range(RangeQuery.all(KeyRange.ALL), 0) instanceof RangeAnswer.Streamed(var cursor)) {
         try (cursor) {
           for (Optional<KeyValue> next = cursor.next(); next.isPresent(); next = cursor.next()) {
             disk.take(next.get().wireSize());
             sorted.add(next.get());
+            newest = Math.max(newest, next.get().modRevision());
           }
         }
       }
@@ -85,7 +90,39 @@ final class Backup {
         disk.take(message.length);
         bucket.put(revisionKey(revision, sub), message);
       });
+      if (newest < view.revision()) {
+        tombstone(bucket);
+      }
     }
+  }
+
+  /** etcd's tools report the revision of the last row of keys, so the store's revision needs a row. */
+  private void tombstone(BoltWriter.Bucket bucket) throws IOException {
+    byte[] name = Arrays.copyOf(revisionKey(view.revision(), 0), 2 * Long.BYTES + 2);
+    name[name.length - 1] = 't';
+    byte[] key = deletedKey().array();
+    bucket.put(name, message(out -> out.writeByteArray(1, key)));
+  }
+
+  /** A key that the last revision deleted. If it has no events, as after a restore, any key that does not exist. */
+  private Bytes deletedKey() {
+    List<Bytes> deleted = new ArrayList<>();
+    var _ = view.history(view.revision(), (_, key) -> {
+      if (deleted.isEmpty()) {
+        deleted.add(key);
+      }
+      return false;
+    }, false, Integer.MAX_VALUE);
+    Bytes key = deleted.isEmpty() ? Bytes.wrap(new byte[1]) : deleted.getFirst();
+    while (exists(key)) {
+      key = Bytes.wrap(Arrays.copyOf(key.array(), key.size() + 1));
+    }
+    return key;
+  }
+
+  private boolean exists(Bytes key) {
+    return view.range(RangeQuery.all(KeyRange.single(key)), Long.MAX_VALUE) instanceof RangeAnswer.Held(var result)
+        && result.count() > 0;
   }
 
   private void leases(BoltWriter.Bucket bucket) throws IOException {

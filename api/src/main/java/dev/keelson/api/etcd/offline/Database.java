@@ -11,6 +11,7 @@ import java.util.zip.CRC32C;
 
 /** An etcd database file: a snapshot, or {@code member/snap/db} of a stopped member. */
 public record Database(Path file) {
+  private static final Bytes COMPACTED = Bytes.utf8("finishedCompactRev");
   private static final Bytes STORAGE_VERSION = Bytes.utf8("storageVersion");
 
   /**
@@ -43,6 +44,8 @@ public record Database(Path file) {
             KeyRow row = KeyRow.of(key);
             revision[0] = row.revision();
             var _ = row.ends() ? keys.remove(KeyRow.key(value)) : keys.add(KeyRow.key(value));
+          } else if (isMeta && key.equals(COMPACTED)) { // the row of the last deletion may be gone
+            revision[0] = Math.max(revision[0], KeyRow.of(value).revision());
           } else if (isMeta && key.equals(STORAGE_VERSION)) {
             version[0] = new String(value.array(), StandardCharsets.UTF_8);
           }
