@@ -5,6 +5,7 @@ import dev.keelson.store.disk.StoreDirectory;
 import dev.keelson.store.engine.Engine;
 import dev.keelson.store.model.StoreFailure;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -53,7 +54,12 @@ final class LongEntries {
 
   /** Runs {@code copying} while no entry is half written. */
   <T> T whileWhole(Copying<T> copying) throws IOException {
-    whole.lock();
+    try {
+      whole.lockInterruptibly(); // after a failure in the middle of an entry, the lock is never released
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while a long entry is applied");
+    }
     try {
       return copying.copy();
     } finally {

@@ -52,6 +52,7 @@ record OpenState(Engine engine, CommandApplier applier, Compactor compactor, Sor
   }
 
   private void endWork() {
+    engine.cancelCompactFiles();
     compactor.close();
     applier.close();
   }

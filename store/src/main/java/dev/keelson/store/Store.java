@@ -7,6 +7,7 @@ import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.command.Submission;
 import dev.keelson.store.disk.StoreDirectory;
+import dev.keelson.store.engine.Engine;
 import dev.keelson.store.model.Commit;
 import dev.keelson.store.model.KeyRange;
 import dev.keelson.store.model.StoreFailure;
@@ -35,6 +36,7 @@ public final class Store implements Applier, AutoCloseable {
   private final CommitListener listener;
   private final Published published = new Published();
   private final Tree tree = new Tree(published);
+  private final SpaceReclaimer reclaimer;
   private OpenState live;
   private @Nullable StoreFailure failure;
   private boolean closed;
@@ -47,13 +49,19 @@ public final class Store implements Applier, AutoCloseable {
     this.listener = listener;
     this.live = live;
     published.publish(Image.of(live));
+    this.reclaimer = new SpaceReclaimer(this, home.live().resolveSibling(""), live.compactor().removedBytes());
   }
 
   /** Opens or creates the store in {@code directory}. {@code listener} gets every later change. */
   public static Store open(Path directory, StoreSettings settings, CommitListener listener) throws IOException {
     var home = StoreDirectory.open(directory);
     var entries = new LongEntries(home);
-    return new Store(home, entries, settings, listener, OpenState.open(home.live(), settings, entries));
+    var store = new Store(home, entries, settings, listener, OpenState.open(home.live(), settings, entries));
+    store.reclaimer.start();
+    if (store.live.applier().state().compactedTo() > 0) {
+      store.reclaimer.request();
+    }
+    return store;
   }
 
   /** The newest state. Close it soon: while it is open, RocksDB keeps what it shows. */
@@ -76,9 +84,26 @@ public final class Store implements Applier, AutoCloseable {
     return Math.max(1, reading(image -> image.live().engine().sizeBytes()));
   }
 
-  /** An estimate of the bytes that live data takes. */
+  /** An estimate of the part of {@link #sizeBytes} that is not waiting to be freed. */
   public long sizeInUseBytes() {
-    return Math.max(1, reading(image -> image.live().engine().liveDataBytes()));
+    long others = reading(image -> image.live().engine().fileBytes(RowKey.othersStart(), RowKey.othersEnd()));
+    return Math.clamp(dataBytes() + others, 1, sizeBytes());
+  }
+
+  /** The uncompressed size of keys, history and leases. Cheap. */
+  public long dataBytes() {
+    OpenState now = published.peek().live();
+    long removed = now.compactor().removedBytes();
+    return now.applier().addedBytes() - removed;
+  }
+
+  /** Whether {@link #dataBytes} still includes history that is compacted. Cheap. */
+  public boolean isCompacting() {
+    return published.peek().live().compactor().isBusy();
+  }
+
+  long removedBytes() {
+    return published.peek().live().compactor().removedBytes();
   }
 
   /** An estimate of the bytes that these keys take as they are now, without their older versions. May wait for disk. */
@@ -100,11 +125,14 @@ public final class Store implements Applier, AutoCloseable {
   }
 
   private void compactRenewed() throws IOException {
-    Image image = published.acquire();
+    Engine engine = published.peek().live().engine();
+    if (!engine.hold()) {
+      return; // the state was just replaced
+    }
     try {
-      image.live().engine().compactFiles();
+      engine.compactFiles();
     } finally {
-      image.release();
+      engine.release();
     }
   }
 
@@ -170,6 +198,7 @@ public final class Store implements Applier, AutoCloseable {
     failure = null;
     published.publish(Image.of(next));
     last.retire(() -> remove(last.engine().directory()));
+    reclaimer.request();
     listener.replaced(next.applier().state().revision(), next.applier().state().compactedTo());
   }
 
@@ -179,6 +208,8 @@ public final class Store implements Applier, AutoCloseable {
       return;
     }
     closed = true;
+    live.engine().cancelCompactFiles();
+    reclaimer.close();
     published.end();
     live.close();
   }
@@ -202,6 +233,7 @@ public final class Store implements Applier, AutoCloseable {
       switch (entryEffects) {
         case EntryEffects.Compacted(long revision) -> {
           live.compactor().compactTo(revision);
+          reclaimer.request();
           listener.compacted(revision);
         }
         case EntryEffects.LeaseGranted(long id, long ttlSeconds) -> listener.leaseGranted(id, ttlSeconds);

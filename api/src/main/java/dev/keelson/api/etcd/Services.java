@@ -57,7 +57,7 @@ final class Services implements AutoCloseable {
     var quota = new Quota(settings.client().quotaBytes());
     var alarm = new Alarm(backend.headers().memberId(), Alarm.Kind.NOSPACE);
     this.meter = new SpaceMeter(store::sizeBytes, disks(directory, settings.member().logDirectory()), upkeep);
-    var guard = new SpaceGuard(quota, meter, () -> holds(store, alarm),
+    var guard = new SpaceGuard(quota, meter, SpaceGuard.dataBytes(store), () -> holds(store, alarm),
         SpaceGuard.raising(backend.replica(), backend.headers().memberId(), timeout));
     BooleanSupplier leaderKnown = () -> backend.replica().status().leaderId() != 0;
     var leaderLoss = new LeaderLoss(upkeep, leaderKnown, electionTimeout);

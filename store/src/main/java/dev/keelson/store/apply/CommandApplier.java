@@ -8,6 +8,7 @@ import dev.keelson.store.command.Submission;
 import dev.keelson.store.engine.Batch;
 import dev.keelson.store.engine.Engine;
 import dev.keelson.store.row.StateRow;
+import dev.keelson.store.row.Usage;
 import dev.keelson.store.v2.tree.RecentNodes;
 import dev.keelson.store.v2.tree.TreeApplier;
 import dev.keelson.store.v2.tree.TreeOutcome;
@@ -15,6 +16,7 @@ import dev.keelson.store.v2.tree.TreeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Applies log entries to an engine, each in one batch unless it is very large. Owned by the applying thread. */
 public final class CommandApplier implements AutoCloseable {
@@ -32,6 +34,7 @@ public final class CommandApplier implements AutoCloseable {
   private final Parts parts;
   private final long writeBytes;
   private final Batch batch = new Batch(this::writePartIfFull);
+  private final AtomicLong addedBytes;
   private boolean inParts;
   private StateRow state;
 
@@ -47,6 +50,7 @@ public final class CommandApplier implements AutoCloseable {
     this.parts = parts;
     this.writeBytes = writeBytes;
     this.state = state;
+    this.addedBytes = new AtomicLong(Usage.added(engine, state));
     this.tree = new TreeApplier(treeState);
     this.alarms = new AlarmApplier(engine.newest());
     this.auth = new AuthApplier(engine.newest());
@@ -55,6 +59,11 @@ public final class CommandApplier implements AutoCloseable {
 
   public StateRow state() {
     return state;
+  }
+
+  /** See {@link Usage}. Any thread. */
+  public long addedBytes() {
+    return addedBytes.get();
   }
 
   public TreeState treeState() {
@@ -76,7 +85,11 @@ public final class CommandApplier implements AutoCloseable {
       replies.add(apply(draft, submission.command(), submission.replyWanted()));
     }
     TreeOutcome treeOutcome = tree.finish();
-    write(draft.stateAt(at));
+    StateRow next = draft.stateAt(at);
+    if (draft.bytesAdded() != 0 || next.revision() != state.revision() || next.compactedTo() != state.compactedTo()) {
+      Usage.putAdded(batch, addedBytes.addAndGet(draft.bytesAdded()), next);
+    }
+    write(next);
     draft.pendingKeys().updateCache(recent);
     return new Outcome(state, replies, draft.commits(), draft.notices(), treeOutcome);
   }

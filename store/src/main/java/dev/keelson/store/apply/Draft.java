@@ -27,6 +27,7 @@ final class Draft {
   private long revision;
   private long compactedTo;
   private long keyCount;
+  private long bytesAdded;
 
   Draft(StateRow before, Reading reading, Batch batch, RecentVersions recent) {
     this.before = before;
@@ -74,6 +75,15 @@ final class Draft {
 
   void keysAdded(int difference) {
     keyCount += difference;
+  }
+
+  /** See {@link dev.keelson.store.row.Usage}; negative for what goes without leaving history. */
+  void addBytes(long bytes) {
+    bytesAdded += bytes;
+  }
+
+  long bytesAdded() {
+    return bytesAdded;
   }
 
   void compact(long upTo) {

@@ -10,6 +10,7 @@ import dev.keelson.store.model.Lease;
 import dev.keelson.store.mvcc.Version;
 import dev.keelson.store.row.LeaseRow;
 import dev.keelson.store.row.RowKey;
+import dev.keelson.store.row.Usage;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -32,6 +33,7 @@ final class LeaseApplier {
       return new Reply.Refused(draft.revision(), new Refusal.LeaseExists(grant.id()));
     }
     store(draft, new Lease(grant.id(), grant.ttlSeconds(), 0));
+    draft.addBytes(Usage.LEASE_BYTES);
     draft.addEffect(new EntryEffects.LeaseGranted(grant.id(), grant.ttlSeconds()));
     return new Reply.LeaseGranted(draft.revision(), grant.id(), grant.ttlSeconds());
   }
@@ -47,6 +49,7 @@ final class LeaseApplier {
     }
     next.finish();
     draft.smallRows().delete(RowKey.lease(id));
+    draft.addBytes(-Usage.LEASE_BYTES);
     draft.addEffect(new EntryEffects.LeaseRevoked(id));
     return new Reply.Done(draft.revision());
   }

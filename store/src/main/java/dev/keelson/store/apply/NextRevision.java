@@ -6,6 +6,7 @@ import dev.keelson.store.model.KeyValue;
 import dev.keelson.store.mvcc.Version;
 import dev.keelson.store.row.EventRow;
 import dev.keelson.store.row.RowKey;
+import dev.keelson.store.row.Usage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,7 @@ final class NextRevision {
         : KeyValue.of(key, before.createRevision(), revision, before.version() + 1, value, lease);
     var version = Version.of(sub, kv);
     batch.put(RowKey.current(key), version.row());
+    draft.addBytes(Usage.ofVersion(key, version.row()));
     if (old == null) {
       batch.put(RowKey.presence(key), RowKey.NOTHING);
       draft.keysAdded(1);

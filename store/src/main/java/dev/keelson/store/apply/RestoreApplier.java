@@ -10,6 +10,7 @@ import dev.keelson.store.model.Bytes;
 import dev.keelson.store.mvcc.Version;
 import dev.keelson.store.row.RowKey;
 import dev.keelson.store.row.StateRow;
+import dev.keelson.store.row.Usage;
 import java.util.Optional;
 
 /** Imports a state from another etcd, part by part. Its history is not imported: it counts as compacted. */
@@ -64,11 +65,14 @@ final class RestoreApplier {
     Optional<Version> old = rows.get(RowKey.current(key)).map(bytes -> new Version(key, bytes));
     old.map(version -> version.kv().lease()).filter(lease -> lease != 0)
         .ifPresent(lease -> rows.delete(RowKey.attachment(lease, key)));
+    old.ifPresent(version -> draft.addBytes(-Usage.ofVersion(key, version.row())));
     if (row.deleted()) {
       old.ifPresent(_ -> remove(draft, key));
       return;
     }
-    rows.put(RowKey.current(key), Version.of((int) row.sub(), row.kv()).row());
+    byte[] version = Version.of((int) row.sub(), row.kv()).row();
+    rows.put(RowKey.current(key), version);
+    draft.addBytes(Usage.ofVersion(key, version));
     if (row.kv().lease() != 0) {
       rows.put(RowKey.attachment(row.kv().lease(), key), RowKey.NOTHING);
     }

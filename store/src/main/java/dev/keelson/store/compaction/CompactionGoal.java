@@ -39,6 +39,15 @@ final class CompactionGoal {
     change(() -> failure = cause);
   }
 
+  boolean isPending() {
+    lock.lock();
+    try {
+      return done < goal && failure == null;
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Waits for something to do; empty when it is time to go. */
   OptionalLong next() throws InterruptedException {
     lock.lock();

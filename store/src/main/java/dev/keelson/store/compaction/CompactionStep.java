@@ -7,6 +7,8 @@ import dev.keelson.store.model.Limits;
 import dev.keelson.store.row.EventRow;
 import dev.keelson.store.row.Numbers;
 import dev.keelson.store.row.RowKey;
+import dev.keelson.store.row.Usage;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * One bounded step of physical compaction.
@@ -18,9 +20,16 @@ import dev.keelson.store.row.RowKey;
  */
 final class CompactionStep {
   private final Engine engine;
+  private final AtomicLong removedBytes;
 
   CompactionStep(Engine engine) {
     this.engine = engine;
+    this.removedBytes = new AtomicLong(Usage.removed(engine.newest()));
+  }
+
+  /** See {@link Usage}. Any thread. */
+  long removedBytes() {
+    return removedBytes.get();
   }
 
   /** The last revision that is physically compacted. */
@@ -37,6 +46,7 @@ final class CompactionStep {
         batch.deleteRange(RowKey.event(0, 0), RowKey.event(goal, 0));
       }
       batch.put(Progress.ROW_KEY, next.encode());
+      Usage.putRemoved(batch, removedBytes.get());
       engine.write(batch);
     }
   }
@@ -51,11 +61,20 @@ final class CompactionStep {
         }
         walked++;
         if (event.kind() != EventRow.Kind.CREATED) {
-          batch.deleteOnlyVersion(RowKey.history(event.key(), event.revision(), event.sub()));
+          remove(event, batch);
         }
       }
     }
     return new Progress(goal, goal + 1, 0);
+  }
+
+  private void remove(EventRow event, Batch batch) {
+    byte[] rowKey = RowKey.history(event.key(), event.revision(), event.sub());
+    byte[] row = engine.newest().get(rowKey);
+    if (row != null) {
+      removedBytes.addAndGet(Usage.ofVersion(event.key(), row));
+    }
+    batch.deleteOnlyVersion(rowKey);
   }
 
   private Progress progress() {

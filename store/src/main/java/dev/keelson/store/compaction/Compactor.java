@@ -31,6 +31,16 @@ public final class Compactor implements AutoCloseable {
     goal.raise(revision);
   }
 
+  /** Whether compacted history is still being removed. */
+  public boolean isBusy() {
+    return goal.isPending();
+  }
+
+  /** See {@link dev.keelson.store.row.Usage}. */
+  public long removedBytes() {
+    return step.removedBytes();
+  }
+
   /** Waits until everything that is compacted logically by now is so physically. */
   public void await() throws InterruptedException {
     goal.await();

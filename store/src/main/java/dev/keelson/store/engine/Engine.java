@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.Options;
 import org.rocksdb.Range;
@@ -30,6 +32,7 @@ public final class Engine {
   private final Tuning tuning;
   private final RocksDB db;
   private final WriteOptions writeOptions;
+  private final CompactRangeOptions rewriteOptions;
   private final Reading newest;
   private final Reading applying;
   private final ReferenceCount references = new ReferenceCount();
@@ -40,6 +43,8 @@ public final class Engine {
     this.tuning = tuning;
     this.db = db;
     this.writeOptions = new WriteOptions().setDisableWAL(true);
+    this.rewriteOptions = new CompactRangeOptions().setExclusiveManualCompaction(false).setCanceled(false)
+        .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
     this.newest = Reading.newest(this, db);
     this.applying = Reading.newest(this, db);
   }
@@ -80,6 +85,7 @@ public final class Engine {
       newest.close();
       applying.close();
       writeOptions.close();
+      rewriteOptions.close();
       db.close();
       tuning.close();
       afterwards.run();
@@ -140,10 +146,17 @@ public final class Engine {
   /** Rewrites all files, so that space of removed rows returns to the disk. */
   public void compactFiles() throws IOException {
     try {
-      db.compactRange();
+      db.compactRange(null, null, null, rewriteOptions);
     } catch (RocksDBException e) {
-      throw new IOException("cannot compact the store in " + directory + ": " + e.getMessage(), e);
+      if (!rewriteOptions.canceled()) {
+        throw new IOException("cannot compact the store in " + directory + ": " + e.getMessage(), e);
+      }
     }
+  }
+
+  /** Makes {@link #compactFiles} return early, now and from now on. For an owner that is about to leave. */
+  public void cancelCompactFiles() {
+    rewriteOptions.setCanceled(true);
   }
 
   /** Files and memory tables. */
@@ -151,8 +164,11 @@ public final class Engine {
     return property("rocksdb.total-sst-files-size") + property("rocksdb.cur-size-all-mem-tables");
   }
 
-  public long liveDataBytes() {
-    return property("rocksdb.estimate-live-data-size") + property("rocksdb.cur-size-all-mem-tables");
+  /** An estimate of what the rows from {@code from} (included) to {@code to} (excluded) take in files. */
+  public long fileBytes(byte[] from, byte[] to) {
+    try (var start = new Slice(from); var end = new Slice(to)) {
+      return db.getApproximateSizes(List.of(new Range(start, end)), SizeApproximationFlag.INCLUDE_FILES)[0];
+    }
   }
 
   /** An estimate of what the rows from {@code from} (included) to {@code to} (excluded) take, by looking at few. */

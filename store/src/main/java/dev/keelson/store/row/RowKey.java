@@ -19,7 +19,7 @@ import java.util.Optional;
  * h ‖ escaped user key ‖ revision(8) ‖ sub(4) → {@code Version} row          the version that this revision superseded
  * k ‖ user key                          → nothing                     which keys there are, for counting
  * l ‖ lease(8)                          → ttl ‖ remaining             leases
- * m ‖ name                              →                             state, format, progress of compaction
+ * m ‖ name                              →                             state, format, compaction, usage
  * o ‖ name                              → role                        roles
  * p ‖ member(8)                         → member                      members
  * r ‖ member(8)                         → nothing                     ids of members that have left
@@ -188,6 +188,15 @@ public final class RowKey {
 
   public static byte[] auth() {
     return meta("auth");
+  }
+
+  /** From here on are the rows of the v2 API's tree, with those of users, members and alarms in between. */
+  public static byte[] othersStart() {
+    return new byte[] {'n'};
+  }
+
+  public static byte[] othersEnd() {
+    return new byte[] {'x'};
   }
 
   public static byte[] meta(String name) {

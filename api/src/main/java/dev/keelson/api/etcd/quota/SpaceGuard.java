@@ -2,6 +2,7 @@ package dev.keelson.api.etcd.quota;
 
 import dev.keelson.api.etcd.answer.EtcdError;
 import dev.keelson.raft.Replica;
+import dev.keelson.store.Store;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.model.Alarm;
@@ -9,6 +10,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,21 +31,25 @@ public final class SpaceGuard {
 
   private final Quota quota;
   private final Supplier<Space> space;
+  private final LongSupplier dataBytes;
   private final BooleanSupplier alarmRaised;
   private final Supplier<CompletableFuture<Reply>> raiseAlarm;
 
   /**
    * Guards one member's space.
    *
+   * @param dataBytes what live data and history take; asked only when the files exceed the quota
    * @param alarmRaised whether this member's NOSPACE alarm already holds; asked only when something does not fit
    */
   public SpaceGuard(
       Quota quota,
       Supplier<Space> space,
+      LongSupplier dataBytes,
       BooleanSupplier alarmRaised,
       Supplier<CompletableFuture<Reply>> raiseAlarm) {
     this.quota = quota;
     this.space = space;
+    this.dataBytes = dataBytes;
     this.alarmRaised = alarmRaised;
     this.raiseAlarm = raiseAlarm;
   }
@@ -54,8 +60,18 @@ public final class SpaceGuard {
     return () -> replica.propose(command, timeout);
   }
 
+  /**
+   * The size of a store's live data and history. While a compaction is being carried out it is not known and counts as
+   * 0, so that a write right after it does not raise the alarm again.
+   */
+  public static LongSupplier dataBytes(Store store) {
+    return () -> store.isCompacting() ? 0 : store.dataBytes();
+  }
+
+  /** The smaller of two sizes counts: files are compressed, but they also have rows that wait to be dropped. */
   public boolean allows(long cost) {
-    return quota.allows(cost, space.get());
+    Space now = space.get();
+    return quota.allows(cost, now) || quota.allows(cost, new Space(dataBytes.getAsLong(), now.diskFreeBytes()));
   }
 
   /**
@@ -84,6 +100,7 @@ public final class SpaceGuard {
     }
     LOG.atWarn().addKeyValue("quota-size-bytes", quota.effectiveBytes())
         .addKeyValue("stored-bytes", space.get().storedBytes())
+        .addKeyValue("data-bytes", dataBytes.getAsLong())
         .addKeyValue("disk-free-bytes", space.get().diskFreeBytes())
         .log("alarm NOSPACE is raised: free space, compact, and disarm the alarm to write again");
     return raiseAlarm.get().handle((_, _) -> {

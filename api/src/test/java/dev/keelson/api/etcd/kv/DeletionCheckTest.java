@@ -69,7 +69,7 @@ class DeletionCheckTest {
     var replica = new SingleReplica(store, _ -> new CompletableFuture<>());
     var backend = new Backend(store, replica, new Reads(replica, TIMEOUT, Runnable::run), slowTasks,
         new Proposals(replica, TIMEOUT, 1 << 20), new Headers(7, 8, () -> 3), new WorkMetrics());
-    var space = new SpaceGuard(new Quota(-1), () -> new Space(1L << 30, freeBytes.get()), () -> true,
+    var space = new SpaceGuard(new Quota(-1), () -> new Space(1L << 30, freeBytes.get()), () -> 0, () -> true,
         () -> CompletableFuture.completedFuture(null));
     service = KvService.define(backend, space, 128);
     var random = new SplittableRandom(1);

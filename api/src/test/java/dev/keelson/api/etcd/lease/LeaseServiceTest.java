@@ -85,7 +85,8 @@ class LeaseServiceTest {
         new Headers(7, 8, () -> 3),
         work);
     var space = new SpaceGuard(
-        new Quota(-1), () -> new Space(0, Long.MAX_VALUE), () -> true, () -> CompletableFuture.completedFuture(null));
+        new Quota(-1), () -> new Space(0, Long.MAX_VALUE), () -> 0, () -> true,
+        () -> CompletableFuture.completedFuture(null));
     var leaderLoss = new LeaderLoss(loop, () -> replica.status().leads(), Duration.ofSeconds(1));
     service = LeaseService.define(backend, space, leaderLoss, SETTINGS, keeper, () -> -77,
         (_, _, _) -> CompletableFuture.allOf());

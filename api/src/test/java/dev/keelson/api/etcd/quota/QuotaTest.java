@@ -15,10 +15,21 @@ import dev.keelson.store.command.Reply;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class QuotaTest {
   private static final Space ROOMY = new Space(1000, 1L << 40);
+
+  @Test
+  void files_beyond_the_quota_refuse_nothing_while_the_data_fits() {
+    var dataBytes = new AtomicLong(100);
+    var guard = new SpaceGuard(new Quota(1_000), () -> new Space(5_000, Long.MAX_VALUE), dataBytes::get, () -> false,
+        () -> CompletableFuture.completedFuture(null));
+    assertTrue(guard.allows(300));
+    dataBytes.set(800);
+    assertFalse(guard.allows(300));
+  }
 
   @Test
   void what_fits_below_the_quota_passes() {
@@ -58,7 +69,7 @@ class QuotaTest {
   @Test
   void the_alarm_is_raised_once() {
     var raised = new AtomicInteger();
-    var guard = new SpaceGuard(new Quota(1), () -> ROOMY, () -> raised.get() > 0, () -> {
+    var guard = new SpaceGuard(new Quota(1), () -> ROOMY, () -> 1, () -> raised.get() > 0, () -> {
       raised.incrementAndGet();
       return CompletableFuture.completedFuture(new Reply.Done(1));
     });
@@ -73,7 +84,7 @@ class QuotaTest {
 
   @Test
   void a_refusal_says_when_it_is_the_disk_that_is_full() {
-    var guard = new SpaceGuard(new Quota(0), () -> new Space(0, 1), () -> true,
+    var guard = new SpaceGuard(new Quota(0), () -> new Space(0, 1), () -> 0, () -> true,
         () -> CompletableFuture.completedFuture(new Reply.Done(1)));
     var refused = assertThrows(CompletionException.class, () -> guard.refuse().join());
     var text = String.valueOf(Errors.status(refused).getDescription());

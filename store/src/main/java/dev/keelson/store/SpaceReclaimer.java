@@ -1,0 +1,103 @@
+package dev.keelson.store;
+
+import dev.keelson.store.model.StoreFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Returns the space of compacted history to the disk, on a thread of its own. RocksDB drops deleted rows only when
+ * further writes make it merge their files, which never happens in a store that is idle or refuses writes.
+ */
+final class SpaceReclaimer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SpaceReclaimer.class);
+
+  private static final long GAIN_BYTES_MIN = 1L << 20;
+  /** So at most four bytes are rewritten for each byte that is freed. */
+  private static final int KEPT_PER_GAINED_MAX = 4;
+  /** For a flush of the memory tables. A full disk would stop the member. */
+  private static final long DISK_RESERVE_BYTES = 64L << 20;
+  /** Frequent compactions share one rewrite. */
+  private static final Duration PAUSE = Duration.ofSeconds(5);
+
+  private final Store store;
+  private final Path directory;
+  private final Semaphore requests = new Semaphore(0);
+  private final Thread thread = Thread.ofPlatform().name("store-reclaimer").daemon().unstarted(this::work);
+  private long removedAtRewrite; // the thread's
+
+  /** @param removedBytes how much history was removed before */
+  SpaceReclaimer(Store store, Path directory, long removedBytes) {
+    this.store = store;
+    this.directory = directory;
+    this.removedAtRewrite = removedBytes;
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /** History has been compacted. Never blocks. */
+  void request() {
+    requests.release();
+  }
+
+  /** A rewrite that is under way must be cancelled before. */
+  @Override
+  public void close() {
+    thread.interrupt();
+    boolean interrupted = false;
+    while (thread.isAlive()) {
+      try {
+        thread.join();
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void work() {
+    try {
+      while (true) {
+        requests.acquire();
+        requests.drainPermits();
+        if (reclaim()) {
+          Thread.sleep(PAUSE);
+        }
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean reclaim() throws InterruptedException {
+    try {
+      store.awaitPhysicalCompaction();
+      long removed = store.removedBytes();
+      long kept = store.dataBytes();
+      long size = store.sizeBytes();
+      // The counter sees what compression hides; the size sees what was removed before this process started.
+      long gain = Math.max(removed - removedAtRewrite, size - kept);
+      if (gain < Math.max(GAIN_BYTES_MIN, kept / KEPT_PER_GAINED_MAX)) {
+        return false;
+      }
+      if (Files.getFileStore(directory).getUsableSpace() < store.sizeInUseBytes() + DISK_RESERVE_BYTES) {
+        LOG.warn("the disk has no room to rewrite the store's files: compacted history keeps its space for now");
+        return true;
+      }
+      store.compactFiles();
+      removedAtRewrite = removed;
+    } catch (IOException | StoreFailure failed) {
+      LOG.warn("failed to free the space of compacted history; will retry after the next compaction: {}",
+          failed.getMessage());
+    }
+    return true;
+  }
+}
