@@ -46,6 +46,12 @@ public interface Replica extends AutoCloseable {
    */
   CompletableFuture<byte[]> askLeader(byte[] question, Duration timeout);
 
+  /**
+   * Whether the state has everything that this member may have applied or acknowledged before it started. False after a
+   * crash that left entries in the log of which it is unknown whether they are committed, until a leader tells. Cheap.
+   */
+  boolean isRecovered();
+
   /** What this member knows about the cluster right now. Cheap. */
   RaftStatus status();
 

@@ -3,6 +3,7 @@ package dev.keelson.api.etcd;
 import dev.keelson.api.etcd.auth.Auth;
 import dev.keelson.api.etcd.call.LeaderRequired;
 import dev.keelson.api.etcd.call.LearnerLimits;
+import dev.keelson.api.etcd.call.RecoveryRequired;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
@@ -14,10 +15,10 @@ import java.util.stream.Stream;
  *
  * @param isLearner whether this member has no vote
  */
-record CallChecks(Auth auth, BooleanSupplier isLearner) {
+record CallChecks(Auth auth, BooleanSupplier isLearner, RecoveryRequired recovery) {
   /** For calls from within the process, which have passed the other checks already. */
   List<ServerServiceDefinition> withChecks(Stream<ServerServiceDefinition> services) {
-    return services.map(service -> ServerInterceptors.intercept(service, auth.interceptor())).toList();
+    return services.map(service -> ServerInterceptors.intercept(service, auth.interceptor(), recovery)).toList();
   }
 
   /** For calls from outside. The last one is asked first. */

@@ -10,6 +10,7 @@ import dev.keelson.api.etcd.call.Limits;
 import dev.keelson.api.etcd.call.Proposals;
 import dev.keelson.api.etcd.call.Readers;
 import dev.keelson.api.etcd.call.Reads;
+import dev.keelson.api.etcd.call.RecoveryRequired;
 import dev.keelson.api.etcd.call.SlowTasks;
 import dev.keelson.api.etcd.call.TimedApplier;
 import dev.keelson.api.etcd.cluster.LearnerQueries;
@@ -155,14 +156,15 @@ final class Wiring {
         backend, settings.features().strictReconfiguration(), settings.features().learnersMax(), time,
         requestTimeout());
     Auth auth = parts.add(Auth.open(settings.auth(), reservation, all.accounts, backend, time));
-    var callChecks = new CallChecks(auth, all.members::isLearner);
+    var callChecks = new CallChecks(auth, all.members::isLearner, new RecoveryRequired(all.replica));
     var services = new Services(settings, backend, changes, new Services.Followers(all.hub, all.keeper),
         callChecks, directory.path(), loop("upkeep"));
     Operations operations = operations(backend, all.applier, all.hub, services);
     var ports = new Listeners(settings.client(), secure.clients(), operations, readers, parts);
     ports.forMetrics();
     HttpHandler v2 = v2(backend, changes, all.treeHub, all.leader, all.authTree, auth);
-    HttpServer server = ports.forClients(services.all(), apis(services, operations, readers, v2));
+    HttpServer server = ports.forClients(services.all(), apis(services, operations, readers,
+        settings.features().v2() ? callChecks.recovery().guarding(v2) : v2));
     parts.add(services).start();
     startCompaction(all.store, all.replica);
     CompletableFuture<Void> ready = publish(all.replica);

@@ -1,17 +1,16 @@
 package dev.keelson.api.etcd;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.Bootstrap;
 import dev.keelson.api.etcd.member.DataDirectory;
-import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.etcd.offline.Copy;
 import dev.keelson.api.proto.etcd.ClusterGrpc;
 import dev.keelson.api.proto.etcd.KVGrpc;
@@ -72,9 +71,13 @@ class ForceNewClusterTest {
     var copy = new Copy(home.resolve("copy"), Optional.empty());
     var original = run("m1", channel -> {
       KVGrpc.newBlockingStub(channel).put(PutRequest.newBuilder().setKey(KEY).setValue(KEY).build());
-      assertThrows(DirectoryException.class, () -> copy.of(home.resolve("m1"), Optional.empty()), "it runs");
+      assertDoesNotThrow(() -> copy.of(home.resolve("m1"), Optional.empty()), "it runs");
       return members(channel);
     });
+    long copied = run("copy", channel ->
+        KVGrpc.newBlockingStub(channel).range(RangeRequest.newBuilder().setKey(KEY).build()).getCount(),
+        "--force-new-cluster");
+    assertEquals(1, copied);
     var later = new Copy(home.resolve("later"), Optional.of(home.resolve("later-log")));
     later.of(home.resolve("m1"), Optional.empty());
     var list = run("later", channel -> {

@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Optional;
 
 /** {@code backup}, which etcdctl has for the v2 API. */
 final class BackupCommand {
@@ -23,7 +22,7 @@ final class BackupCommand {
 
   static Command<Job> command() {
     return new Command<>("backup", "--data-dir {dir} --backup-dir {dir}",
-        "Copies the data of a member that does not run, to be started with --force-new-cluster",
+        "Copies the data of a member, which may run, to be started with --force-new-cluster",
         List.of(Flag.text("data-dir", "", "what to copy"),
             Flag.text("wal-dir", "", "the member's --wal-dir, if it has one"),
             Flag.text("backup-dir", "", "the data directory to make"),
@@ -34,8 +33,8 @@ final class BackupCommand {
 
   private static void run(Job job) throws IOException, DirectoryException {
     try {
-      new Copy(Path.of(job.arguments().text("backup-dir")), directory(job, "backup-wal-dir"))
-          .of(Path.of(job.arguments().text("data-dir")), directory(job, "wal-dir"));
+      new Copy(Path.of(job.arguments().text("backup-dir")), job.path("backup-wal-dir"))
+          .of(Path.of(job.arguments().text("data-dir")), job.path("wal-dir"));
     } catch (IOException | DirectoryException refused) {
       if (!job.forEtcdctl()) {
         throw refused;
@@ -44,9 +43,5 @@ final class BackupCommand {
       job.terminal().complain(LOG_TIME.format(now) + " I | " + refused.getMessage());
       throw Failure.silent(ExitCode.ERROR);
     }
-  }
-
-  private static Optional<Path> directory(Job job, String flag) {
-    return Optional.of(job.arguments().text(flag)).filter(text -> !text.isEmpty()).map(Path::of);
   }
 }

@@ -29,7 +29,8 @@ final class DataCommands {
         new Command<>("defrag", "--data-dir {dir}", "Defragments the storage of the etcd", List.of(DATA),
             List.of("etcdutl defrag --data-dir /var/lib/etcd"), DataCommands::defragment),
         new Command<>("hashkv", "<filename>", "Prints the KV history hash of a given file, or of a data directory",
-            List.of(Flag.number("rev", 0, "maximum revision to hash (0 means all of them)")),
+            List.of(Flag.number("rev", 0, "maximum revision to hash (0 means all of them)"),
+                Flag.text("wal-dir", "", "the member's --wal-dir, if it has one")),
             List.of("etcdutl hashkv backup.db", "etcdutl hashkv /var/lib/keelson/m1"), DataCommands::hash),
         new Command<>("migrate", "--data-dir {dir} --target-version {X.Y}",
             "Migrates schema of etcd data dir files to make them compatible with different etcd version",
@@ -61,7 +62,10 @@ final class DataCommands {
   private static void hash(Job job) throws IOException, DirectoryException {
     var file = Path.of(job.file("hashkv"));
     var revision = job.arguments().number("rev");
-    var hash = Files.isDirectory(file) ? new StoppedMember(file).hash(revision) : KeyHash.of(file, revision);
+    StoppedMember.requireCurrent(file);
+    var hash = Files.isDirectory(file)
+        ? new StoppedMember(file).hash(revision, job.path("wal-dir"))
+        : KeyHash.of(file, revision);
     new Result(List.of(
         Value.number("hash", "Hash", "hash", Integer.toUnsignedLong(hash.hash())),
         Value.number("hash revision", "Hash revision", "hashRevision", hash.revision()),

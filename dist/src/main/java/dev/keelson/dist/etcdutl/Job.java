@@ -4,9 +4,11 @@ import dev.keelson.etcdctl.command.Arguments;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.store.loop.SystemTime;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One run of a command.
@@ -21,6 +23,11 @@ record Job(Arguments arguments, Terminal terminal, boolean forEtcdctl) {
       throw Failure.badArguments(command + " requires exactly one argument");
     }
     return words.getFirst();
+  }
+
+  /** The value of a flag, unless it is empty. */
+  Optional<Path> path(String flag) {
+    return Optional.of(arguments.text(flag)).filter(text -> !text.isEmpty()).map(Path::of);
   }
 
   /** A line of the log, as etcd's tools write it. */

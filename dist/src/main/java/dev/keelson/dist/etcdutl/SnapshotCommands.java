@@ -6,6 +6,7 @@ import dev.keelson.api.etcd.member.Bootstrap;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.etcd.offline.Database;
 import dev.keelson.api.etcd.offline.Snapshot;
+import dev.keelson.api.etcd.offline.StoppedMember;
 import dev.keelson.dist.etcdutl.Result.Value;
 import dev.keelson.etcdctl.command.Arguments;
 import dev.keelson.etcdctl.command.Command;
@@ -44,7 +45,9 @@ final class SnapshotCommands {
   }
 
   private static void status(Job job) throws IOException {
-    var status = new Database(Path.of(job.file("snapshot status"))).status();
+    var file = Path.of(job.file("snapshot status"));
+    StoppedMember.refuseImported(file);
+    var status = new Database(file).status();
     var hash = Integer.toUnsignedString(status.hash());
     var values = new ArrayList<>(List.of(
         new Value("hash", "Hash", "hash", Integer.toHexString(status.hash()), hash),
@@ -70,8 +73,10 @@ final class SnapshotCommands {
     if (!log.isEmpty() && Path.of(log).toFile().exists()) {
       throw Failure.error("wal-dir \"" + log + "\" exists");
     }
+    StoppedMember.requireCurrent(Path.of(file));
     job.log("restoring snapshot", "path", file);
-    new Snapshot(Path.of(file)).restore(directory, member(flags), !flags.truth("skip-hash-check"), bump);
+    var member = member(flags);
+    new Snapshot(Path.of(file)).restore(directory, member, !flags.truth("skip-hash-check"), bump);
     job.log("restored snapshot", "data-dir", directory);
   }
 

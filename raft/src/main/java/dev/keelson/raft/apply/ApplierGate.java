@@ -7,6 +7,7 @@ import dev.keelson.store.command.Submission;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A lock on the state machine: either an entry is applied, or a checkpoint replaces the state.
@@ -16,9 +17,16 @@ import java.util.List;
  */
 public final class ApplierGate {
   private final Applier applier;
+  private final Consumer<LogPosition> afterChange;
 
   public ApplierGate(Applier applier) {
+    this(applier, _ -> { });
+  }
+
+  /** @param afterChange gets each new position of the state, under the lock and before any client is answered */
+  public ApplierGate(Applier applier, Consumer<LogPosition> afterChange) {
     this.applier = applier;
+    this.afterChange = afterChange;
   }
 
   /** Empty when the state has this entry already. */
@@ -29,14 +37,16 @@ public final class ApplierGate {
     requireNext(at);
     List<Reply> replies = applier.apply(at, submissions);
     requireApplied(at);
+    afterChange.accept(at);
     return replies;
   }
 
-  synchronized void skip(LogPosition at) {
+  public synchronized void skip(LogPosition at) {
     if (!has(at)) {
       requireNext(at);
       applier.skip(at);
       requireApplied(at);
+      afterChange.accept(at);
     }
   }
 
@@ -50,6 +60,7 @@ public final class ApplierGate {
       return false;
     }
     applier.install(checkpoint);
+    afterChange.accept(at);
     afterInstall.run();
     return true;
   }

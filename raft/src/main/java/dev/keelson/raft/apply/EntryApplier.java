@@ -51,6 +51,14 @@ public final class EntryApplier {
     advanced.advanced(at, entry.length);
   }
 
+  /** Applies an entry from before this process started, for which no client waits. */
+  public static void replay(ApplierGate gate, LogPosition at, byte[] entry) {
+    List<Submission> submissions = new ArrayList<>();
+    EntryCodec.read(entry,
+        (_, _, from, to) -> submissions.add(new Submission(CommandCodec.decode(entry, from, to), false)));
+    gate.apply(at, submissions);
+  }
+
   /** An entry that is not for the state machine. */
   public void skip(LogPosition at) {
     gate.skip(at);

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,11 @@ public final class LogFiles {
     }
   }
 
+  /** Where the segments are. */
+  public Path directory() {
+    return directory;
+  }
+
   /** Whether there is one, be it without entries. */
   public boolean exists() {
     return Files.exists(directory.resolve(VOTE));
@@ -108,6 +114,11 @@ public final class LogFiles {
    * @throws IOException when an entry that the state needs cannot be read, with the remedy
    */
   public Contents recover(LogPosition durable) throws IOException {
+    return recover(durable, _ -> { });
+  }
+
+  /** The same, and passes each readable entry to {@code entries}. */
+  public Contents recover(LogPosition durable, Consumer<LogEntryProto> entries) throws IOException {
     Set<Long> origins = new HashSet<>();
     AtomicInteger entryBytesMax = new AtomicInteger();
     List<SegmentFile> segments = SegmentFile.in(directory);
@@ -123,6 +134,7 @@ public final class LogFiles {
       SegmentScan.Result result = SegmentScan.read(segment, entry -> {
         entryBytesMax.accumulateAndGet(entry.getSerializedSize(), Math::max);
         addOrigins(entry, origins);
+        entries.accept(entry);
       });
       next = result.next();
       switch (result.ending()) {
@@ -135,6 +147,19 @@ public final class LogFiles {
     }
     forceAll();
     return new Contents(next, entryBytesMax.get(), origins);
+  }
+
+  /** Passes on the entries from {@code first} to {@code last}, after {@link #recover} has checked them. */
+  public void read(long first, long last, Consumer<LogEntryProto> entries) throws IOException {
+    for (SegmentFile segment : SegmentFile.in(directory)) {
+      if (Math.max(first, segment.first()) <= Math.min(last, segment.last().orElse(last))) {
+        SegmentScan.read(segment, entry -> {
+          if (entry.getIndex() >= first && entry.getIndex() <= last) {
+            entries.accept(entry);
+          }
+        });
+      }
+    }
   }
 
   /** Names that have changed are on disk when it returns. Any thread. */

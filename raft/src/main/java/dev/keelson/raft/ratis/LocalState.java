@@ -3,36 +3,58 @@ package dev.keelson.raft.ratis;
 import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.apply.ApplierGate;
 import dev.keelson.raft.checkpoint.Staging;
+import dev.keelson.raft.disk.AppliedMark;
 import dev.keelson.raft.disk.LogFiles;
 import dev.keelson.raft.disk.MemberDirectory;
 import dev.keelson.store.command.Applier;
 import dev.keelson.store.command.LogPosition;
 import java.io.IOException;
+import java.nio.file.Path;
 
 /**
- * What a member has on disk, checked and ready for Ratis.
+ * What a member has on disk, checked, applied as far as it is known to be committed, and ready for Ratis.
  *
  * @param contents of the log at the start
  * @param begins whether there is no log yet
+ * @param replayed whether entries were applied that are not flushed yet
+ * @param goal the entry that the state must reach to have all that this member may have applied before the start
  */
-record LocalState(ApplierGate gate, LogFiles files, LogFiles.Contents contents, Staging staging, boolean begins) {
+record LocalState(ApplierGate gate, LogFiles files, LogFiles.Contents contents, Staging staging, boolean begins,
+    boolean replayed, AppliedMark mark, LogPosition goal) {
   /** @throws IOException when the directory is not this member's, or is broken */
   static LocalState recover(ReplicaSettings settings, Applier applier) throws IOException {
-    ApplierGate gate = new ApplierGate(applier);
-    LogPosition applied = gate.applied();
+    LogPosition flushed = applier.applied();
+    Path markFile = AppliedMark.beside(settings.checkpoints());
+    AppliedMark.Content before = AppliedMark.read(markFile);
     LogFiles files = RatisNode.files(settings);
     boolean alone = settings.start() == ReplicaSettings.Start.ALONE;
     if (!alone) {
-      files.requireFor(applied);
+      files.requireFor(later(flushed, before.applied()));
     }
     MemberDirectory.claim(settings);
-    LogFiles.Contents contents = files.recover(applied);
+    var replay = new LogReplay(files, before, settings.memberId());
+    LogFiles.Contents contents = files.recover(flushed, replay::inspect);
     if (alone) {
-      SoleVoter.impose(settings, applied, contents.next());
+      if (replay.lacksAppliedEntries(flushed)) {
+        throw new IOException(("this member has applied entry %d, which is neither in its state nor in a log in %s:"
+            + " mount the disk of its log, or give the --wal-dir that it had; to go on without the newest writes,"
+            + " remove %s").formatted(before.applied().index(), settings.directory(), markFile));
+      }
+      SoleVoter.impose(settings, flushed, contents.next());
     }
-    boolean begins = !files.exists();
+    LogPosition goal = replay.run(new ApplierGate(applier));
+    AppliedMark mark = AppliedMark.open(markFile, later(applier.applied(), before.applied()));
     Staging staging = new Staging(settings.checkpoints());
     staging.sweep(settings.directory());
-    return new LocalState(gate, files, contents, staging, begins);
+    return new LocalState(new ApplierGate(applier, mark::applied), files, contents, staging, !files.exists(),
+        applier.applied().index() > flushed.index(), mark, goal);
+  }
+
+  boolean isRecovered() {
+    return LogReplay.hasReached(gate.applied(), goal);
+  }
+
+  private static LogPosition later(LogPosition one, LogPosition other) {
+    return one.index() >= other.index() ? one : other;
   }
 }

@@ -124,6 +124,14 @@ public final class RatisReplica implements Replica {
       throw refused;
     }
     ticker.start();
+    if (state.replayed()) {
+      keeper.save(); // or the log to replay would grow with each crash
+    }
+    if (!isRecovered()) {
+      LOG.warn("this member was not stopped cleanly, and cannot tell whether entries {} to {} of its log are committed:"
+          + " it refuses local reads and snapshots until it has a leader", parts.applied.index() + 1,
+          state.goal().index());
+    }
   }
 
   /** Where a member of that cluster has its log, below the directory that it was given for it. */
@@ -158,6 +166,11 @@ public final class RatisReplica implements Replica {
   @Override
   public CompletableFuture<byte[]> askLeader(byte[] question, Duration timeout) {
     return closed.get() ? stopped() : parts.questions.ask(question, timeout);
+  }
+
+  @Override
+  public boolean isRecovered() {
+    return state.isRecovered();
   }
 
   @Override
@@ -236,6 +249,9 @@ public final class RatisReplica implements Replica {
     keeper.close();
     try {
       node.close();
+      if (isRecovered()) {
+        state.mark().stopped(state.gate().applied(), node.flushedIndex());
+      }
     } catch (IOException late) {
       LOG.warn("the log did not close properly", late);
     }

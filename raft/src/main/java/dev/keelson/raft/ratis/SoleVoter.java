@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.disk.LogFiles;
+import dev.keelson.raft.ratis.rpc.MemberIds;
 import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.disk.PrivateFiles;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +59,24 @@ final class SoleVoter {
         .build();
     write(directory.resolve(CONFIGURATION), entry.toByteString().asReadOnlyByteBuffer());
     RatisNode.files(settings).forceNames();
+  }
+
+  /**
+   * Whether the member is the only voter of the configuration that Ratis will use.
+   *
+   * @param inLog the last configuration entry of the log in {@code directory}, or the default instance
+   */
+  static boolean isSole(Path directory, LogEntryProto inLog, long memberId) throws IOException {
+    Path file = directory.resolve(CONFIGURATION);
+    LogEntryProto inFile;
+    try {
+      inFile = Files.exists(file) ? LogEntryProto.parseFrom(Files.readAllBytes(file)) : inLog;
+    } catch (InvalidProtocolBufferException halfWritten) {
+      inFile = inLog;
+    }
+    RaftConfigurationProto newest = (inFile.getIndex() > inLog.getIndex() ? inFile : inLog).getConfigurationEntry();
+    return newest.getOldPeersCount() == 0 && newest.getPeersCount() == 1
+        && newest.getPeers(0).getId().equals(MemberIds.of(memberId).toByteString());
   }
 
   /** An empty log in the term of the state: terms never go back. */

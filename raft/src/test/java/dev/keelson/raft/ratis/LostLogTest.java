@@ -38,12 +38,17 @@ final class LostLogTest {
   }
 
   @Test
-  void a_member_that_is_told_to_start_alone_goes_on_from_its_state() throws Exception {
+  void a_member_that_is_told_to_start_alone_goes_on_from_its_state_once_the_loss_is_accepted() throws Exception {
     try (TestCluster cluster = TestCluster.calm(1, directory, SNAPSHOT_ENTRIES)) {
       long id = cluster.leader().id();
       write(cluster);
       cluster.stop(id);
       Files.move(log(id), directory.resolve("lost"));
+      Path mark = log(id).resolveSibling("applied");
+      String refused = String.valueOf(
+          assertThrows(IOException.class, () -> cluster.start(id, ReplicaSettings.Start.ALONE)).getMessage());
+      assertTrue(refused.contains("--wal-dir") && refused.endsWith("remove " + mark), refused);
+      Files.delete(mark);
       TestCluster.Running alone = cluster.start(id, ReplicaSettings.Start.ALONE);
       int kept = alone.applier().commands().size();
       assertTrue(kept > 0, "something had been brought to disk");

@@ -273,6 +273,7 @@ final class RecoveryTest {
       cluster.awaitSame(60);
       List<Long> all = cluster.all().stream().map(TestCluster.Running::id).toList();
       all.forEach(cluster::stop);
+      Files.delete(directory.resolve(Long.toHexString(first)).resolve("applied")); // as a power cut may
       cluster.start(first); // has nothing to apply before others confirm it
       Path closed = segments(first).stream().filter(file -> !file.toString().contains("inprogress"))
           .min(Comparator.comparingLong(RecoveryTest::firstIndex)).orElseThrow();

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * the new one. The next start deletes the directory that is not live.
  */
 public final class StoreDirectory {
-  private static final String POINTER = "live";
+  static final String POINTER = "live";
   private static final String STATE_PREFIX = "state-";
 
   private final Path directory;
@@ -120,7 +120,7 @@ public final class StoreDirectory {
   }
 
   /** Written aside, made durable, then renamed over the old one: the pointer is whole at every moment. */
-  private static void point(Path directory, String name) throws IOException {
+  static void point(Path directory, String name) throws IOException {
     Path next = directory.resolve(POINTER + ".new");
     Files.writeString(next, name + "\n");
     FileSync.sync(next);

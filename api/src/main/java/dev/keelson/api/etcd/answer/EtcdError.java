@@ -74,6 +74,8 @@ public enum EtcdError {
   NO_DOWNGRADE(Status.Code.FAILED_PRECONDITION, "no inflight downgrade job"),
 
   NO_LEADER(Status.Code.UNAVAILABLE, "no leader"),
+  NOT_RECOVERED(Status.Code.UNAVAILABLE, "this member was not stopped cleanly and may lack acknowledged writes until"
+      + " it has a leader: start a majority of the members, or, if they are lost, this one with --force-new-cluster"),
   NOT_LEADER(Status.Code.FAILED_PRECONDITION, "not leader"),
   LEADER_CHANGED(Status.Code.UNAVAILABLE, "leader changed"),
   BAD_LEADER_TRANSFEREE(Status.Code.FAILED_PRECONDITION, "bad leader transferee"),

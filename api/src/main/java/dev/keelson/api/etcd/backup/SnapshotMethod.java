@@ -3,10 +3,10 @@ package dev.keelson.api.etcd.backup;
 import com.google.protobuf.ByteString;
 import dev.keelson.api.etcd.answer.Errors;
 import dev.keelson.api.etcd.answer.ServerVersion;
+import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.proto.etcd.MaintenanceGrpc;
 import dev.keelson.api.proto.etcd.SnapshotRequest;
 import dev.keelson.api.proto.etcd.SnapshotResponse;
-import dev.keelson.store.Store;
 import dev.keelson.store.View;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,18 +33,20 @@ public final class SnapshotMethod {
 
   private static final String PREFIX = "snapshot-";
 
-  private final Store store;
+  private final SnapshotSource source;
   private final Path directory;
 
-  private SnapshotMethod(Store store, Path directory) {
-    this.store = store;
+  private SnapshotMethod(SnapshotSource source, Path directory) {
+    this.source = source;
     this.directory = directory;
   }
 
   /** The method; in {@code directory}, on the disk that has the data, are files that live as long as a call. */
-  public static ServerMethodDefinition<SnapshotRequest, SnapshotResponse> define(Store store, Path directory) {
+  public static ServerMethodDefinition<SnapshotRequest, SnapshotResponse> define(
+      Backend backend, Duration timeout, Path directory) {
     sweep(directory);
-    var method = new SnapshotMethod(store, directory);
+    var method = new SnapshotMethod(
+        new SnapshotSource(backend.headers().memberId(), backend.store(), backend.replica(), timeout), directory);
     return ServerMethodDefinition.create(MaintenanceGrpc.getSnapshotMethod(), (call, _) -> {
       call.request(1);
       return method.new Sending(call);
@@ -99,7 +102,7 @@ public final class SnapshotMethod {
         Path place = Files.createTempDirectory(directory, PREFIX);
         Path file = place.resolve(Backup.FILE);
         try {
-          try (View view = store.view()) {
+          try (View view = source.view()) {
             Backup.write(view, place);
           }
           call.sendHeaders(new Metadata());

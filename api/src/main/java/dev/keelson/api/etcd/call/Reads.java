@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd.call;
 
+import dev.keelson.api.etcd.answer.EtcdError;
 import dev.keelson.raft.Replica;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.raft.ReplicationException.Kind;
@@ -49,7 +50,11 @@ public final class Reads {
     return late.get();
   }
 
+  /** A client's read. A serializable one fails while this member may lack what it had before a crash. */
   public <A> CompletableFuture<A> read(boolean serializable, Supplier<A> read) {
+    if (serializable && !replica.isRecovered()) {
+      return Unary.refused(EtcdError.NOT_RECOVERED);
+    }
     return serializable ? serializable(read) : linearizable(read);
   }
 

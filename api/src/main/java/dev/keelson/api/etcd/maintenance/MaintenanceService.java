@@ -38,7 +38,7 @@ public final class MaintenanceService {
         .addMethod(Unary.method(MaintenanceGrpc.getMoveLeaderMethod(),
             new MoveLeader(store, backend.replica(), timeout)))
         .addMethod(Unary.method(MaintenanceGrpc.getDowngradeMethod(), new Downgrade()))
-        .addMethod(SnapshotMethod.define(store, directory))
+        .addMethod(SnapshotMethod.define(backend, timeout, directory))
         .build();
   }
 

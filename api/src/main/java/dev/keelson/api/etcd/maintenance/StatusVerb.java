@@ -47,6 +47,9 @@ final class StatusVerb implements Verb<StatusRequest, StatusResponse> {
     if (raft.leaderId() == 0) {
       response.addErrors(EtcdError.NO_LEADER.text());
     }
+    if (!replica.isRecovered()) {
+      response.addErrors(EtcdError.NOT_RECOVERED.text());
+    }
     try (View view = store.view()) {
       long self = response.getHeader().getMemberId();
       response.setIsLearner(view.members().stream().anyMatch(member -> member.id() == self && member.learner()));

@@ -1,7 +1,9 @@
 package dev.keelson.api.etcd.member;
 
+import dev.keelson.raft.disk.AppliedMark;
 import dev.keelson.store.disk.FileSync;
 import dev.keelson.store.disk.PrivateFiles;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -18,10 +20,10 @@ import java.util.Optional;
  */
 public final class DataDirectory implements AutoCloseable {
   private final Path member;
-  private final FileChannel lock;
+  private final Closeable lock;
   private final IdentityFile identityFile;
 
-  private DataDirectory(Path member, FileChannel lock) {
+  private DataDirectory(Path member, Closeable lock) {
     this.member = member;
     this.lock = lock;
     this.identityFile = new IdentityFile(member);
@@ -39,6 +41,11 @@ public final class DataDirectory implements AutoCloseable {
       throw new DirectoryException("cannot use the data directory " + dataDirectory + ": " + failed
           + "; choose another --data-dir or correct its permissions");
     }
+  }
+
+  /** For reading only, while the member may run. */
+  public static DataDirectory unlocked(Path dataDirectory) {
+    return new DataDirectory(dataDirectory.resolve("member"), () -> { });
   }
 
   /** A directory in which others may write, such as /tmp, is not this member's alone. */
@@ -96,6 +103,7 @@ public final class DataDirectory implements AutoCloseable {
   /** Writes the identity of this member, which never changes. */
   public void remember(Identity identity) throws DirectoryException {
     try {
+      Files.deleteIfExists(appliedMark()); // of an earlier member whose other files were removed
       identityFile.write(identity);
     } catch (IOException failed) {
       throw new DirectoryException("cannot write the identity to " + member + ": " + failed
@@ -133,6 +141,11 @@ public final class DataDirectory implements AutoCloseable {
   /** For states on their way: beside the store, wherever the log is. */
   public Path checkpoints() {
     return member.resolve("checkpoints");
+  }
+
+  /** Names the last entry that was applied. */
+  public Path appliedMark() {
+    return AppliedMark.beside(checkpoints());
   }
 
   public Path path() {

@@ -3,11 +3,17 @@ package dev.keelson.api.etcd.offline;
 import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.etcd.member.Identity;
+import dev.keelson.raft.disk.AppliedMark;
+import dev.keelson.raft.disk.LogCopy;
+import dev.keelson.raft.ratis.OfflineLog;
 import dev.keelson.raft.ratis.RatisReplica;
+import dev.keelson.store.Store;
+import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.disk.FileSync;
 import dev.keelson.store.disk.PrivateFiles;
+import dev.keelson.store.disk.StoreCopy;
+import dev.keelson.store.disk.StoreDirectory;
 import java.io.IOException;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -21,22 +27,64 @@ import java.util.Optional;
  * @param log the {@code --wal-dir}; empty = within the data directory
  */
 public record Copy(Path dataDirectory, Optional<Path> log) {
-  /** Fails while the member runs, and when there is something already. */
+  /** A running member can rename or purge a segment of its log just when the files are opened. */
+  private static final int TRIES_MAX = 3;
+
+  /**
+   * Copies everything that the member has applied or acknowledged before the call. The member may run. Fails if there
+   * is a copy already, and leaves no half of one.
+   */
   public void of(Path source, Optional<Path> sourceLog) throws IOException, DirectoryException {
     requireOurs(source);
     requireEmpty(dataDirectory.resolve("member"));
-    try (DataDirectory from = DataDirectory.open(source); DataDirectory to = DataDirectory.open(dataDirectory)) {
-      Identity member = from.identity().orElseThrow(() -> new IOException(source + " has lost its file 'identity'"));
-      long clusterId = new SecureRandom().nextLong();
-      copy(from.store(), to.store());
-      copy(RatisReplica.directory(sourceLog.orElse(from.log()), member.clusterId()),
-          RatisReplica.directory(log.orElse(to.log()), clusterId));
-      Optional<Path> database = from.etcdDatabase();
-      if (database.isPresent()) { // its keys may still have to come into the store
-        PrivateFiles.create(to.path().resolve("snap"));
-        copy(database.get(), to.path().resolve("snap").resolve("db"));
+    for (int tries = 1; ; tries++) {
+      try (DataDirectory from = DataDirectory.unlocked(source)) {
+        write(from, sourceLog.orElse(from.log()));
+        return;
+      } catch (IOException failed) {
+        if (tries == TRIES_MAX) {
+          throw failed;
+        }
       }
-      to.remember(new Identity(clusterId, member.memberId(), member.members(), member.joined())); // now it is whole
+    }
+  }
+
+  private void write(DataDirectory from, Path sourceLog) throws IOException, DirectoryException {
+    Identity member = StoppedMember.identity(from);
+    long clusterId = new SecureRandom().nextLong();
+    LogPosition applied = AppliedMark.read(from.appliedMark()).applied();
+    // The state first: the log is purged only behind it.
+    try (StoreCopy state = StoreCopy.open(from.store());
+        LogCopy entries = new OfflineLog(sourceLog, member.clusterId()).openForCopy();
+        DataDirectory to = DataDirectory.open(dataDirectory)) {
+      try {
+        state.writeTo(to.store());
+        entries.writeTo(new OfflineLog(log.orElse(to.log()), clusterId).files(), positionOf(to), applied);
+        copyDatabase(from, to);
+        to.remember(new Identity(clusterId, member.memberId(), member.members(), member.joined())); // now it is whole
+      } catch (IOException failed) {
+        StoreDirectory.delete(RatisReplica.directory(log.orElse(to.log()), clusterId));
+        StoreDirectory.delete(to.path());
+        throw failed;
+      }
+    }
+  }
+
+  /** Opening the copy also checks that it has all its files. */
+  private static LogPosition positionOf(DataDirectory copy) throws IOException {
+    try (Store store = StoppedMember.open(copy)) {
+      return store.applied();
+    }
+  }
+
+  /** Its keys may still have to be imported into the store. */
+  private static void copyDatabase(DataDirectory from, DataDirectory to) throws IOException {
+    Optional<Path> database = from.etcdDatabase();
+    if (database.isPresent()) {
+      Path snapshots = to.path().resolve("snap");
+      PrivateFiles.create(snapshots);
+      FileSync.sync(Files.copy(database.get(), snapshots.resolve("db")));
+      FileSync.sync(snapshots);
     }
   }
 
@@ -56,21 +104,6 @@ public record Copy(Path dataDirectory, Optional<Path> log) {
         if (!names.isEmpty()) {
           throw new IOException("failed creating backup dir " + target + ": expected \"" + target
               + "\" to be empty, got [" + String.join(" ", names) + "]");
-        }
-      }
-    }
-  }
-
-  /** Follows links: any part may lie on a disk of its own. */
-  private static void copy(Path from, Path to) throws IOException {
-    try (var all = Files.walk(from, FileVisitOption.FOLLOW_LINKS)) {
-      for (Path path : all.toList()) {
-        Path copy = to.resolve(from.relativize(path));
-        if (Files.isDirectory(path)) {
-          PrivateFiles.create(copy);
-        } else {
-          Files.copy(path, copy);
-          FileSync.sync(copy);
         }
       }
     }

@@ -4,6 +4,10 @@ import dev.keelson.api.etcd.answer.Errors;
 import dev.keelson.api.etcd.bolt.BoltReader;
 import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.DirectoryException;
+import dev.keelson.api.etcd.member.Identity;
+import dev.keelson.api.etcd.takeover.EtcdWal;
+import dev.keelson.raft.disk.AppliedMark;
+import dev.keelson.raft.ratis.OfflineLog;
 import dev.keelson.store.CommitListener;
 import dev.keelson.store.HashAnswer;
 import dev.keelson.store.Store;
@@ -22,6 +26,7 @@ import java.util.Set;
 
 /** The data directory of a stopped member, ours or etcd's. */
 public record StoppedMember(Path dataDirectory) {
+  private static final Path DATABASE = Path.of("member", "snap", "db");
   private static final CommitListener NOBODY = new CommitListener() {
     @Override
     public void committed(List<Commit> commits) {}
@@ -37,7 +42,7 @@ public record StoppedMember(Path dataDirectory) {
   public void defragment() throws IOException, DirectoryException {
     if (isOurs()) {
       try (DataDirectory directory = DataDirectory.open(dataDirectory);
-          Store store = Store.open(directory.store(), StoreSettings.DEFAULT, NOBODY)) {
+          Store store = open(directory)) {
         store.compactFiles();
       }
     } else {
@@ -45,14 +50,23 @@ public record StoppedMember(Path dataDirectory) {
     }
   }
 
-  /** The hash of the keys; revision 0 means the newest on disk. */
-  public KeyHash hash(long revision) throws IOException, DirectoryException {
+  /**
+   * The hash of the keys, with everything that the member has applied or acknowledged.
+   *
+   * @param revision 0 means the newest
+   * @param log the member's {@code --wal-dir}
+   */
+  public KeyHash hash(long revision, Optional<Path> log) throws IOException, DirectoryException {
     if (!isOurs()) {
+      new EtcdWal(log.orElse(dataDirectory.resolve("member").resolve("wal"))).requireAppliedTo(database());
       return KeyHash.of(database(), revision);
     }
     try (DataDirectory directory = DataDirectory.open(dataDirectory);
-        Store store = Store.open(directory.store(), StoreSettings.DEFAULT, NOBODY);
+        Store store = openWhole(directory, log);
         View view = store.view()) {
+      if (view.revision() == 1 && directory.etcdDatabase().isPresent() && KeyHash.newest(database()) > 1) {
+        throw new IOException("the keys of " + database() + " are not imported yet: start this member first");
+      }
       return switch (view.hash(revision)) {
         case HashAnswer.Hash hash -> new KeyHash(hash.crc32c(), hash.revision(), hash.compactedTo());
         case HashAnswer.Refused(var refusal) -> throw new IOException(Errors.of(refusal).text());
@@ -93,8 +107,51 @@ public record StoppedMember(Path dataDirectory) {
     return Files.exists(dataDirectory.resolve("member").resolve("store").resolve("live"));
   }
 
+  /** The state as it was last flushed. */
+  static Store open(DataDirectory directory) throws IOException {
+    return Store.open(directory.store(), StoreSettings.DEFAULT, NOBODY);
+  }
+
+  /** The state with what only the log has. Throws if that may lack something that the member has acknowledged. */
+  static Store openWhole(DataDirectory directory, Optional<Path> log) throws IOException, DirectoryException {
+    Identity member = identity(directory);
+    Store store = open(directory);
+    try {
+      new OfflineLog(log.orElse(directory.log()), member.clusterId())
+          .replay(store, member.memberId(), AppliedMark.read(directory.appliedMark()));
+      return store;
+    } catch (IOException | RuntimeException refused) {
+      store.close();
+      throw refused;
+    }
+  }
+
+  static Identity identity(DataDirectory directory) throws IOException, DirectoryException {
+    return directory.identity().orElseThrow(() -> new IOException(directory.path() + " has lost its file 'identity'"));
+  }
+
+  /**
+   * Throws if the file is the {@code member/snap/db} of a member of ours. Scripts for etcd take that file for the
+   * member's data, but here it is only what the member was restored or migrated from.
+   */
+  public static void refuseImported(Path file) throws IOException {
+    Path real = Files.exists(file) ? file.toRealPath() : file;
+    if (real.endsWith(DATABASE) && new StoppedMember(real.resolve("../../..").normalize()).isOurs()) {
+      throw new IOException(file + " is only the database that this member started from, and has none of its later"
+          + " writes: use etcdctl snapshot save, or etcdutl backup or hashkv with the data directory");
+    }
+  }
+
+  /** Throws if the file is the {@code member/snap/db} of an etcd whose log may have writes that the file lacks. */
+  public static void requireCurrent(Path file) throws IOException {
+    refuseImported(file);
+    if (Files.exists(file) && file.toRealPath().endsWith(DATABASE)) {
+      new EtcdWal(file.toRealPath().resolve("../../wal").normalize()).requireAppliedTo(file);
+    }
+  }
+
   private Path database() throws IOException {
-    Path file = dataDirectory.resolve("member").resolve("snap").resolve("db");
+    Path file = dataDirectory.resolve(DATABASE);
     if (!Files.exists(file)) {
       throw new IOException("stat " + file + ": no such file or directory");
     }

@@ -14,6 +14,11 @@ import java.util.Set;
 /** What tests' replicas have in common: no connection to any other member. */
 public abstract class ReplicaWithoutPeers implements Replica {
   @Override
+  public boolean isRecovered() {
+    return true;
+  }
+
+  @Override
   public AppendFigures appends() {
     var nothing = new AppendFigures.Flow(0, 0, 0);
     return new AppendFigures(nothing, nothing, Map.of());

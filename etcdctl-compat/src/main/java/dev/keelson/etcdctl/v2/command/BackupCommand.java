@@ -16,7 +16,7 @@ final class BackupCommand {
       Flag.truth("with-v3", "also the keys of v3, which is always so here"));
 
   static final List<Command> COMMANDS = List.of(
-      Command.of("backup", "", "copy the data of a member that does not run",
+      Command.of("backup", "", "copy the data of a member, which may run",
           "etcdctl backup --data-dir /var/lib/keelson/m1 --backup-dir /backup/m1", BackupCommand::run,
           FLAGS.toArray(Flag[]::new)));
 

@@ -1,0 +1,65 @@
+package dev.keelson.api.etcd.backup;
+
+import dev.keelson.api.etcd.answer.EtcdError;
+import dev.keelson.raft.Replica;
+import dev.keelson.store.Store;
+import dev.keelson.store.View;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Chooses the state for a snapshot: one with all that the cluster has acknowledged, or, without a majority, one with
+ * all that this member has acknowledged.
+ *
+ * @param timeout how long to wait for a majority
+ */
+record SnapshotSource(long selfId, Store store, Replica replica, Duration timeout) {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotSource.class);
+  /** For a member that can do without a majority; less than the five seconds after which many clients give up. */
+  private static final Duration CATCH_UP_MAX = Duration.ofSeconds(2);
+
+  /** Blocks. Throws if the state may be incomplete. */
+  View view() throws InterruptedException {
+    boolean needsMajority = !replica.isRecovered() || !hasServed();
+    if (!catchUp(needsMajority && replica.status().leaderId() != 0 ? timeout : CATCH_UP_MAX)) {
+      if (!replica.isRecovered()) {
+        throw refusal(EtcdError.NOT_RECOVERED.text());
+      }
+      if (!hasServed()) {
+        throw refusal("etcdserver: this member does not have the data of its cluster yet: wait until it is ready");
+      }
+      LOG.warn("saving a snapshot without contact to a majority: other members may have newer writes");
+    }
+    View view = store.view();
+    if (view.revision() == 1 && view.keyCount() > 0) {
+      view.close();
+      throw refusal(EtcdError.IMPORTING.text());
+    }
+    return view;
+  }
+
+  private boolean catchUp(Duration limit) throws InterruptedException {
+    try {
+      replica.readBarrier(limit).get();
+      return true;
+    } catch (ExecutionException noMajority) {
+      return false;
+    }
+  }
+
+  /** A member publishes its client URLs through the log, so it then has all entries from before its first start. */
+  private boolean hasServed() {
+    try (View view = store.view()) {
+      return view.members().stream().anyMatch(member -> member.id() == selfId && !member.clientUrls().isEmpty());
+    }
+  }
+
+  /** Not UNAVAILABLE, which etcd's client may retry without telling the user why. */
+  private static StatusRuntimeException refusal(String text) {
+    return Status.FAILED_PRECONDITION.withDescription(text).asRuntimeException();
+  }
+}

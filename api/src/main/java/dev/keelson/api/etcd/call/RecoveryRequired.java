@@ -1,0 +1,48 @@
+package dev.keelson.api.etcd.call;
+
+import dev.keelson.api.etcd.answer.EtcdError;
+import dev.keelson.api.etcd.page.Texts;
+import dev.keelson.api.http.HttpHandler;
+import dev.keelson.api.proto.etcd.LeaseGrpc;
+import dev.keelson.api.proto.etcd.MaintenanceGrpc;
+import dev.keelson.api.proto.etcd.WatchGrpc;
+import dev.keelson.raft.Replica;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import java.util.Set;
+
+/**
+ * Rejects calls that this member answers from its own state while that may {@linkplain Replica#isRecovered lack} writes
+ * from before a crash. Serializable reads of the v3 API are checked by {@link Reads#read}.
+ */
+public record RecoveryRequired(Replica replica) implements ServerInterceptor {
+  private static final Set<String> LOCAL_READS = Set.of(
+      WatchGrpc.getWatchMethod().getFullMethodName(),
+      LeaseGrpc.getLeaseLeasesMethod().getFullMethodName(),
+      MaintenanceGrpc.getHashMethod().getFullMethodName(),
+      MaintenanceGrpc.getHashKVMethod().getFullMethodName());
+
+  @Override
+  public <Q, A> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    if (!replica.isRecovered() && LOCAL_READS.contains(call.getMethodDescriptor().getFullMethodName())) {
+      call.close(EtcdError.NOT_RECOVERED.status(), new Metadata());
+      return new ServerCall.Listener<>() {};
+    }
+    return next.startCall(call, headers);
+  }
+
+  /** The same for the v2 API, where all reads but those of statistics come from the state. */
+  public HttpHandler guarding(HttpHandler v2) {
+    return call -> {
+      if (!replica.isRecovered() && Set.of("GET", "HEAD").contains(call.method())
+          && !call.pathOctets().startsWith("/v2/stats/")) {
+        Texts.error(call, 503, EtcdError.NOT_RECOVERED.text());
+      } else {
+        v2.handle(call);
+      }
+    };
+  }
+}
