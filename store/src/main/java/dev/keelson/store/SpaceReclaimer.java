@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,11 +24,14 @@ final class SpaceReclaimer implements AutoCloseable {
   private static final long DISK_RESERVE_BYTES = 64L << 20;
   /** Frequent compactions share one rewrite. */
   private static final Duration PAUSE = Duration.ofSeconds(5);
+  /** Two segments of the log. */
+  private static final long SHRUNK_BYTES_MIN = 16L << 20;
 
   private final Store store;
   private final Path directory;
   private final Semaphore requests = new Semaphore(0);
   private final Thread thread = Thread.ofPlatform().name("store-reclaimer").daemon().unstarted(this::work);
+  private final AtomicReference<Runnable> shrunk = new AtomicReference<>(() -> { });
   private long removedAtRewrite; // the thread's
 
   /** @param removedBytes how much history was removed before */
@@ -39,6 +43,10 @@ final class SpaceReclaimer implements AutoCloseable {
 
   void start() {
     thread.start();
+  }
+
+  void whenShrunk(Runnable listener) {
+    shrunk.set(listener);
   }
 
   /** History has been compacted. Never blocks. */
@@ -94,6 +102,9 @@ final class SpaceReclaimer implements AutoCloseable {
       }
       store.compactFiles();
       removedAtRewrite = removed;
+      if (gain >= Math.max(SHRUNK_BYTES_MIN, kept)) {
+        shrunk.get().run();
+      }
     } catch (IOException | StoreFailure failed) {
       LOG.warn("failed to free the space of compacted history; will retry after the next compaction: {}",
           failed.getMessage());

@@ -102,6 +102,11 @@ public final class Store implements Applier, AutoCloseable {
     return published.peek().live().compactor().isBusy();
   }
 
+  /** Runs {@code listener}, which must not block, whenever compaction has freed much space, and more than is left. */
+  public void whenShrunk(Runnable listener) {
+    reclaimer.whenShrunk(listener);
+  }
+
   long removedBytes() {
     return published.peek().live().compactor().removedBytes();
   }

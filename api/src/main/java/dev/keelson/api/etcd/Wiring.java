@@ -144,6 +144,7 @@ final class Wiring {
   private void startReplication(Replicated all) throws IOException {
     all.replica.start();
     parts.add(all.replica);
+    all.store.whenShrunk(all.replica::trimLog);
     strikeOthers(all.store, all.replica);
     all.members.start();
     takeOver(all.store, all.replica);

@@ -98,6 +98,15 @@ public final class LogKeeper implements AutoCloseable {
     soon(gate::flush);
   }
 
+  /** Flushes the state, and purges all of the log that no connected member needs. Any thread. */
+  public void trim(Log log) {
+    soon(() -> {
+      lastFlushed = gate.flush();
+      log.durableTo(lastFlushed);
+      log.purge(purgeable(lastFlushed.index(), log.needed(), false));
+    });
+  }
+
   /**
    * Fetches the leader's state and installs it. Completes with the position that the state then has on disk.
    *

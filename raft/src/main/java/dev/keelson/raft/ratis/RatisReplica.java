@@ -134,6 +134,11 @@ public final class RatisReplica implements Replica {
     }
   }
 
+  /** Frees the space of the log now instead of after further writes. Only after {@link #start}. Never blocks. */
+  public void trimLog() {
+    keeper.trim(parts);
+  }
+
   /** Where a member of that cluster has its log, below the directory that it was given for it. */
   public static Path directory(Path given, long clusterId) {
     return RatisProperties.storage(given).resolve(RatisNode.group(clusterId).toString());
