@@ -24,6 +24,11 @@ public record RecoveryRequired(Replica replica) implements ServerInterceptor {
       MaintenanceGrpc.getHashMethod().getFullMethodName(),
       MaintenanceGrpc.getHashKVMethod().getFullMethodName());
 
+  /** As when a request of the v2 API times out. */
+  private static final byte[] V2_ERROR = Texts.bytes(
+      "{\"errorCode\":300,\"message\":\"Raft Internal Error\",\"cause\":\""
+          + EtcdError.NOT_RECOVERED.text() + "\",\"index\":0}\n");
+
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
@@ -39,7 +44,7 @@ public record RecoveryRequired(Replica replica) implements ServerInterceptor {
     return call -> {
       if (!replica.isRecovered() && Set.of("GET", "HEAD").contains(call.method())
           && !call.pathOctets().startsWith("/v2/stats/")) {
-        Texts.error(call, 503, EtcdError.NOT_RECOVERED.text());
+        call.respond(500, "application/json", V2_ERROR);
       } else {
         v2.handle(call);
       }
