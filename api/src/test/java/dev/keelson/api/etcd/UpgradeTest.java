@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What an earlier release has written opens whole. The directory is that of a member of the first release with data
- * format 1, killed: part of what it had acknowledged is in its state, the rest in its log only.
+ * What an earlier release has written opens whole. Each directory is that of a killed member of the first release with
+ * its data format: part of what it had acknowledged is in its state, the rest in its log only.
  */
 class UpgradeTest {
   private static final String DIRECTORY = "/data-format-1.zip";
@@ -58,6 +58,17 @@ class UpgradeTest {
         channel.shutdownNow();
       }
       checkTree(address);
+    }
+  }
+
+  /** Its log has two learners that were added with --max-learners=2, and one key after them. */
+  @Test
+  void data_of_format_2_opens_whole(@TempDir Path path) throws Exception {
+    Archives.unpack("/data-format-2.zip", path);
+    try (var member = JsonMember.start(path)) {
+      member.expect("", "kv/range", "{'key':'AA==','range_end':'AA=='}", "'revision':'3'", "'count':'2'");
+      member.expect("", "cluster/member/list", "{}",
+          "'peerURLs':['http://127.0.0.1:1'],'isLearner':true", "'peerURLs':['http://127.0.0.1:2'],'isLearner':true");
     }
   }
 
