@@ -69,6 +69,7 @@ lose() {
 }
 
 colour() { [[ $(etcdctl get colour --print-value-only) == "$1" ]]; }
+revision() { etcdctl get colour --write-out=fields | sed -n 's/"Revision" : //p'; }
 members() { [[ $(etcdctl member list | grep -c ' started, ') == "$1" ]]; }
 certificate() { openssl s_client -connect 127.0.0.1:${client[1]} < /dev/null 2> /dev/null | openssl x509 -noout -serial; }
 
@@ -90,8 +91,14 @@ lose 2 3 4 5
 step 'Recover from a lost majority'
 colour green
 members 3
+mkdir var/lib/keelson/m1/pki
+echo key > var/lib/keelson/m1/pki/ca.key
+seen=$(revision)
 step 'Restore a cluster'
 colour blue
+[[ $(< var/lib/keelson/m1/pki/ca.key) == key ]]
+(($(revision) > seen))
+[[ $(etcdctl get colour --rev=$seen 2>&1) == *compacted* ]]
 members 3
 
 step 'Serve clients with TLS'
