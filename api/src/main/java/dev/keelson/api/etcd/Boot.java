@@ -7,7 +7,7 @@ import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.etcd.member.Identity;
 import dev.keelson.api.etcd.member.RunningCluster;
-import dev.keelson.api.etcd.takeover.EtcdWal;
+import dev.keelson.api.etcd.offline.EtcdWal;
 import dev.keelson.api.etcd.tls.PortTls;
 import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.ReplicaSettings.Start;

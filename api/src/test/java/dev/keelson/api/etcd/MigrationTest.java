@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.api.etcd.member.Bootstrap;
 import dev.keelson.api.etcd.member.DirectoryException;
+import dev.keelson.api.etcd.offline.EtcdWal;
 import dev.keelson.api.etcd.offline.Snapshot;
 import dev.keelson.api.etcd.offline.StoppedMember;
-import dev.keelson.api.etcd.takeover.EtcdWal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

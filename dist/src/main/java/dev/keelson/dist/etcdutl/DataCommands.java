@@ -37,6 +37,7 @@ final class DataCommands {
             List.of(DATA, Flag.text("target-version", "", "the etcd that is to read them: 3.5 or 3.6"),
                 Flag.truth("force", "go back to an earlier version, whatever the log has")),
             List.of("etcdutl migrate --data-dir /var/lib/etcd --target-version 3.6"), DataCommands::migrate),
+        MigrateV2Command.command(),
         new Command<>("version", "", "Prints the version of etcdutl", List.of(), List.of("etcdutl version"), job -> {
           job.terminal().out().println("etcdutl version: " + ServerVersion.SERVER);
           job.terminal().out().println("API version: " + ServerVersion.CLUSTER_MAJOR_MINOR);

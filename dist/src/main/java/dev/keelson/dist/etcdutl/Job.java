@@ -32,7 +32,12 @@ record Job(Arguments arguments, Terminal terminal, boolean forEtcdctl) {
 
   /** A line of the log, as etcd's tools write it. */
   void log(String what, String about, Object value) {
+    log(what, "\"" + about + "\": \"" + value + "\"");
+  }
+
+  /** @param fields the members of a JSON object */
+  void log(String what, String fields) {
     var now = Instant.ofEpochSecond(0, new SystemTime().unixNanos()).truncatedTo(ChronoUnit.SECONDS);
-    terminal.complain(now + "\tinfo\t" + what + "\t{\"" + about + "\": \"" + value + "\"}");
+    terminal.complain(now + "\tinfo\t" + what + "\t{" + fields + "}");
   }
 }

@@ -4,6 +4,7 @@ import dev.keelson.api.etcd.config.ConfigException;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.Bootstrap;
 import dev.keelson.api.etcd.member.DirectoryException;
+import dev.keelson.api.etcd.member.Identity;
 import dev.keelson.api.etcd.offline.Database;
 import dev.keelson.api.etcd.offline.Snapshot;
 import dev.keelson.api.etcd.offline.StoppedMember;
@@ -13,11 +14,13 @@ import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.Flag;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.v3.report.ByteSize;
+import dev.keelson.gotext.GoQuote;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** {@code snapshot status} and {@code snapshot restore}. */
 final class SnapshotCommands {
@@ -77,7 +80,17 @@ final class SnapshotCommands {
     job.log("restoring snapshot", "path", file);
     var member = member(flags);
     new Snapshot(Path.of(file)).restore(directory, member, !flags.truth("skip-hash-check"), bump);
+    logMembers(job, member.identity());
     job.log("restored snapshot", "data-dir", directory);
+  }
+
+  /** Scripts wait for these lines, or take the new ids from them. */
+  private static void logMembers(Job job, Identity identity) {
+    for (var member : identity.members()) {
+      job.log("added member", ("\"cluster-id\": \"%x\", \"local-member-id\": \"0\", \"added-peer-id\": \"%x\","
+          + " \"added-peer-peer-urls\": [%s]").formatted(identity.clusterId(), member.id(),
+              member.peerUrls().stream().map(GoQuote::quote).collect(Collectors.joining(","))));
+    }
   }
 
   /** The flags mean what they mean to the server. */

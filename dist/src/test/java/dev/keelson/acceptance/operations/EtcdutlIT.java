@@ -88,10 +88,122 @@ final class EtcdutlIT {
     assertEquals("OK\n", run("etcdctl --user=root:pw put k v"));
   }
 
-  private ServerProcess start(Program program, String directory) {
+  @Test
+  void a_snapshot_has_the_revision_of_the_store_whatever_the_last_change_was() throws Exception {
+    var first = start(Program.ours(), "first");
+    for (var change : List.of("etcdctl lease grant 600", "etcdctl put a 1; etcdctl put b 2; etcdctl del b",
+        "etcdctl compact 4 --physical", "etcdctl role add r",
+        "curl -sf http://$ETCDCTL_ENDPOINTS/v2/keys/k -XPUT -d value=v",
+        "l=$(etcdctl lease grant 600 | cut -d' ' -f2); etcdctl put --lease=$l c 3; etcdctl lease revoke $l")) {
+      run(change);
+      assertSnapshotHasRevisionOfStore();
+    }
+    stop(first);
+    var log = run("$OURS/etcdutl snapshot restore s.db --data-dir=ours --bump-revision=100 --mark-compacted 2>&1");
+    assertTrue(log.contains("added member\t{\"cluster-id\": \"cdf818194e3a8c32\", \"local-member-id\": \"0\","
+        + " \"added-peer-id\": \"8e9e05c52164694d\", \"added-peer-peer-urls\": [\"http://localhost:2380\"]}"), log);
+    var restored = start(Program.ours(), "ours");
+    assertTrue(restored.log().contains("recovered/added member from store"), restored::tail);
+    assertSnapshotHasRevisionOfStore();
+    assertTrue(run("$OURS/etcdutl snapshot restore ours/member/snap/db --skip-hash-check --data-dir=x 2>&1 || true")
+        .contains("has none of its later writes"));
+    stop(restored);
+    run("etcdctl snapshot restore s.db --data-dir=real");
+    start(Program.reference(), "real");
+    assertEquals("a\n1\n", run("etcdctl get --prefix ''"));
+    assertEquals("106", revision("etcdctl get a -w json"));
+  }
+
+  @Test
+  void a_backup_of_a_running_member_has_all_that_it_acknowledged() throws Exception {
+    var first = start(Program.ours(), "first", "--wal-dir=log", "--snapshot-count=50");
+    run("""
+        keys=http://$ETCDCTL_ENDPOINTS/v2/keys
+        while [ ! -e done ]; do curl -s "$keys/load/[1-200]" -XPUT -d value=v; done > /dev/null &
+        trap 'touch done; wait' EXIT
+        curl -s "$keys/before/[1-300]" -XPUT -d value=v > /dev/null; etcdctl put last yes
+        ETCDCTL_API=2 $OURS/etcdctl backup --data-dir first --wal-dir log --backup-dir copy
+        """);
+    first.kill();
+    for (var command : List.of("hashkv first", "backup --data-dir first --backup-dir none")) {
+      assertTrue(run("$OURS/etcdutl " + command + " 2>&1 || true").contains("--wal-dir"), command);
+    }
+    assertTrue(run("$OURS/etcdutl hashkv first --wal-dir log").endsWith(", 2, -1\n"));
+    start(Program.ours(), "copy", "--force-new-cluster");
+    assertEquals("last\nyes\n", run("etcdctl get last"));
+    assertEquals("300\n", run("curl -s http://$ETCDCTL_ENDPOINTS/v2/keys/before | grep -o /before/ | wc -l"));
+  }
+
+  @Test
+  void v2_keys_are_migrated_as_etcd_migrates_them() throws Exception {
+    var results = new ArrayList<String>();
+    for (var program : List.of(Program.reference(), Program.ours())) {
+      var etcdctl = program.isReference() ? "etcdctl" : "$OURS/etcdctl";
+      var directory = program.isReference() ? "real" : "ours";
+      var server = start(program, directory, "--enable-v2");
+      run("""
+          for key in a dir/b a _hidden 'short?ttl=6000' dir/deeper/c; do
+            curl -sf "http://$ETCDCTL_ENDPOINTS/v2/keys/$key" -XPUT -d value="$key"
+          done
+          """);
+      if (program.isReference()) {
+        stop(server);
+        run("cp -r real imported");
+        var importing = start(Program.ours(), "imported");
+        assertTrue(importing.log().contains("keys of the v2 API, which are not imported"), importing::tail);
+        stop(importing);
+      } else {
+        server.kill();
+      }
+      var printed = run(etcdctl + " migrate --no-ttl --wal-dir '' --data-dir " + directory + " | grep -v '^{'");
+      server = start(program, directory);
+      results.add(printed + run("etcdctl put new 1; etcdctl get --prefix '' -w fields | grep -v 'ID\\|Term'"));
+      stop(server);
+    }
+    assertTrue(results.getFirst().contains("/dir/deeper/c"), results::getFirst);
+    assertEquals(results.getFirst(), results.getLast());
+    assertTrue(run("$OURS/etcdctl migrate --data-dir ours 2>&1 || true").contains("has v3 keys"));
+  }
+
+  @Test
+  void a_transformer_chooses_the_migrated_keys() throws Exception {
+    var server = start(Program.ours(), "ours");
+    run("curl -sf http://$ETCDCTL_ENDPOINTS/v2/keys/a -XPUT -d value=1");
+    stop(server);
+    assertTrue(run("$OURS/etcdctl migrate --data-dir ours --transformer cat 2>&1 || true")
+        .contains("nothing was migrated"));
+    // The message has the key x, the revisions 9, the version 1 and the value y.
+    assertEquals("finished transforming keys\n", run("""
+        cat > transformer <<'END'
+        #!/bin/bash
+        cat > nodes
+        printf '\\x0c\\0\\0\\0\\0\\0\\0\\0\\x0a\\x01x\\x10\\x09\\x18\\x09\\x20\\x01\\x2a\\x01y'
+        END
+        chmod +x transformer
+        $OURS/etcdctl migrate --data-dir ours --transformer ./transformer
+        """));
+    assertEquals("{'key':'/','dir':true}{'key':'/a','value':'1','modifiedIndex':4,'createdIndex':4}",
+        run("cat nodes").replace('"', '\''));
+    start(Program.ours(), "ours");
+    assertEquals("x\ny\n", run("etcdctl get --prefix ''"));
+    assertEquals("9", revision("etcdctl get x -w json"));
+  }
+
+  private void assertSnapshotHasRevisionOfStore() throws IOException, InterruptedException {
+    assertEquals(revision("etcdctl get a -w json"),
+        revision("etcdctl snapshot save s.db > /dev/null 2>&1; etcdctl snapshot status s.db -w json"));
+  }
+
+  private String revision(String script) throws IOException, InterruptedException {
+    return run(script).replaceAll("(?s).*\"revision\":(\\d+).*", "$1");
+  }
+
+  private ServerProcess start(Program program, String directory, String... flags) {
     var url = "http://" + client;
-    var server = ServerProcess.start(List.of(program.executable().toString(), "--data-dir=" + directory,
-        "--listen-client-urls=" + url, "--advertise-client-urls=" + url, "--listen-peer-urls=" + peer), Map.of(), home);
+    var words = new ArrayList<>(List.of(program.executable().toString(), "--data-dir=" + directory,
+        "--listen-client-urls=" + url, "--advertise-client-urls=" + url, "--listen-peer-urls=" + peer));
+    words.addAll(List.of(flags));
+    var server = ServerProcess.start(words, Map.of(), home);
     servers.add(server);
     assertTrue(server.awaitReady(LIMIT), server::tail);
     return server;

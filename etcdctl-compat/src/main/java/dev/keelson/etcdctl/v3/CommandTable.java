@@ -27,7 +27,7 @@ final class CommandTable {
       "compaction", "completion bash", "completion zsh", "defrag", "del", "elect", "endpoint hashkv",
       "endpoint health", "endpoint status", "get", "lease grant", "lease keep-alive", "lease list", "lease revoke",
       "lease timetolive", "lock", "make-mirror", "member add", "member list", "member promote", "member remove",
-      "member update", "move-leader", "put", "role add", "role delete", "role get", "role grant-permission",
+      "member update", "migrate", "move-leader", "put", "role add", "role delete", "role get", "role grant-permission",
       "role list", "role revoke-permission", "snapshot restore", "snapshot save", "snapshot status", "txn",
       "user add", "user delete", "user get", "user grant-role", "user list", "user passwd", "user revoke-role",
       "version", "watch");
@@ -45,7 +45,8 @@ final class CommandTable {
       case "put", "get", "del", "txn", "compaction" -> KeyCommands.find(path);
       case "lease" -> LeaseCommands.find(path);
       case "watch" -> path.equals("watch") ? WatchCommand.command() : null;
-      case "endpoint", "member", "alarm", "defrag", "move-leader", "snapshot" -> ClusterCommands.find(path);
+      case "endpoint", "member", "alarm", "defrag", "migrate", "move-leader", "snapshot" ->
+          ClusterCommands.find(path);
       case "auth", "user", "role" -> AuthCommands.find(path);
       case "lock", "elect" -> RecipeCommands.find(path);
       case "make-mirror" -> path.equals("make-mirror") ? MirrorCommand.command() : null;

@@ -208,7 +208,7 @@ final class Backup {
     return bytes.toByteString().toByteArray();
   }
 
-  private static byte[] revisionKey(long revision, long sub) {
+  static byte[] revisionKey(long revision, long sub) {
     return ByteBuffer.allocate(2 * Long.BYTES + 1).putLong(revision).put((byte) '_').putLong(sub).array();
   }
 

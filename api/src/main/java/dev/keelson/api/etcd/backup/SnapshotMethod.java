@@ -31,7 +31,7 @@ public final class SnapshotMethod {
   /** etcd's, too. */
   private static final int PIECE_BYTES = 32 << 10;
 
-  private static final String PREFIX = "snapshot-";
+  static final String PREFIX = "snapshot-";
 
   private final SnapshotSource source;
   private final Path directory;

@@ -5,7 +5,6 @@ import dev.keelson.api.etcd.bolt.BoltReader;
 import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.etcd.member.Identity;
-import dev.keelson.api.etcd.takeover.EtcdWal;
 import dev.keelson.raft.disk.AppliedMark;
 import dev.keelson.raft.ratis.OfflineLog;
 import dev.keelson.store.CommitListener;
@@ -26,7 +25,7 @@ import java.util.Set;
 
 /** The data directory of a stopped member, ours or etcd's. */
 public record StoppedMember(Path dataDirectory) {
-  private static final Path DATABASE = Path.of("member", "snap", "db");
+  static final Path DATABASE = Path.of("member", "snap", "db");
   private static final CommitListener NOBODY = new CommitListener() {
     @Override
     public void committed(List<Commit> commits) {}

@@ -1,5 +1,5 @@
 /**
- * Data of stopped members, ours and etcd's, for {@code etcdutl}: reads, hashes and copies it.
+ * Data of stopped members, ours and etcd's, for {@code etcdutl}: reads, hashes, copies and migrates it.
  *
  * <p>Enter at {@link dev.keelson.api.etcd.offline.Database} for a file of etcd, and at {@link
  * dev.keelson.api.etcd.offline.StoppedMember} for a data directory. Nothing is kept between calls. The caller's thread

@@ -3,6 +3,7 @@ package dev.keelson.api.etcd.takeover;
 import com.google.protobuf.UnknownFieldSet;
 import dev.keelson.api.etcd.bolt.BoltReader;
 import dev.keelson.api.etcd.member.Identity;
+import dev.keelson.api.etcd.offline.EtcdWal;
 import dev.keelson.api.etcd.offline.KeyRow;
 import dev.keelson.raft.Replica;
 import dev.keelson.raft.ReplicationException;
@@ -56,9 +57,15 @@ public final class Takeover {
   }
 
   private void takeOver(Path path) throws IOException {
+    logMembers();
     untilDone(() -> replica.readBarrier(timeout));
     if (store.revision() > NEW_STORE && (hasServed() || compactedTo() > NEW_STORE)) {
+      warnIfNeverImported(path);
       return;
+    }
+    if (!hasServed() && new EtcdWal(path.resolve("../../wal").normalize()).hasV2Keys(path.resolveSibling(""))) {
+      LOG.warn("the etcd that wrote {} has keys of the v2 API, which are not imported: copy them with a client, or"
+          + " convert them first with that etcd's etcdctl migrate", path);
     }
     try (BoltReader database = BoltReader.open(path)) {
       State state = State.of(database);
@@ -80,6 +87,31 @@ public final class Takeover {
             + " and checkpoints from the directory 'member' first");
       }
       LOG.info("took over {} keys at revision {}", keyCount(), store.revision());
+    }
+  }
+
+  /** etcd's line for each member of a restored cluster. */
+  private void logMembers() {
+    try (var view = store.view()) {
+      for (var member : view.members().isEmpty() ? identity.members() : view.members()) {
+        LOG.atInfo()
+            .addKeyValue("cluster-id", Long.toHexString(identity.clusterId()))
+            .addKeyValue("local-member-id", Long.toHexString(identity.memberId()))
+            .addKeyValue("recovered-remote-peer-id", Long.toHexString(member.id()))
+            .addKeyValue("recovered-remote-peer-urls", member.peerUrls())
+            .log("recovered/added member from store");
+      }
+    }
+  }
+
+  /** After a migration of v2 keys on some members only, the others may have served a write first. */
+  private void warnIfNeverImported(Path path) throws IOException {
+    if (compactedTo() <= NEW_STORE) {
+      try (BoltReader database = BoltReader.open(path)) {
+        if (State.of(database).revision > NEW_STORE) {
+          LOG.warn("the keys in {} are not imported, because this cluster was written to first", path);
+        }
+      }
     }
   }
 

@@ -39,7 +39,7 @@ public final class ClusterCommands {
       case "snapshot save" -> new Command<>(
           path, "<filename>", "Stores an etcd node backend snapshot to a given file", List.of(),
           List.of("etcdctl --endpoints=127.0.0.1:2379 snapshot save backup.db"), SnapshotCommand::run);
-      case "snapshot restore", "snapshot status" -> OfflineCommands.find(path);
+      case "migrate", "snapshot restore", "snapshot status" -> OfflineCommands.find(path);
       default -> MemberCommands.find(path);
     };
   }

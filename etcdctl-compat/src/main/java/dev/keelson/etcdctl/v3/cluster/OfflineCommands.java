@@ -26,10 +26,19 @@ final class OfflineCommands {
       Flag.text("initial-advertise-peer-urls", "http://localhost:2380", "list of this member's peer URLs"),
       Flag.truth("skip-hash-check", "ignore snapshot integrity hash value"));
 
+  private static final List<Flag> MIGRATE = List.of(
+      Flag.text("data-dir", "", "path to the data directory of a member that does not run"),
+      Flag.text("wal-dir", "", "path to the WAL directory"),
+      Flag.truth("no-ttl", "do not convert keys with a TTL"),
+      Flag.text("transformer", "", "path to a program that converts v2 nodes to v3 keys"));
+
   private OfflineCommands() {}
 
   static @Nullable Command<Session> find(String path) {
     return switch (path) {
+      case "migrate" -> new Command<>(
+          path, "[options]", "Migrates keys in a v2 store to a mvcc store", MIGRATE,
+          List.of("etcdctl migrate --data-dir /var/lib/etcd"), session -> run(session, "migrate-v2", MIGRATE));
       case "snapshot restore" -> new Command<>(
           path, "<filename> [options]", "Restores an etcd member snapshot to an etcd directory", RESTORE,
           List.of("etcdctl snapshot restore backup.db --data-dir /var/lib/etcd"),

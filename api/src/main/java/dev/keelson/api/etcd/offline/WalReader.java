@@ -1,4 +1,4 @@
-package dev.keelson.api.etcd.takeover;
+package dev.keelson.api.etcd.offline;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;

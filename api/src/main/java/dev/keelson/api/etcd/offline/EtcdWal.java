@@ -1,13 +1,15 @@
-package dev.keelson.api.etcd.takeover;
+package dev.keelson.api.etcd.offline;
 
 import com.google.protobuf.ByteString;
 import dev.keelson.api.etcd.bolt.BoltReader;
 import dev.keelson.store.model.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Scanner;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
@@ -30,6 +32,7 @@ public record EtcdWal(Path directory) {
   private static final List<Integer> CHANGES =
       List.of(4, 5, 6, 8, 9, 1000, 1011, 1100, 1101, 1103, 1104, 1105, 1200, 1201, 1203, 1204);
   private static final int V2_PATH = 3;
+  private static final String V2_KEYS = "/1/";
 
   /** Throws, with the remedy, if this log may have changes that the database lacks. There need not be a log. */
   public void requireAppliedTo(Path database) throws IOException {
@@ -49,6 +52,26 @@ public record EtcdWal(Path directory) {
         return;
       }
     }
+  }
+
+  /** Whether clients have written v2 keys, as far as this log and the snapshots of the v2 tree reach back. */
+  public boolean hasV2Keys(Path snapshots) throws IOException {
+    for (Path segment : segments()) {
+      if (has(segment, (_, entry) -> entry.request().getField(V2_PATH).getLengthDelimitedList().stream()
+          .anyMatch(path -> path.startsWith(ByteString.copyFromUtf8(V2_KEYS))))) {
+        return true;
+      }
+    }
+    try (var files = Files.newDirectoryStream(snapshots, "*.snap")) {
+      for (Path file : files) {
+        try (var text = new Scanner(file, StandardCharsets.ISO_8859_1).useDelimiter("\"Path\":\"")) {
+          if (text.tokens().anyMatch(node -> node.startsWith(V2_KEYS))) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
   }
 
   private List<Path> segments() throws IOException {

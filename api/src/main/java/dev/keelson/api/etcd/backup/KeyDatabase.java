@@ -1,0 +1,52 @@
+package dev.keelson.api.etcd.backup;
+
+import dev.keelson.api.etcd.bolt.BoltWriter;
+import dev.keelson.store.disk.FileSync;
+import dev.keelson.store.disk.PrivateFiles;
+import dev.keelson.store.disk.StoreDirectory;
+import dev.keelson.store.model.KeyValue;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+
+/** Writes an etcd database that has nothing but keys. They may be added in any order. One thread. */
+public final class KeyDatabase implements AutoCloseable {
+  private final Path work;
+  private final RevisionSorter sorted;
+
+  /** @param directory a member's own, where its next start removes what a crash leaves of this */
+  public KeyDatabase(Path directory) throws IOException {
+    this.work = Files.createTempDirectory(directory, SnapshotMethod.PREFIX);
+    this.sorted = new RevisionSorter(work);
+  }
+
+  public void add(KeyValue kv) throws IOException {
+    sorted.add(kv);
+  }
+
+  /** Replaces the file atomically. */
+  public void writeTo(Path file) throws IOException {
+    Path draft = work.resolve(Backup.FILE);
+    try (var channel = FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+      new BoltWriter(channel)
+          .bucket("key", bucket ->
+              sorted.giveTo((revision, sub, message) -> bucket.put(Backup.revisionKey(revision, sub), message)))
+          .bucket("meta", _ -> {})
+          .finish();
+      channel.force(true);
+    }
+    Path parent = file.toAbsolutePath().resolveSibling("");
+    PrivateFiles.create(parent);
+    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    FileSync.sync(parent);
+  }
+
+  @Override
+  public void close() throws IOException {
+    sorted.close();
+    StoreDirectory.delete(work);
+  }
+}
