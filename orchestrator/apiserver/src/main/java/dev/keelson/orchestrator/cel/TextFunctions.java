@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.cel;
 
-import com.google.re2j.Pattern;
 import dev.cel.common.types.ListType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.extensions.CelStringExtensions;
@@ -63,7 +62,7 @@ final class TextFunctions {
    */
   private static List<String> findAll(String text, String pattern, long limit) {
     var found = new ArrayList<String>();
-    var matcher = Pattern.compile(pattern).matcher(text);
+    var matcher = Patterns.compile(pattern).matcher(text);
     int end = -1;
     while ((limit < 0 || found.size() < limit) && matcher.find()) {
       boolean inside = matcher.start() < text.length() && Character.isLowSurrogate(text.charAt(matcher.start()));

@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.rules.Rules;
 import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.verb.Kinds;
 import java.lang.ref.SoftReference;
@@ -27,7 +28,10 @@ public final class CustomKinds implements Kinds {
 
   @Override
   public void defaults(Resource resource, ObjectNode object) {
-    StructuralDefaults.apply(object, custom(resource).schema());
+    if (!StructuralDefaults.apply(object, custom(resource).schema())) {
+      throw Refusals.tooLarge("the defaults of the schema add more than " + StructuralDefaults.BYTES_MAX
+          + " bytes to this object");
+    }
   }
 
   @Override

@@ -6,10 +6,24 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** Sets the schema's defaults for fields that are absent, or null where null is not allowed. */
 public final class StructuralDefaults {
+  /** As many as a request may have. A default is repeated for every item of a list, and may contain lists itself. */
+  public static final int BYTES_MAX = 3 << 20;
+
+  private long added;
+
   private StructuralDefaults() {}
 
-  /** Changes the value in place. */
-  public static void apply(JsonNode value, JsonNode schema) {
+  /** Changes the value in place. Returns false if it has stopped because the defaults exceed {@link #BYTES_MAX}. */
+  public static boolean apply(JsonNode value, JsonNode schema) {
+    var defaults = new StructuralDefaults();
+    defaults.visit(value, schema);
+    return defaults.added <= BYTES_MAX;
+  }
+
+  private void visit(JsonNode value, JsonNode schema) {
+    if (added > BYTES_MAX) {
+      return;
+    }
     switch (value) {
       case ObjectNode object -> members(object, schema);
       case ArrayNode list -> items(list, schema.path("items"));
@@ -17,39 +31,57 @@ public final class StructuralDefaults {
     }
   }
 
-  private static void members(ObjectNode object, JsonNode schema) {
+  private JsonNode copy(JsonNode initial) {
+    added += size(initial);
+    return initial.deepCopy();
+  }
+
+  /** Roughly the length of its JSON. */
+  private static long size(JsonNode value) {
+    long size = 4L + (value.isTextual() ? value.textValue().length() : 0);
+    for (var member : value.properties()) {
+      size += member.getKey().length();
+    }
+    for (var child : value) {
+      size += size(child);
+    }
+    return size;
+  }
+
+  private void members(ObjectNode object, JsonNode schema) {
     for (var property : schema.path("properties").properties()) {
       fill(object, property.getKey(), property.getValue());
     }
     var values = schema.path("additionalProperties");
     if (values.isObject()) {
       for (var member : object.properties()) {
-        if (isNoValue(member.getValue(), values) && values.has("default")) {
-          member.setValue(values.path("default").deepCopy());
+        if (isNoValue(member.getValue(), values) && values.has("default") && added <= BYTES_MAX) {
+          member.setValue(copy(values.path("default")));
         }
-        apply(member.getValue(), values);
+        visit(member.getValue(), values);
       }
     }
   }
 
-  private static void fill(ObjectNode object, String name, JsonNode schema) {
+  private void fill(ObjectNode object, String name, JsonNode schema) {
     var value = object.path(name);
     var initial = schema.path("default");
     boolean lacking = value.isMissingNode() || isNoValue(value, schema);
     if (lacking && !initial.isMissingNode()) {
-      object.set(name, initial.deepCopy());
+      added += name.length();
+      object.set(name, copy(initial));
     } else if (lacking) {
       object.remove(name);
     }
-    apply(object.path(name), schema);
+    visit(object.path(name), schema);
   }
 
-  private static void items(ArrayNode list, JsonNode schema) {
-    for (int i = 0; i < list.size(); i++) {
+  private void items(ArrayNode list, JsonNode schema) {
+    for (int i = 0; i < list.size() && added <= BYTES_MAX; i++) {
       if (isNoValue(list.get(i), schema) && schema.has("default")) {
-        list.set(i, schema.path("default").deepCopy());
+        list.set(i, copy(schema.path("default")));
       }
-      apply(list.get(i), schema);
+      visit(list.get(i), schema);
     }
   }
 

@@ -23,5 +23,13 @@ final class Limits {
   /** Members that merge keys may copy. Nested merge keys copy the same members again at each level. */
   static final int YAML_MERGED_MEMBERS_MAX = 1_000_000;
 
+  /**
+   * Items of all lists of structs in an object of a built-in kind. An empty one takes two bytes on the wire, and
+   * hundreds in memory with its defaults. An object with more would not fit into the store.
+   */
+  static final int STRUCT_ITEMS_MAX = 100_000;
+
+  static final String TOO_MANY_ITEMS = "the object has more than " + STRUCT_ITEMS_MAX + " items in its lists";
+
   private Limits() {}
 }

@@ -24,6 +24,7 @@ final class ProtoReader {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   private int depth;
+  private int structItems;
 
   ObjectNode struct(StructShape shape, ProtoCursor message) {
     var values = new JsonNode[shape.fields().size()];
@@ -91,6 +92,9 @@ final class ProtoReader {
     if (shape instanceof ScalarShape scalar && ProtoScalars.isPacked(scalar, cursor)) {
       ProtoScalars.unpack(scalar, cursor.message(), items);
       return;
+    }
+    if (shape instanceof StructShape && ++structItems > Limits.STRUCT_ITEMS_MAX) {
+      throw new Unreadable(Limits.TOO_MANY_ITEMS);
     }
     var item = value(shape, member, outer, cursor);
     items.add(item.isMissingNode() ? Zeros.of(shape) : item);

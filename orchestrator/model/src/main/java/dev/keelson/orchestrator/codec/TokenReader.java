@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.codec.error.GoType;
+import dev.keelson.orchestrator.codec.error.Unreadable;
 import dev.keelson.orchestrator.schema.AnyShape;
 import dev.keelson.orchestrator.schema.ListShape;
 import dev.keelson.orchestrator.schema.MapShape;
@@ -29,6 +30,7 @@ final class TokenReader {
   private final Findings findings;
   private final Path path = new Path();
   private final ScalarReader scalars;
+  private int structItems;
 
   TokenReader(JsonParser tokens, Findings findings) {
     this.tokens = tokens;
@@ -137,6 +139,9 @@ final class TokenReader {
   private JsonNode list(ListShape shape, StructShape struct, int position, int levels) throws IOException {
     var list = NODES.arrayNode();
     while (tokens.nextToken() != JsonToken.END_ARRAY) {
+      if (shape.items() instanceof StructShape item && !item.isCustom() && ++structItems > Limits.STRUCT_ITEMS_MAX) {
+        throw new Unreadable(Limits.TOO_MANY_ITEMS);
+      }
       path.item(list.size());
       var value = value(shape.items(), struct, position, levels + 1);
       list.add(value.isMissingNode() ? Zeros.of(shape.items()) : value);

@@ -14,6 +14,23 @@ import java.util.stream.Collectors;
  * @param body what follows the path: {@code Invalid value: "x": must be ...}
  */
 public record FieldError(String path, String reason, String body) {
+  /** Errors that are reported for one object. Three bytes of a request can cause several, each of hundreds of bytes. */
+  public static final int REPORTED_MAX = 200;
+  /** Paths and messages repeat keys and values of the request, which can have megabytes. */
+  private static final int CHARS_MAX = 16 << 10;
+
+  public FieldError {
+    path = shortened(path);
+    body = shortened(body);
+  }
+
+  /** Keeps the end as well, which says what is wrong. */
+  private static String shortened(String text) {
+    return text.length() <= CHARS_MAX
+        ? text
+        : text.substring(0, CHARS_MAX / 2) + "..." + text.substring(text.length() - CHARS_MAX / 2);
+  }
+
   public static FieldError required(String path, String detail) {
     return new FieldError(path, "FieldValueRequired", "Required value" + tail(detail));
   }

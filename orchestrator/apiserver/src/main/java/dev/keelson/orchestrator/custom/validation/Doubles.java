@@ -16,7 +16,7 @@ final class Doubles {
       return;
     }
     var seen = new HashSet<JsonNode>();
-    for (int i = 0; i < list.size(); i++) {
+    for (int i = 0; i < list.size() && errors.size() < FieldError.REPORTED_MAX; i++) {
       var identity = type.equals("set") ? list.get(i) : key(list.get(i), schema);
       if (!seen.add(identity)) {
         errors.add(FieldError.duplicate(path + "[" + i + "]", identity));

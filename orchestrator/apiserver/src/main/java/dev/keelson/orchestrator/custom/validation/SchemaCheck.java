@@ -68,7 +68,7 @@ public final class SchemaCheck {
     for (var member : object.properties()) {
       var name = member.getKey();
       var inner = properties.has(name) ? properties.path(name) : others;
-      if (inner.isObject()) {
+      if (inner.isObject() && errors.size() < FieldError.REPORTED_MAX) {
         errors.addAll(errors(prefix + name, member.getValue(), old.path(name), inner));
       }
     }
@@ -78,7 +78,7 @@ public final class SchemaCheck {
     Sizes.items(path, list.size(), schema, errors);
     Doubles.check(path, list, schema, errors);
     var inner = schema.path("items");
-    for (int i = 0; inner.isObject() && i < list.size(); i++) {
+    for (int i = 0; inner.isObject() && i < list.size() && errors.size() < FieldError.REPORTED_MAX; i++) {
       var before = ObjectRules.counterpart(list.get(i), old, schema);
       errors.addAll(errors(path + "[" + i + "]", list.get(i), before, inner));
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import dev.keelson.orchestrator.cel.Patterns;
 import dev.keelson.orchestrator.status.FieldError;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ final class Texts {
 
   private static Optional<Pattern> compiled(String pattern) {
     try {
-      return Optional.of(Pattern.compile(pattern));
+      return Optional.of(Patterns.compile(pattern));
     } catch (PatternSyntaxException _) {
       return Optional.empty();
     }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -116,11 +117,11 @@ public final class FieldValue {
   }
 
   public void required(String detail) {
-    errors.add(FieldError.required(path(), detail));
+    add(() -> FieldError.required(path(), detail));
   }
 
   public void invalid(String detail) {
-    errors.add(FieldError.invalid(path(), shown(), detail));
+    add(() -> FieldError.invalid(path(), shown(), detail));
   }
 
   public void invalid(Collection<String> details) {
@@ -129,16 +130,16 @@ public final class FieldValue {
 
   /** Another value than the one that is there is named. */
   public void invalid(String value, String detail) {
-    errors.add(FieldError.invalid(path(), value, detail));
+    add(() -> FieldError.invalid(path(), value, detail));
   }
 
   public void invalid(JsonNode value, String detail) {
-    errors.add(FieldError.invalid(path(), value, detail));
+    add(() -> FieldError.invalid(path(), value, detail));
   }
 
   /** A struct as a whole is wrong, and is not shown. */
   public void invalidWhole(String detail) {
-    errors.add(FieldError.invalid(path(), detail));
+    add(() -> FieldError.invalid(path(), detail));
   }
 
   /** It is the key of an entry that is wrong. */
@@ -147,43 +148,51 @@ public final class FieldValue {
   }
 
   public void forbidden(String detail) {
-    errors.add(FieldError.forbidden(path(), detail));
+    add(() -> FieldError.forbidden(path(), detail));
   }
 
   public void duplicate() {
-    errors.add(FieldError.duplicate(path(), shown()));
+    add(() -> FieldError.duplicate(path(), shown()));
   }
 
   public void duplicate(String detail) {
-    var error = FieldError.duplicate(path(), shown());
-    errors.add(new FieldError(error.path(), error.reason(), error.body() + ": " + detail));
+    add(() -> {
+      var error = FieldError.duplicate(path(), shown());
+      return new FieldError(error.path(), error.reason(), error.body() + ": " + detail);
+    });
   }
 
   public void duplicate(JsonNode value) {
-    errors.add(FieldError.duplicate(path(), value));
+    add(() -> FieldError.duplicate(path(), value));
   }
 
   public void unsupported(Collection<String> supported) {
-    errors.add(FieldError.notSupported(path(), text(), supported));
+    add(() -> FieldError.notSupported(path(), text(), supported));
   }
 
   /** Of a struct, which is shown whole. */
   public void unsupported(JsonNode value, Collection<String> supported) {
     var text = FieldError.notSupported(path(), "", supported).body();
-    errors.add(new FieldError(path(), "FieldValueNotSupported", text.replaceFirst("\"\"", "")
+    add(() -> new FieldError(path(), "FieldValueNotSupported", text.replaceFirst("\"\"", "")
         .replaceFirst("Unsupported value: ", "Unsupported value: " + Matcher.quoteReplacement(value.toString()))));
   }
 
   public void notFound() {
-    errors.add(FieldError.notFound(path(), text()));
+    add(() -> FieldError.notFound(path(), text()));
   }
 
   public void tooLong(int bytesMax) {
-    errors.add(FieldError.tooLong(path(), bytesMax));
+    add(() -> FieldError.tooLong(path(), bytesMax));
   }
 
   public void tooMany(int itemsMax) {
-    errors.add(FieldError.tooMany(path(), size(), itemsMax));
+    add(() -> FieldError.tooMany(path(), size(), itemsMax));
+  }
+
+  private void add(Supplier<FieldError> error) {
+    if (errors.size() < FieldError.REPORTED_MAX) {
+      errors.add(error.get());
+    }
   }
 
   private JsonNode shown() {

@@ -8,8 +8,10 @@ import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.check.Values;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Checks which fields of an existing pod have changed (ValidatePodUpdate). */
 public final class PodChanges {
@@ -70,20 +72,16 @@ public final class PodChanges {
   }
 
   private static void tolerations(FieldValue tolerations, FieldValue old) {
-    for (var before : old.items()) {
-      if (tolerations.items().stream().noneMatch(after -> sameButSeconds(after.node(), before.node()))) {
-        tolerations.forbidden("existing toleration can not be modified except its tolerationSeconds");
-        return;
-      }
+    if (!withoutSeconds(tolerations).containsAll(withoutSeconds(old))) {
+      tolerations.forbidden("existing toleration can not be modified except its tolerationSeconds");
     }
   }
 
-  private static boolean sameButSeconds(JsonNode left, JsonNode right) {
-    return SemanticEquality.same(without(left, "tolerationSeconds"), without(right, "tolerationSeconds"));
-  }
-
-  private static JsonNode without(JsonNode node, String field) {
-    return node instanceof ObjectNode object ? object.deepCopy().without(field) : node;
+  private static Set<String> withoutSeconds(FieldValue tolerations) {
+    return tolerations.items().stream()
+        .map(each -> Stream.of("key", "operator", "value", "effect").map(field -> each.at(field).text())
+            .collect(Collectors.joining("\n")))
+        .collect(Collectors.toSet());
   }
 
   private static void gates(FieldValue gates, FieldValue old) {
