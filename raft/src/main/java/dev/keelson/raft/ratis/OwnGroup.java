@@ -1,26 +1,71 @@
 package dev.keelson.raft.ratis;
 
+import dev.keelson.raft.RaftStatus;
+import dev.keelson.raft.leadership.LeaderTransfer;
 import dev.keelson.raft.membership.Configuration;
 import dev.keelson.raft.membership.MembershipReconciler;
-import dev.keelson.raft.ratis.rpc.Appenders;
+import dev.keelson.raft.wire.Method;
+import dev.keelson.store.loop.Time;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Changes of the group that this member leads, carried out by Ratis. */
-record OwnGroup(RatisNode node, Appenders appenders, Duration electionTimeout)
-    implements MembershipReconciler.Group {
+final class OwnGroup implements MembershipReconciler.Group, LeaderTransfer.Group {
+  private final ReplicaParts parts;
+  private final Time time;
+  private final Duration electionTimeout;
+
+  OwnGroup(ReplicaParts parts, Time time, Duration electionTimeout) {
+    this.parts = parts;
+    this.time = time;
+    this.electionTimeout = electionTimeout;
+  }
+
+  Duration electionTimeout() {
+    return electionTimeout;
+  }
+
   @Override
   public CompletableFuture<Void> configure(Configuration next) {
-    return node.configure(next);
+    return parts.node.configure(next);
   }
 
   @Override
   public CompletableFuture<Void> handOver(Set<Long> voters) {
-    OptionalLong heir = appenders.mostAdvanced(voters, electionTimeout);
-    return heir.isPresent()
-        ? node.transferLeadership(heir.getAsLong(), electionTimeout)
-        : CompletableFuture.failedFuture(new IllegalStateException("no other member has answered lately"));
+    return handOver(voters, electionTimeout);
+  }
+
+  /** Fails at once if none of these has answered lately. */
+  CompletableFuture<Void> handOver(Set<Long> voters, Duration timeout) {
+    Set<Long> heirs = parts.transport.appenders.answered(voters, electionTimeout);
+    return heirs.isEmpty()
+        ? CompletableFuture.failedFuture(new IllegalStateException("no other member has answered lately"))
+        : moveTo(heirs, timeout);
+  }
+
+  CompletableFuture<Void> moveTo(Set<Long> voters, Duration timeout) {
+    return new LeaderTransfer(parts.transport.loop, time, this, electionTimeout).toOneOf(voters, timeout);
+  }
+
+  @Override
+  public RaftStatus status() {
+    return parts.node.status(parts.applied.index());
+  }
+
+  @Override
+  public OptionalLong matchIndex(long memberId) {
+    return parts.transport.appenders.matchIndex(memberId);
+  }
+
+  @Override
+  public CompletableFuture<?> ping(long memberId) {
+    return parts.transport.links.call(memberId, Method.PROBE, new byte[0]);
+  }
+
+  @Override
+  public CompletableFuture<Void> transfer(long memberId, Duration timeout) {
+    return parts.node.transferLeadership(memberId, timeout);
   }
 }

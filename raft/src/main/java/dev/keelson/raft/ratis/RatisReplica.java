@@ -29,8 +29,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -44,7 +42,6 @@ public final class RatisReplica implements Replica {
   /** Of the two seconds that a stop may take. */
   private static final Duration HAND_OVER_MAX = Duration.ofMillis(800);
 
-  private final ReplicaSettings settings;
   private final LocalState state;
   private final ReplicaParts parts;
   private final Transport transport;
@@ -57,7 +54,6 @@ public final class RatisReplica implements Replica {
 
   private RatisReplica(ReplicaSettings settings, LocalState state, ReplicaParts parts, ReplicaTicker ticker,
       LogKeeper keeper, CheckpointSender sender) {
-    this.settings = settings;
     this.state = state;
     this.parts = parts;
     this.transport = parts.transport;
@@ -239,9 +235,8 @@ public final class RatisReplica implements Replica {
     if (memberId == parts.selfId) {
       return CompletableFuture.completedFuture(null);
     }
-    return node.transferLeadership(memberId, timeout).exceptionallyCompose(
-        late -> failed(
-                Kind.TIMED_OUT, "member %x did not take over in time: %s".formatted(memberId, late.getMessage())));
+    return ticker.group.moveTo(Set.of(memberId), timeout).exceptionallyCompose(
+        _ -> failed(Kind.TIMED_OUT, "member %x did not take over in time".formatted(memberId)));
   }
 
   @Override
@@ -267,15 +262,13 @@ public final class RatisReplica implements Replica {
     if (!status().leads()) {
       return;
     }
-    transport.appenders.mostAdvanced(node.configuration().voters(), settings.electionTimeout()).ifPresent(member -> {
-      try {
-        node.transferLeadership(member, HAND_OVER_MAX).get(HAND_OVER_MAX.toMillis(), TimeUnit.MILLISECONDS);
-      } catch (ExecutionException | TimeoutException refused) {
-        LOG.info("leadership was not handed over: {}", refused.getMessage());
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-      }
-    });
+    try {
+      ticker.group.handOver(node.configuration().voters(), HAND_OVER_MAX).get();
+    } catch (ExecutionException refused) {
+      LOG.info("leadership was not handed over: {}", String.valueOf(refused.getCause()));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private static <T> CompletableFuture<T> stopped() {

@@ -34,7 +34,7 @@ final class ReplicaTicker {
   private final ReplicaParts parts;
   private final Transport transport;
   private final RatisNode node;
-  private final OwnGroup group;
+  final OwnGroup group;
   private final KnownMembers knownMembers;
   private final MemberRemoval removal;
   private final MembershipReconciler reconciler;
@@ -49,7 +49,7 @@ final class ReplicaTicker {
     this.parts = parts;
     transport = parts.transport;
     node = parts.node;
-    group = new OwnGroup(node, transport.appenders, settings.electionTimeout());
+    group = new OwnGroup(parts, time, settings.electionTimeout());
     knownMembers = new KnownMembers(contents.origins(), settings.members());
     removal = new MemberRemoval(time, parts.selfId, transport.links, transport.listener, dependencies.listener());
     reconciler = new MembershipReconciler(transport.loop, time, parts.selfId, transport.links, group);

@@ -4,6 +4,7 @@ import static dev.keelson.raft.ratis.TestCluster.PATIENCE;
 import static dev.keelson.raft.ratis.TestCluster.put;
 import static dev.keelson.raft.ratis.TestCluster.putCommand;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -19,6 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who leads, how leadership moves, and what clients hear when there is none. */
 final class LeadershipTest {
@@ -35,6 +38,34 @@ final class LeadershipTest {
       put(old, "k", "v");
       Await.until("both were told", () -> cluster.events.contains(Long.toHexString(old.id()) + " deposed")
           && cluster.events.contains(Long.toHexString(heir) + " elected"));
+    }
+  }
+
+  @ParameterizedTest(name = "frozen: {0}")
+  @ValueSource(booleans = {false, true})
+  void writes_go_on_while_a_transfer_waits_for_a_member_that_is_away(boolean frozen) throws Exception {
+    try (TestCluster cluster = TestCluster.steady(3, directory)) {
+      TestCluster.Running leader = cluster.leader();
+      long heir = cluster.follower().id();
+      cluster.putOnAll(leader, "k", "v");
+      if (frozen) {
+        cluster.network.cut(heir);
+      } else {
+        cluster.stop(heir);
+      }
+      CompletableFuture<Void> patient = leader.replica().transferLeadership(heir, PATIENCE.multipliedBy(4));
+      assertEquals(Kind.TIMED_OUT, kindOf(leader.replica().transferLeadership(heir, Duration.ofMillis(100))));
+
+      put(leader, "k", "w");
+      assertFalse(patient.isDone());
+
+      if (frozen) {
+        cluster.network.heal();
+      } else {
+        cluster.start(heir);
+      }
+      patient.get();
+      assertEquals(heir, cluster.leader().id());
     }
   }
 

@@ -8,7 +8,6 @@ import dev.keelson.store.loop.Loop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -109,11 +109,9 @@ public final class Appenders implements Heartbeats {
     current.values().forEach(appender -> sendCommit(appender, index));
   }
 
-  /** Which of these followers can take over soonest; empty when none has answered lately. */
-  public OptionalLong mostAdvanced(Set<Long> of, Duration lately) {
-    return answering(of, lately)
-        .max(Comparator.comparingLong(appender -> appender.getFollower().getMatchIndex()))
-        .stream().mapToLong(appender -> MemberIds.of(appender.getFollowerId())).findFirst();
+  /** Those of these followers that have answered lately. */
+  public Set<Long> answered(Set<Long> of, Duration lately) {
+    return answering(of, lately).map(appender -> MemberIds.of(appender.getFollowerId())).collect(Collectors.toSet());
   }
 
   /** The last entry that each of these has on disk, without those that have not answered lately. */
