@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +36,7 @@ public final class GatewayCommand {
   private GatewayCommand() {}
 
   /** What is wrong with the words, and what to write instead. */
-  private static final class Misused extends Exception {
+  static final class Misused extends Exception {
     private static final long serialVersionUID = 1L;
 
     private Misused(String text) {
@@ -45,17 +46,17 @@ public final class GatewayCommand {
 
   /** Runs until the process ends; the exit code when it cannot. {@code words} follow {@code gateway}. */
   public static int run(List<String> words) throws InterruptedException {
-    if (!words.isEmpty() && words.getFirst().equals("start") && !words.contains("--help")) {
-      try {
-        serve(flags(words.subList(1, words.size())));
-        return 0;
-      } catch (Misused | IOException refused) {
-        System.err.println("etcd gateway: " + refused.getMessage());
-        return 1;
-      }
+    if (words.isEmpty() || words.getFirst().equals("help") || words.contains("--help") || words.contains("-h")) {
+      System.out.print(HELP);
+      return 0;
     }
-    System.out.print(HELP);
-    return 0;
+    try {
+      serve(flags(words));
+      return 0;
+    } catch (Misused | IOException refused) {
+      System.err.println("etcd gateway: " + refused.getMessage());
+      return 1;
+    }
   }
 
   private static void serve(Map<String, String> flags) throws Misused, IOException, InterruptedException {
@@ -90,12 +91,22 @@ public final class GatewayCommand {
         : places.stream().map(Discovery.Place::url).toList();
   }
 
-  private static Map<String, String> flags(List<String> words) throws Misused {
+  /** As in etcd, flags may come before and after the verb, and endpoints that are given several times add up. */
+  static Map<String, String> flags(List<String> words) throws Misused {
     var flags = new HashMap<>(Map.of(
-        "listen-addr", "127.0.0.1:23790", "endpoints", "127.0.0.1:2379", "retry-delay", "60s",
+        "listen-addr", "127.0.0.1:23790", "endpoints", "", "retry-delay", "60s",
         "discovery-srv", "", "discovery-srv-name", "", "trusted-ca-file", "", INSECURE, "false"));
+    var endpoints = new StringJoiner(",").setEmptyValue("127.0.0.1:2379");
+    boolean hasVerb = false;
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i);
+      if (!hasVerb && !word.startsWith("-")) {
+        if (!word.equals("start")) {
+          throw new Misused("unknown command \"" + word + "\"; the only one is start");
+        }
+        hasVerb = true;
+        continue;
+      }
       int equals = word.indexOf('=');
       String name = (equals < 0 ? word : word.substring(0, equals)).replaceFirst("^--?", "");
       if (!word.startsWith("-") || !flags.containsKey(name)) {
@@ -108,8 +119,16 @@ public final class GatewayCommand {
       if (equals < 0 && i + 1 == words.size()) {
         throw new Misused("flag needs an argument: " + word);
       }
-      flags.put(name, equals < 0 ? words.get(++i) : word.substring(equals + 1));
+      String value = equals < 0 ? words.get(++i) : word.substring(equals + 1);
+      flags.put(name, value);
+      if (name.equals("endpoints")) {
+        endpoints.add(value);
+      }
     }
+    if (!hasVerb) {
+      throw new Misused("the command is missing: write etcd gateway start");
+    }
+    flags.put("endpoints", endpoints.toString());
     return flags;
   }
 
