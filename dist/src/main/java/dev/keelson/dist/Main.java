@@ -7,6 +7,7 @@ import dev.keelson.agent.program.AgentCommand;
 import dev.keelson.agent.program.HollowCommand;
 import dev.keelson.agent.program.TokenCommand;
 import dev.keelson.api.etcd.config.ConfigException;
+import dev.keelson.discovery.NameCache;
 import dev.keelson.orchestrator.program.ApiServerCommand;
 import dev.keelson.orchestrator.program.ControllersCommand;
 import dev.keelson.orchestrator.program.SchedulerCommand;
@@ -48,6 +49,7 @@ public final class Main implements Runnable {
   }
 
   public static void main(String[] args) throws IOException {
+    NameCache.disable();
     if (System.getenv("KEELSON_AOT_TRAINING") != null && List.of(args).contains("hollow")) {
       AgentClasses.load();
     }

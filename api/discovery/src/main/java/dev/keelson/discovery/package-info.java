@@ -1,6 +1,6 @@
 /**
  * Finds members of etcd by the SRV records of a domain, as etcd, its gateway and etcdctl do with {@code
- * --discovery-srv}.
+ * --discovery-srv}, and keeps Java from caching their addresses.
  *
  * <p>Enter at {@link dev.keelson.discovery.Discovery}. No state. Must not know: flags, connections.
  */

@@ -6,6 +6,7 @@ import dev.keelson.api.etcd.config.LogSettings;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.proxy.GatewayCommand;
 import dev.keelson.api.log.Logs;
+import dev.keelson.discovery.NameCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +19,7 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) throws InterruptedException {
+    NameCache.disable();
     try {
       if (args.length > 0 && args[0].equals("gateway")) {
         System.exit(gateway(List.of(args).subList(1, args.length)));

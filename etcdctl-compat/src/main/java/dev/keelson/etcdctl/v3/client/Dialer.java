@@ -1,5 +1,6 @@
 package dev.keelson.etcdctl.v3.client;
 
+import dev.keelson.discovery.NameCache;
 import dev.keelson.etcdctl.http2.Connection;
 import dev.keelson.etcdctl.unix.UnixSocket;
 import java.io.IOException;
@@ -37,6 +38,9 @@ final class Dialer {
   private static Socket connect(Endpoint endpoint, int millis) throws IOException {
     if (endpoint.port() == 0) {
       throw new IOException("address " + endpoint.text() + ": missing port in address");
+    }
+    if (endpoint.host().chars().anyMatch(Character::isLetter)) {
+      NameCache.disable(); // not for addresses: it reads a file, and most commands are short
     }
     var socket = new Socket();
     try {

@@ -5,23 +5,36 @@ import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
 import io.grpc.StatusOr;
+import io.grpc.SynchronizationContext;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves one gRPC target to a list of endpoints: {@code etcd-endpoints:///host:port,host:port}. */
 final class EndpointResolver extends NameResolver {
   private static final String SCHEME = "etcd-endpoints";
+  private static final Duration RESOLVE_PERIOD = Duration.ofSeconds(1);
 
   private final List<String> endpoints;
+  /** Owns the fields below. */
+  private final SynchronizationContext owner;
+  private final Map<String, InetSocketAddress> addresses = new LinkedHashMap<>();
+  /** One for each endpoint that has a name. */
+  private final List<Thread> followers = new ArrayList<>();
 
-  private EndpointResolver(List<String> endpoints) {
+  private EndpointResolver(List<String> endpoints, SynchronizationContext owner) {
     this.endpoints = endpoints;
+    this.owner = owner;
   }
 
   /** The name that {@link Provider} understands. */
@@ -37,30 +50,64 @@ final class EndpointResolver extends NameResolver {
 
   @Override
   public void start(Listener2 listener) {
+    for (String endpoint : endpoints) {
+      var url = URI.create("etcd://" + endpoint);
+      String host = url.getHost().replaceAll("[\\[\\]]", "");
+      try {
+        addresses.put(endpoint, new InetSocketAddress(InetAddress.ofLiteral(host), url.getPort()));
+      } catch (IllegalArgumentException _) {
+        addresses.put(endpoint, new InetSocketAddress(host, url.getPort()));
+        followers.add(Thread.ofPlatform().daemon().name("resolve-" + host)
+            .start(() -> follow(endpoint, host, url.getPort(), listener)));
+      }
+    }
     notifyListener(listener);
   }
 
-  /** Names are looked up again at each connection, so that there is nothing to be done when one has failed. */
+  /** Names are resolved regularly anyway. */
   @Override
   public void refresh() {}
 
   @Override
-  public void shutdown() {}
+  public void shutdown() {
+    followers.forEach(Thread::interrupt);
+    followers.clear();
+  }
+
+  /** A connection to an old address may be just silent, so gRPC would ask for a new one only after its keep-alive. */
+  private void follow(String endpoint, String host, int port, Listener2 listener) {
+    try {
+      while (true) {
+        Thread.sleep(RESOLVE_PERIOD);
+        List<InetAddress> found = resolve(host);
+        owner.execute(() -> {
+          var known = addresses.get(endpoint);
+          if (!followers.isEmpty() && !found.isEmpty() && known != null
+              && (known.isUnresolved() || !found.contains(known.getAddress()))) {
+            addresses.put(endpoint, new InetSocketAddress(found.getFirst(), port));
+            notifyListener(listener);
+          }
+        });
+      }
+    } catch (InterruptedException _) {
+      // Shut down.
+    }
+  }
+
+  private static List<InetAddress> resolve(String host) {
+    try {
+      return List.of(InetAddress.getAllByName(host));
+    } catch (UnknownHostException _) {
+      return List.of(); // the last address stays, because the name server may be what has failed
+    }
+  }
 
   private void notifyListener(Listener2 listener) {
     var groups = new ArrayList<EquivalentAddressGroup>();
-    for (String endpoint : endpoints) {
-      var attributes = Attributes.newBuilder().set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE, endpoint).build();
-      groups.add(new EquivalentAddressGroup(address(endpoint), attributes));
-    }
+    addresses.forEach((endpoint, address) -> groups.add(new EquivalentAddressGroup(address,
+        Attributes.newBuilder().set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE, endpoint).build())));
     var _ = listener.onResult2(
         ResolutionResult.newBuilder().setAddressesOrError(StatusOr.fromValue(groups)).build());
-  }
-
-  private static SocketAddress address(String endpoint) {
-    var url = URI.create("etcd://" + endpoint);
-    String host = url.getHost();
-    return new InetSocketAddress(host.startsWith("[") ? host.substring(1, host.length() - 1) : host, url.getPort());
   }
 
   /** Registered with gRPC once. */
@@ -92,7 +139,7 @@ final class EndpointResolver extends NameResolver {
       if (!SCHEME.equals(target.getScheme())) {
         return null;
       }
-      return new EndpointResolver(List.of(target.getPath().substring(1).split(",")));
+      return new EndpointResolver(List.of(target.getPath().substring(1).split(",")), args.getSynchronizationContext());
     }
   }
 }
