@@ -1,7 +1,7 @@
 package dev.keelson.raft;
 
 import dev.keelson.store.model.Member;
-import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.List;
  * @param memberId this member, one of {@code members}
  * @param members as far as known, with their peer URLs; the voters of a new cluster. On a restart from data the log's
  *     own configuration wins
- * @param listen where to accept peers, at least one
+ * @param listen where to accept peers, at least one: TCP addresses or unix sockets
  * @param snapshotEntries log entries between snapshots (etcd's {@code --snapshot-count})
  * @param requestBytesMax the largest command that this member proposes
  * @param fsync false only for {@code --unsafe-no-fsync}
@@ -26,7 +26,7 @@ public record ReplicaSettings(
     long memberId,
     List<Member> members,
     Start start,
-    List<InetSocketAddress> listen,
+    List<SocketAddress> listen,
     Duration heartbeat,
     Duration electionTimeout,
     long snapshotEntries,

@@ -71,8 +71,7 @@ record Boot(Identity identity, ReplicaSettings.Start start) {
 
   private static Identity join(Bootstrap described, DataDirectory directory, Optional<PortTls> tls)
       throws DirectoryException {
-    var found = RunningCluster.ask(
-        described.otherPeerUrls(), connection -> tls.ifPresent(members -> members.secure(connection)));
+    var found = RunningCluster.ask(described.otherPeerUrls(), tls.map(members -> members));
     Identity chosen = described.joining(found.clusterId(), found.members());
     directory.remember(chosen);
     return chosen;

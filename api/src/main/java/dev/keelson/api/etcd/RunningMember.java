@@ -3,6 +3,7 @@ package dev.keelson.api.etcd;
 import dev.keelson.api.etcd.auth.Reservation;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.TcpAddress;
+import dev.keelson.api.etcd.config.UnixSocket;
 import dev.keelson.api.etcd.local.LocalKv;
 import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.DirectoryException;
@@ -14,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,7 +90,8 @@ public final class RunningMember implements AutoCloseable {
     LOG.atInfo()
         .addKeyValue("local-member-id", Long.toHexString(identity.memberId()))
         .addKeyValue("initial-advertise-peer-urls", settings.cluster().peerUrls())
-        .addKeyValue("listen-peer-urls", urls(settings.member().peerPlaces()))
+        .addKeyValue("listen-peer-urls", Stream.concat(urls(settings.member().peerPlaces()).stream(),
+            settings.member().peerSockets().stream().map(UnixSocket::url)).toList())
         .addKeyValue("advertise-client-urls", settings.cluster().clientUrls())
         .addKeyValue("listen-client-urls", urls(settings.client().places()))
         .addKeyValue("listen-metrics-urls", urls(settings.client().metricsPlaces()))

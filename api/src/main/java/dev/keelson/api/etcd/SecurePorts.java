@@ -30,7 +30,7 @@ record SecurePorts(Optional<PortTls> clients, Optional<PortTls> peers) {
     return new SecurePorts(
         open(client.tls(), made.resolve("client"), forClients,
             Stream.concat(sockets.clients().stream(), sockets.metrics().stream()).toList(), now),
-        open(member.peerTls(), made.resolve("peer"), member.peerPlaces(), List.of(), now));
+        open(member.peerTls(), made.resolve("peer"), member.peerPlaces(), member.peerSockets(), now));
   }
 
   private static Optional<PortTls> open(

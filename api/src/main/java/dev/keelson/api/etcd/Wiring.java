@@ -21,7 +21,7 @@ import dev.keelson.api.etcd.compaction.AutoCompactor;
 import dev.keelson.api.etcd.config.MemberSettings;
 import dev.keelson.api.etcd.config.Retention;
 import dev.keelson.api.etcd.config.Settings;
-import dev.keelson.api.etcd.config.TcpAddress;
+import dev.keelson.api.etcd.config.UnixSocket;
 import dev.keelson.api.etcd.gateway.Gateway;
 import dev.keelson.api.etcd.lease.LeaseKeeper;
 import dev.keelson.api.etcd.lease.LeaseSettings;
@@ -45,6 +45,7 @@ import dev.keelson.api.etcd.v2.stats.StatsPages;
 import dev.keelson.api.grpc.InProcessCalls;
 import dev.keelson.api.http.HttpHandler;
 import dev.keelson.api.http.server.HttpServer;
+import dev.keelson.api.http.server.SocketFile;
 import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.raft.Replica;
 import dev.keelson.raft.ReplicaDependencies;
@@ -246,6 +247,13 @@ final class Wiring {
   private RatisReplica replica(Store store, ReplicaDependencies dependencies) throws IOException {
     MemberSettings member = settings.member();
     Path log = member.logDirectory().isEmpty() ? directory.log() : Path.of(member.logDirectory());
+    for (UnixSocket socket : member.peerSockets()) {
+      try {
+        new SocketFile(socket.file()).clear();
+      } catch (IOException taken) {
+        throw new IOException("cannot listen for peers on " + socket.file() + ": " + taken.getMessage(), taken);
+      }
+    }
     var replicaSettings = new ReplicaSettings(
         log,
         directory.checkpoints(),
@@ -253,7 +261,7 @@ final class Wiring {
         identity.memberId(),
         members(store),
         begin,
-        member.peerPlaces().stream().map(TcpAddress::address).toList(),
+        member.peerAddresses(),
         member.timing().heartbeat(),
         member.timing().electionTimeout(),
         member.snapshotEntries(),

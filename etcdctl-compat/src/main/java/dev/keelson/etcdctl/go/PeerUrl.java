@@ -16,6 +16,9 @@ public final class PeerUrl {
     if (!SCHEMES.contains(url.scheme())) {
       throw new GoSyntaxException("URL scheme must be http, https, unix, or unixs: " + stripped);
     }
+    if (url.scheme().startsWith("unix") && url.authority().isEmpty() && !url.path().isEmpty()) {
+      return stripped; // the absolute path of a socket
+    }
     if (url.authority().lastIndexOf(':') <= url.authority().lastIndexOf(']')) {
       throw new GoSyntaxException("URL address does not have the form \"host:port\": " + stripped);
     }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.program;
 
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.TcpAddress;
+import dev.keelson.api.etcd.config.UnixSocket;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.PkiDirectory;
 import dev.keelson.orchestrator.pki.ServingNames;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -49,12 +51,14 @@ record PeerKeys(Path directory) {
    * no TLS.
    */
   void ensure(Settings settings) throws IOException {
-    if (settings.member().peerPlaces().stream().noneMatch(TcpAddress::secure)
-        || !settings.member().peerTls().own().certificate().equals(certificate())) {
+    boolean secure = settings.member().peerPlaces().stream().anyMatch(TcpAddress::secure)
+        || settings.member().peerSockets().stream().anyMatch(UnixSocket::secure);
+    if (!secure || !settings.member().peerTls().own().certificate().equals(certificate())) {
       return;
     }
     var called = Stream.concat(
-        settings.cluster().peerUrls().stream().map(url -> URI.create(url).getHost()),
+        settings.cluster().peerUrls().stream()
+            .map(url -> Objects.requireNonNullElse(URI.create(url).getHost(), "localhost")),
         settings.member().peerPlaces().stream().map(place -> place.address().getHostString())).toList();
     new PkiDirectory(directory, new Issuer(SystemTime.CLOCK, new SecureRandom()), SystemTime.CLOCK)
         .ensurePeer(ServingNames.ofMember(called));

@@ -4,56 +4,100 @@ import dev.keelson.raft.PeerTls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Connects to other members. */
 public final class Dialer {
-  private static final String SECURE = "https";
+  /** The address that a channel connects to, once its name is resolved. */
+  private static final AttributeKey<InetAddress> TARGET = AttributeKey.valueOf(Dialer.class, "target");
 
   private final NettyLoop loop;
   private final int payloadBytesMax;
   private final Optional<PeerTls> tls;
+  private final Names names;
 
   /**
    * For one member.
    *
    * @param payloadBytesMax of a frame that comes in
-   * @param tls for URLs that begin with https
+   * @param tls for URLs that begin with https or unixs
    */
   public Dialer(NettyLoop loop, int payloadBytesMax, Optional<PeerTls> tls) {
+    this(loop, payloadBytesMax, tls, InetAddress::getAllByName);
+  }
+
+  Dialer(NettyLoop loop, int payloadBytesMax, Optional<PeerTls> tls, Names.Resolver resolver) {
     this.loop = loop;
     this.payloadBytesMax = payloadBytesMax;
     this.tls = tls;
+    this.names = new Names(resolver);
   }
 
   /** @param handler of every frame */
-  ChannelFuture dial(URI url, Supplier<ChannelHandler> handler) {
-    return new Bootstrap()
+  ChannelFuture dial(PeerUrl url, Supplier<ChannelHandler> handler) {
+    return connect(url, pipeline -> pipeline.addLast(Frame.decoder(payloadBytesMax), handler.get()));
+  }
+
+  /** @param handlers adds those behind TLS */
+  ChannelFuture connect(PeerUrl url, Consumer<ChannelPipeline> handlers) {
+    Bootstrap bootstrap = new Bootstrap()
         .group(loop.group())
-        .channel(loop.socket())
         .option(ChannelOption.ALLOCATOR, loop.memory())
-        .option(ChannelOption.TCP_NODELAY, true)
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Limits.CONNECT_MAX.toMillis())
         .option(ChannelOption.WRITE_BUFFER_WATER_MARK,
             new WriteBufferWaterMark(Limits.UNSENT_BYTES_MAX / 2, Limits.UNSENT_BYTES_MAX))
         .handler(new ChannelInitializer<Channel>() {
           @Override
           protected void initChannel(Channel channel) {
-            if (SECURE.equals(url.getScheme())) {
-              tls.ifPresent(engines -> channel.pipeline()
-                  .addLast(new SslHandler(engines.caller(url.getHost(), url.getPort()))));
+            if (url.secure()) {
+              tls.ifPresent(engines -> channel.pipeline().addLast(
+                  new SslHandler(engines.caller(url.host(), url.port())),
+                  new TlsFailures(cause -> engines.callFailed(url.text(), cause))));
             }
-            channel.pipeline().addLast(Frame.decoder(payloadBytesMax), handler.get());
+            handlers.accept(channel.pipeline());
           }
-        })
-        .connect(new InetSocketAddress(url.getHost(), url.getPort()));
+        });
+    return url.socketFile().map(file -> bootstrap.channel(loop.unixSocket()).connect(loop.unixAddress(file)))
+        .orElseGet(() -> resolveAndConnect(
+            bootstrap.channel(loop.socket()).option(ChannelOption.TCP_NODELAY, true).register(), url));
+  }
+
+  private ChannelFuture resolveAndConnect(ChannelFuture registered, PeerUrl url) {
+    if (registered.cause() != null) {
+      return registered;
+    }
+    Channel channel = registered.channel();
+    ChannelPromise connected = channel.newPromise().addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+    var _ = names.resolve(url.host()).whenCompleteAsync((addresses, unknown) -> {
+      if (addresses == null) {
+        connected.tryFailure(unknown);
+      } else {
+        channel.attr(TARGET).set(addresses.getFirst());
+        ChannelFuture _ = channel.connect(new InetSocketAddress(addresses.getFirst(), url.port()), connected);
+      }
+    }, channel.eventLoop());
+    return connected;
+  }
+
+  /** Whether the URL's name now has only other addresses than the one that the channel was dialed to. */
+  CompletableFuture<Boolean> hasMoved(PeerUrl url, Channel channel) {
+    InetAddress target = channel.attr(TARGET).get();
+    return target == null
+        ? CompletableFuture.completedFuture(false)
+        : names.resolve(url.host()).handle((addresses, _) -> addresses != null && !addresses.contains(target));
   }
 }

@@ -21,6 +21,9 @@ final class Limits {
   /** A member that leaves the easiest question unanswered for so long is not at the other end any more. */
   static final Duration SILENCE_MAX = Duration.ofSeconds(5);
 
+  /** While a member is silent, its name is resolved this often, so that a new address is found within two seconds. */
+  static final Duration RESOLVE_AGAIN_AFTER = Duration.ofMillis(400);
+
   /** As long as the socket takes something at least so often, a connection carries what was said, however slowly. */
   static final Duration FLOW_PAUSE_MAX = Duration.ofSeconds(2);
 

@@ -7,7 +7,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -47,6 +46,10 @@ public final class Link {
   private final AtomicLong upSinceNanos = new AtomicLong();
   private final TlsMismatchLog tlsMismatchLog = new TlsMismatchLog();
   private final SendProgress sendProgress;
+  private Optional<PeerUrl> dialed = Optional.empty();
+  /** Whether a frame has arrived since the last sweep. */
+  private boolean heard;
+  private long silentSinceNanos;
 
   /** @param expelled runs when the other member says that this one has left the cluster for good */
   Link(
@@ -109,9 +112,9 @@ public final class Link {
 
   /** Sends a request with a response in many parts, on a connection of its own; the caller must close it. */
   Parts parts(Method method, byte[] request) {
-    URI uri = address.next()
+    PeerUrl url = address.next()
         .orElseThrow(() -> new IllegalStateException("nobody has said where member " + name() + " is"));
-    return PartStream.open(hello, method, request, uri, dialer, Limits.PART_MAX);
+    return PartStream.open(hello, method, request, url, dialer, Limits.PART_MAX);
   }
 
   /** The next attempt uses these URLs. */
@@ -138,6 +141,26 @@ public final class Link {
     overdue.keySet().forEach(id -> lose(id, new TimeoutException("member " + name() + " did not answer in time")));
     if (overdue.values().stream().anyMatch(call -> !call.patient())) {
       breakOff("it did not answer in time");
+    }
+    if (heard || (state.get() != State.CONNECTING && calls.isEmpty())) {
+      heard = false;
+      silentSinceNanos = now;
+    } else if (now - silentSinceNanos >= Limits.RESOLVE_AGAIN_AFTER.toNanos()) {
+      silentSinceNanos = now;
+      reconnectIfMoved();
+    }
+  }
+
+  /** The old address of a member that has moved is often just silent, and the timeouts for that take seconds. */
+  private void reconnectIfMoved() {
+    Channel silent = channel.get();
+    if (silent != null && dialed.isPresent()) {
+      var _ = dialer.hasMoved(dialed.get(), silent).thenAccept(moved -> loop.post(() -> {
+        if (moved && silent.equals(channel.get())) {
+          breakOff("its name has a new address");
+          retryNow();
+        }
+      }));
     }
   }
 
@@ -184,14 +207,15 @@ public final class Link {
   }
 
   private void connect() {
-    Optional<URI> uri = address.next();
-    if (uri.isEmpty()) {
+    Optional<PeerUrl> url = address.next();
+    if (url.isEmpty()) {
       retryDelay.addressMissing();
       state.set(State.DOWN);
       return;
     }
     state.set(State.CONNECTING);
-    ChannelFuture connecting = dialer.dial(uri.get(), () -> new FrameReceiver(this, tlsMismatchLog));
+    dialed = url;
+    ChannelFuture connecting = dialer.dial(url.get(), () -> new FrameReceiver(this, tlsMismatchLog));
     channel.set(connecting.channel());
     ChannelFuture _ = connecting.addListener((ChannelFutureListener) this::connected);
   }
@@ -267,6 +291,7 @@ public final class Link {
     if (!from.equals(channel.get())) {
       return; // of a connection that has been given up
     }
+    heard = true;
     switch (frame.kind()) {
       case ANSWER -> {
         OpenCalls.Call call = calls.remove(frame.call());

@@ -9,15 +9,22 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollDomainSocketChannel;
 import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
+import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,6 +43,7 @@ public final class NettyLoop implements Loop {
   private final EventExecutor thread;
   private final Class<? extends Channel> socket;
   private final Class<? extends ServerChannel> serverSocket;
+  private final boolean epoll;
   private final ByteBufAllocator memory = memoryOfOneLoop();
   private final Consumer<Throwable> faults;
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -46,6 +54,7 @@ public final class NettyLoop implements Loop {
     this.thread = group.next();
     this.socket = epoll ? EpollSocketChannel.class : NioSocketChannel.class;
     this.serverSocket = epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+    this.epoll = epoll;
     this.faults = faults;
   }
 
@@ -102,6 +111,18 @@ public final class NettyLoop implements Loop {
 
   Class<? extends ServerChannel> serverSocket() {
     return serverSocket;
+  }
+
+  Class<? extends Channel> unixSocket() {
+    return epoll ? EpollDomainSocketChannel.class : NioDomainSocketChannel.class;
+  }
+
+  Class<? extends ServerChannel> unixServerSocket() {
+    return epoll ? EpollServerDomainSocketChannel.class : NioServerDomainSocketChannel.class;
+  }
+
+  SocketAddress unixAddress(String file) {
+    return epoll ? new DomainSocketAddress(file) : UnixDomainSocketAddress.of(file);
   }
 
   /** For the frames of its connections. */

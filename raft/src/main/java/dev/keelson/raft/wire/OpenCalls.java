@@ -45,6 +45,10 @@ final class OpenCalls {
     return call;
   }
 
+  boolean isEmpty() {
+    return calls.isEmpty();
+  }
+
   List<Long> ids() {
     return List.copyOf(calls.keySet());
   }

@@ -10,7 +10,6 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.NoSuchElementException;
 import java.util.concurrent.BlockingQueue;
@@ -54,7 +53,7 @@ final class PartStream extends SimpleChannelInboundHandler<ByteBuf> implements P
    *     notice of that
    */
   static PartStream open(
-      Hello hello, Method method, byte[] request, URI address, Dialer dialer, Duration timeout) {
+      Hello hello, Method method, byte[] request, PeerUrl address, Dialer dialer, Duration timeout) {
     PartStream stream = new PartStream(hello, method, request, timeout);
     ChannelFuture connecting = dialer.dial(address, () -> stream);
     stream.channel = connecting.channel();

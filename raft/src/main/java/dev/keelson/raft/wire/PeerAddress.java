@@ -1,6 +1,5 @@
 package dev.keelson.raft.wire;
 
-import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -10,7 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * The addresses of a member: its URLs in turn, resolved again for each attempt, because addresses change. Any thread.
  */
 final class PeerAddress {
-  private final AtomicReference<List<URI>> urls;
+  private final AtomicReference<List<PeerUrl>> urls;
   private final AtomicInteger attempts = new AtomicInteger();
 
   PeerAddress(List<String> urls) {
@@ -23,13 +22,14 @@ final class PeerAddress {
   }
 
   /** The address for the next attempt, resolved only now; empty while it is unknown. */
-  Optional<URI> next() {
-    List<URI> now = urls.get();
+  Optional<PeerUrl> next() {
+    List<PeerUrl> now = urls.get();
     return now.isEmpty()
         ? Optional.empty() : Optional.of(now.get(Math.floorMod(attempts.getAndIncrement(), now.size())));
   }
 
-  private static List<URI> parse(List<String> urls) {
-    return urls.stream().map(URI::create).toList();
+  /** A member whose URLs are all malformed is like one that is down. */
+  private static List<PeerUrl> parse(List<String> urls) {
+    return urls.stream().flatMap(url -> PeerUrl.parse(url).stream()).toList();
   }
 }

@@ -20,6 +20,8 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -116,13 +118,27 @@ public final class PeerListener {
   }
 
   /** Listens on all addresses, or on none and throws. */
-  public void open(List<InetSocketAddress> addresses) throws IOException {
+  public void open(List<? extends SocketAddress> addresses) throws IOException {
+    List<ChannelFuture> listening = new ArrayList<>();
+    for (SocketAddress address : addresses) {
+      ChannelFuture bound = bind(address).awaitUninterruptibly();
+      if (!bound.isSuccess()) {
+        listening.forEach(other -> {
+          ChannelFuture _ = other.channel().close();
+        });
+        String name =
+            address instanceof InetSocketAddress tcp ? tcp.getHostString() + ":" + tcp.getPort() : address.toString();
+        throw new IOException("cannot listen for peers on " + name + ": " + bound.cause().getMessage(), bound.cause());
+      }
+      channels.add(bound.channel());
+      listening.add(bound);
+    }
+  }
+
+  private ChannelFuture bind(SocketAddress address) {
     ServerBootstrap bootstrap = new ServerBootstrap()
         .group(loop.group())
-        .channel(loop.serverSocket())
-        .option(ChannelOption.SO_REUSEADDR, true)
         .childOption(ChannelOption.ALLOCATOR, loop.memory())
-        .childOption(ChannelOption.TCP_NODELAY, true)
         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
             new WriteBufferWaterMark(Limits.UNSENT_BYTES_MAX / 2, Limits.UNSENT_BYTES_MAX))
         .childHandler(new ChannelInitializer<Channel>() {
@@ -131,7 +147,8 @@ public final class PeerListener {
             channels.add(visitor);
             PeerTls engines = tls.get();
             if (engines != null) {
-              visitor.pipeline().addLast(new SslHandler(engines.visitor()));
+              visitor.pipeline().addLast(new SslHandler(engines.visitor()),
+                  new TlsFailures(cause -> engines.visitFailed(visitor.remoteAddress(), cause)));
             }
             visitor.pipeline()
                 .addLast(new PageReader(pages::get, trouble))
@@ -139,19 +156,10 @@ public final class PeerListener {
                 .addLast(new Visitor());
           }
         });
-    List<ChannelFuture> listening = new ArrayList<>();
-    for (InetSocketAddress address : addresses) {
-      ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
-      if (!bound.isSuccess()) {
-        listening.forEach(other -> {
-          ChannelFuture _ = other.channel().close();
-        });
-        throw new IOException("cannot listen for peers on %s:%d: %s"
-            .formatted(address.getHostString(), address.getPort(), bound.cause().getMessage()), bound.cause());
-      }
-      channels.add(bound.channel());
-      listening.add(bound);
-    }
+    return address instanceof UnixDomainSocketAddress file
+        ? bootstrap.channel(loop.unixServerSocket()).bind(loop.unixAddress(file.getPath().toString()))
+        : bootstrap.channel(loop.serverSocket()).option(ChannelOption.SO_REUSEADDR, true)
+            .childOption(ChannelOption.TCP_NODELAY, true).bind(address);
   }
 
   public void close() {

@@ -1,6 +1,7 @@
 package dev.keelson.raft.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -19,9 +20,10 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,6 +137,49 @@ class LinkTest {
     echo();
     onLoop(links::reconnect);
     assertArrayEquals("again".getBytes(UTF_8), ask("again").get());
+  }
+
+  @Test
+  void a_silent_connection_is_replaced_when_the_name_has_a_new_address() throws Exception {
+    var old = InetAddress.ofLiteral("127.0.0.2");
+    var current = new AtomicReference<>(old);
+    links = new Links(loop, new SystemTime(), CLUSTER, CALLER,
+        Map.of(CALLED, List.of("http://member_2.test:" + address.getPort())),
+        new Dialer(loop, PAYLOAD_BYTES_MAX, Optional.empty(), _ -> new InetAddress[] {current.get()}),
+        Duration.ofSeconds(20));
+    try (var silent = new ServerSocket(address.getPort(), 1, old)) {
+      CompletableFuture<byte[]> lost = ask("anybody?");
+      try (var _ = silent.accept()) {
+        echo();
+        current.set(address.getAddress());
+        while (!lost.isDone()) {
+          onLoop(_ -> links.sweep());
+        }
+        assertEquals("its name has a new address", requireNonNull(failure(lost).getCause()).getMessage());
+        assertArrayEquals("hello".getBytes(UTF_8), ask("hello").get());
+      }
+    }
+  }
+
+  @Test
+  void a_slow_name_server_does_not_stop_the_loop() throws Exception {
+    var resolved = new CompletableFuture<InetAddress[]>();
+    links = new Links(loop, new SystemTime(), CLUSTER, CALLER,
+        Map.of(CALLED, List.of("http://member.test:" + address.getPort())),
+        new Dialer(loop, PAYLOAD_BYTES_MAX, Optional.empty(), _ -> resolved.join()), Duration.ofSeconds(20));
+    echo();
+    CompletableFuture<byte[]> answer = ask("hello");
+    onLoop(_ -> resolved.complete(new InetAddress[] {address.getAddress()}));
+    assertArrayEquals("hello".getBytes(UTF_8), answer.get());
+  }
+
+  @Test
+  void a_malformed_url_only_makes_its_member_unreachable() throws Exception {
+    for (String url : List.of("http://a b:1/x", "http://127.0.0.1:99999", "http://:", "unix://")) {
+      onLoop(called -> links.reach(Map.of(called, List.of(url))));
+      onLoop(links::reconnect);
+      assertTrue(failure(ask("anybody?")) instanceof IOException, url);
+    }
   }
 
   @Test
@@ -309,7 +355,7 @@ class LinkTest {
     server.onParts(Method.CHECKPOINT, (_, _) -> { });
     server.open(List.of(address));
     try (Parts parts = PartStream.open(new Hello(CLUSTER, CALLER, CALLED), Method.CHECKPOINT, new byte[0],
-        URI.create("http://127.0.0.1:" + address.getPort()),
+        PeerUrl.parse("http://127.0.0.1:" + address.getPort()).orElseThrow(),
         new Dialer(loop, PAYLOAD_BYTES_MAX, Optional.empty()), Duration.ofMillis(1))) {
       UncheckedIOException lost = assertThrows(UncheckedIOException.class, parts::hasNext);
       assertTrue(lost.toString().contains("nothing came"), lost.toString());

@@ -39,6 +39,9 @@ public final class PeerUrls {
     if (!SCHEMES.contains(String.valueOf(parts.group(1)))) {
       throw new Wrong("URL scheme must be http, https, unix, or unixs: " + url);
     }
+    if (String.valueOf(parts.group(1)).startsWith("unix") && url.matches("unixs?:///[^\\s,]+")) {
+      return;
+    }
     var host = parts.group(2) == null ? "" : parts.group(2);
     if (!host.matches(".*:[^:\\]]*")) {
       throw new Wrong("URL address does not have the form \"host:port\": " + url);

@@ -1,8 +1,11 @@
 package dev.keelson.api.etcd.config;
 
+import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Settings that concern only this member.
@@ -14,6 +17,7 @@ public record MemberSettings(
     Path dataDirectory,
     String logDirectory,
     List<TcpAddress> peerPlaces,
+    List<UnixSocket> peerSockets,
     TlsSettings peerTls,
     Timing timing,
     long snapshotEntries,
@@ -23,15 +27,30 @@ public record MemberSettings(
 
   public MemberSettings {
     peerPlaces = List.copyOf(peerPlaces);
+    peerSockets = List.copyOf(peerSockets);
+  }
+
+  /** Everything that this member listens on for peers. */
+  public List<SocketAddress> peerAddresses() {
+    return Stream.<SocketAddress>concat(peerPlaces.stream().map(TcpAddress::address),
+        peerSockets.stream().map(socket -> UnixDomainSocketAddress.of(socket.file()))).toList();
   }
 
   static MemberSettings read(Values values) throws ConfigException {
     TlsSettings peerTls = TlsSettings.ofPeers(values);
+    List<TcpAddress> places = Urls.bindable(values, "listen-peer-urls", peerTls);
+    List<UnixSocket> sockets = Urls.sockets(values, "listen-peer-urls", peerTls);
+    if (Stream.concat(places.stream().map(TcpAddress::secure), sockets.stream().map(UnixSocket::secure))
+        .distinct().count() > 1) {
+      throw values.wrong("listen-peer-urls", "give http:// URLs or https:// URLs, not both; unix:// counts as http://,"
+          + " and unixs:// as https://");
+    }
     return new MemberSettings(
         name(values),
         dataDirectory(values),
         values.text("wal-dir"),
-        peerPlaces(values, peerTls),
+        places,
+        sockets,
         peerTls,
         timing(values),
         values.number("snapshot-count", 1, Long.MAX_VALUE),
@@ -44,14 +63,6 @@ public record MemberSettings(
 
   static Path dataDirectory(Values values) {
     return Path.of(values.text("data-dir").isEmpty() ? name(values) + ".etcd" : values.text("data-dir"));
-  }
-
-  private static List<TcpAddress> peerPlaces(Values values, TlsSettings tls) throws ConfigException {
-    List<TcpAddress> places = Urls.bindable(values, "listen-peer-urls", tls);
-    if (places.stream().map(TcpAddress::secure).distinct().count() > 1) {
-      throw values.wrong("listen-peer-urls", "give http:// URLs or https:// URLs, not both");
-    }
-    return places;
   }
 
   private static Timing timing(Values values) throws ConfigException {

@@ -7,4 +7,8 @@ import java.nio.file.Path;
  *
  * @param secure with TLS
  */
-public record UnixSocket(Path file, boolean secure) {}
+public record UnixSocket(Path file, boolean secure) {
+  public String url() {
+    return (secure ? "unixs://" : "unix://") + file;
+  }
+}

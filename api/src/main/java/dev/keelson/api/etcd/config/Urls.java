@@ -7,15 +7,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Parses URLs of members, with etcd's checks. */
 final class Urls {
-  private static final Set<String> OF_PEERS =
-      Set.of("listen-peer-urls", "initial-advertise-peer-urls", "initial-cluster");
   private static final Pattern IP = Pattern.compile("[0-9.]+|\\[[0-9a-fA-F:.%]+\\]");
 
   private Urls() {}
@@ -95,9 +92,6 @@ final class Urls {
   }
 
   private static void checkSocket(Values values, String name, URI url) throws ConfigException {
-    if (OF_PEERS.contains(name)) {
-      throw values.wrong(name, "members reach each other by http:// or https:// URLs only, not by " + url);
-    }
     if (file(url).isEmpty()) {
       throw values.wrong(name, "give the path of a socket, as in unix:///run/etcd.sock, instead of " + url);
     }

@@ -2,16 +2,18 @@ package dev.keelson.api.etcd.member;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.keelson.raft.PeerTls;
+import dev.keelson.raft.wire.PageClient;
 import dev.keelson.store.model.Member;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
-import javax.net.ssl.HttpsURLConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +27,7 @@ public record RunningCluster(long clusterId, List<Member> members) {
   private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
 
   private static final int HEXADECIMAL = 16;
+  private static final Pattern CLUSTER_ID = Pattern.compile("(?im)^X-Etcd-Cluster-Id: *(\\p{XDigit}+)");
 
   public RunningCluster {
     members = List.copyOf(members);
@@ -33,14 +36,13 @@ public record RunningCluster(long clusterId, List<Member> members) {
   /**
    * Asks one after the other until one answers. Blocks.
    *
-   * @param security prepares a connection with TLS
+   * @param tls for URLs that begin with https or unixs
    */
-  public static RunningCluster ask(List<String> peerUrls, Consumer<HttpsURLConnection> security)
-      throws DirectoryException {
+  public static RunningCluster ask(List<String> peerUrls, Optional<PeerTls> tls) throws DirectoryException {
     List<String> failures = new ArrayList<>();
     for (String url : peerUrls) {
       try {
-        return get(url, security);
+        return get(url, tls);
       } catch (IOException | RuntimeException refused) {
         LOG.warn("could not get cluster response from {}: {}", url, refused.toString());
         failures.add(url + ": " + refused.getMessage());
@@ -50,26 +52,15 @@ public record RunningCluster(long clusterId, List<Member> members) {
         + " the given URLs (" + String.join("; ", failures) + "); start the other members of --initial-cluster first");
   }
 
-  private static RunningCluster get(String peerUrl, Consumer<HttpsURLConnection> security) throws IOException {
-    if (!(URI.create(peerUrl).resolve("/members").toURL().openConnection() instanceof HttpURLConnection http)) {
-      throw new IOException("no HTTP there");
+  private static RunningCluster get(String peerUrl, Optional<PeerTls> tls) throws IOException {
+    String[] headAndBody = PageClient.get(peerUrl, "/members", tls, ANSWER_MAX).split("\r\n\r\n", 2);
+    Matcher clusterId = CLUSTER_ID.matcher(headAndBody[0]);
+    if (headAndBody.length < 2 || !clusterId.find()
+        || !(new ObjectMapper().readTree(headAndBody[1]) instanceof ArrayNode list)) {
+      throw new IOException("it is no member of a cluster, or only one of the two uses TLS");
     }
-    if (http instanceof HttpsURLConnection secure) {
-      security.accept(secure);
-    }
-    http.setConnectTimeout((int) ANSWER_MAX.toMillis());
-    http.setReadTimeout((int) ANSWER_MAX.toMillis());
-    try {
-      JsonNode list = new ObjectMapper().readTree(http.getInputStream());
-      String clusterId = http.getHeaderField("X-Etcd-Cluster-Id");
-      if (clusterId == null || !list.isArray()) {
-        throw new IOException("it is no member of a cluster");
-      }
-      return new RunningCluster(Long.parseUnsignedLong(clusterId, HEXADECIMAL),
-          StreamSupport.stream(list.spliterator(), false).map(RunningCluster::member).toList());
-    } finally {
-      http.disconnect();
-    }
+    return new RunningCluster(Long.parseUnsignedLong(clusterId.group(1), HEXADECIMAL),
+        StreamSupport.stream(list.spliterator(), false).map(RunningCluster::member).toList());
   }
 
   private static Member member(JsonNode json) {

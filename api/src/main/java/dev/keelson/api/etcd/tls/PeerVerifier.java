@@ -1,15 +1,13 @@
 package dev.keelson.api.etcd.tls;
 
 import dev.keelson.api.etcd.config.TlsSettings;
+import dev.keelson.api.http.tls.TlsFailure;
 import java.net.Socket;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.net.ssl.SSLEngine;
@@ -17,8 +15,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Verifies the certificate of a client or another member: its authority, revocation and names. */
 final class PeerVerifier extends X509ExtendedTrustManager {
-  private static final int DNS_NAME = 2;
-  private static final int IP_ADDRESS = 7;
+  /** The text of etcd for a name that is not allowed. */
+  private static final String WRONG_NAME = "client certificate authentication failed";
 
   private final X509ExtendedTrustManager signatures;
   private final Optional<X509CRL> revoked;
@@ -32,13 +30,14 @@ final class PeerVerifier extends X509ExtendedTrustManager {
 
   private void verify(X509Certificate[] chain) throws CertificateException {
     if (revoked.isPresent() && Arrays.stream(chain).anyMatch(revoked.get()::isRevoked)) {
-      throw new CertificateException("transport: certificate serial " + chain[0].getSerialNumber() + " revoked");
+      throw new CertificateException("transport: certificate serial %x revoked".formatted(chain[0].getSerialNumber()));
     }
     if (!rules.commonNames().isEmpty() && !rules.commonNames().contains(commonName(chain[0]))) {
-      throw new CertificateException("client certificate authentication failed: the common name is not allowed");
+      throw new CertificateException(WRONG_NAME);
     }
-    if (!rules.hostNames().isEmpty() && rules.hostNames().stream().noneMatch(hostNames(chain[0])::contains)) {
-      throw new CertificateException("client certificate authentication failed: no host name in it is allowed");
+    if (!rules.hostNames().isEmpty()
+        && rules.hostNames().stream().noneMatch(host -> TlsFailure.isFor(chain[0], host))) {
+      throw new CertificateException(WRONG_NAME);
     }
   }
 
@@ -52,16 +51,6 @@ final class PeerVerifier extends X509ExtendedTrustManager {
     } catch (InvalidNameException malformed) {
       throw new CertificateException("a subject that is no name", malformed);
     }
-  }
-
-  private static List<String> hostNames(X509Certificate certificate) throws CertificateParsingException {
-    var names = certificate.getSubjectAlternativeNames();
-    return names == null
-        ? List.of()
-        : names.stream()
-            .filter(name -> name.get(0).equals(DNS_NAME) || name.get(0).equals(IP_ADDRESS))
-            .flatMap(name -> Stream.of(String.valueOf(name.get(1))))
-            .toList();
   }
 
   @Override
@@ -83,8 +72,18 @@ final class PeerVerifier extends X509ExtendedTrustManager {
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-    signatures.checkClientTrusted(chain, type, engine);
-    verify(chain);
+    try {
+      signatures.checkClientTrusted(chain, type, engine);
+    } catch (CertificateException untrusted) {
+      var refused = new RefusedCertificate(TlsFailure.ofCertificate(untrusted, chain[0], ""), chain[0], engine);
+      refused.initCause(untrusted.getCause()); // it selects the alert that the client gets
+      throw refused;
+    }
+    try {
+      verify(chain);
+    } catch (CertificateException notAllowed) {
+      throw new RefusedCertificate(String.valueOf(notAllowed.getMessage()), chain[0], engine);
+    }
   }
 
   @Override

@@ -4,7 +4,9 @@ import dev.keelson.api.etcd.config.TlsSettings;
 import dev.keelson.api.http.tls.Tls;
 import dev.keelson.api.http.tls.TlsEngines;
 import dev.keelson.raft.PeerTls;
+import dev.keelson.store.loop.SystemTime;
 import java.io.IOException;
+import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
@@ -12,15 +14,16 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 
 /** TLS of the client ports, or of the peer ports, as etcd's flags describe it. Any thread. */
 public final class PortTls implements TlsEngines, PeerTls {
   private final TlsSettings settings;
   private final ContextFromFiles serving;
   private final ContextFromFiles calling;
+  private final HandshakeLog log = new HandshakeLog(new SystemTime());
 
   private PortTls(TlsSettings settings, ContextFromFiles serving, ContextFromFiles calling) {
     this.settings = settings;
@@ -102,11 +105,18 @@ public final class PortTls implements TlsEngines, PeerTls {
     }
   }
 
-  /** For asking another member a question over HTTP. */
-  public void secure(HttpsURLConnection connection) {
-    connection.setSSLSocketFactory(calling.now().getSocketFactory());
-    if (settings.selfSignedYears() > 0) {
-      connection.setHostnameVerifier((_, _) -> true);
-    }
+  @Override
+  public void handshakeFailed(@Nullable SocketAddress from, Throwable cause) {
+    log.rejected("client", from, cause);
+  }
+
+  @Override
+  public void visitFailed(@Nullable SocketAddress from, Throwable cause) {
+    log.rejected("peer", from, cause);
+  }
+
+  @Override
+  public void callFailed(String url, Throwable cause) {
+    log.unreachable(url, cause);
   }
 }

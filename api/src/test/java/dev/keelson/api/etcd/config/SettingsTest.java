@@ -242,7 +242,7 @@ class SettingsTest {
   @CsvSource(delimiter = '|', textBlock = """
       --advertise-client-urls=unix:// | URLs look like http://127.0.0.1:2379, and unix:// does not
       --advertise-client-urls=unix:a  | give the path of a socket, as in unix:///run/etcd.sock, instead of unix:a
-      --listen-peer-urls=unix://a:1   | members reach each other by http:// or https:// URLs only, not by unix://a:1
+      --listen-peer-urls=unix:a       | give the path of a socket, as in unix:///run/etcd.sock, instead of unix:a
       """)
   void a_socket_that_cannot_be_is_refused_with_the_reason(String flag, String reason) {
     var refused = assertThrows(ConfigException.class, () -> start(flag));

@@ -9,7 +9,9 @@ import dev.keelson.raft.wire.Payload;
 import dev.keelson.raft.wire.PeerListener;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -56,7 +58,7 @@ public final class PeerRpc implements RaftServerRpc {
 
   /** What a replica brings along. */
   public record Parts(
-      Links links, PeerListener peerListener, List<InetSocketAddress> listen, Appenders appenders, FollowerSteps steps,
+      Links links, PeerListener peerListener, List<SocketAddress> listen, Appenders appenders, FollowerSteps steps,
       ApplyBacklog backlog, BlankMemberCheck blankMember, OldCopyCheck oldCopy, LogFiles files) {
     public static final String KEY = "keelson.parts";
   }
@@ -127,7 +129,8 @@ public final class PeerRpc implements RaftServerRpc {
 
   @Override
   public InetSocketAddress getInetSocketAddress() {
-    return parts.listen.getFirst();
+    return parts.listen.getFirst() instanceof InetSocketAddress tcp
+        ? tcp : new InetSocketAddress(InetAddress.getLoopbackAddress(), 0); // Ratis has no unix sockets
   }
 
   /** The ways to members come from the list of members. */

@@ -11,7 +11,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 /** The file of a unix socket. It remains when its server is killed, and can then be replaced. */
-record SocketFile(Path path) {
+public record SocketFile(Path path) {
   /** The kernel's sockaddr_un has 108, one of them for the end. */
   private static final int PATH_BYTES_MAX = 107;
   private static final int KIND = 0xf000;
@@ -22,7 +22,7 @@ record SocketFile(Path path) {
   }
 
   /** Removes what a killed server has left there. Whatever else is there stays, and the socket cannot be opened. */
-  void clear() throws IOException {
+  public void clear() throws IOException {
     int bytes = path.toString().getBytes(StandardCharsets.UTF_8).length;
     if (bytes > PATH_BYTES_MAX) {
       throw new IOException("the path has " + bytes + " bytes, and " + PATH_BYTES_MAX + " are the most for a socket");

@@ -7,6 +7,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -41,11 +42,18 @@ final class TlsGate extends ByteToMessageDecoder {
       if (SslHandler.isEncrypted(in, false)) {
         var handler = new SslHandler(tls.engine());
         handler.setHandshakeTimeoutMillis(handshakeMax.toMillis());
+        var client = context.channel().remoteAddress();
+        var _ = handler.handshakeFuture().addListener(handshake -> {
+          if (!handshake.isSuccess()) {
+            tls.handshakeFailed(client, handshake.cause());
+          }
+        });
         context.pipeline().replace(this, null, handler); // hands the bytes on
       } else if (plainToo) {
         context.pipeline().remove(this);
       } else {
         refused = true;
+        tls.handshakeFailed(context.channel().remoteAddress(), new NotSslRecordException());
         context.writeAndFlush(Unpooled.wrappedBuffer(SORRY)).addListener(ChannelFutureListener.CLOSE);
       }
     }

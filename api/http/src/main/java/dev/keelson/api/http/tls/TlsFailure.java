@@ -1,5 +1,6 @@
 package dev.keelson.api.http.tls;
 
+import io.netty.handler.ssl.NotSslRecordException;
 import java.net.InetAddress;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
@@ -41,7 +42,10 @@ public final class TlsFailure {
       var name = alert.group(1);
       return "remote error: tls: " + ALERTS.getOrDefault(name, name.replace('_', ' '));
     }
-    if (message.startsWith("Unsupported or unrecognized SSL message")) {
+    if (message.contains("Empty client certificate chain")) {
+      return "tls: client didn't provide a certificate";
+    }
+    if (failure instanceof NotSslRecordException || message.startsWith("Unsupported or unrecognized SSL message")) {
       return "tls: first record does not look like a TLS handshake";
     }
     return message.startsWith("Remote host terminated the handshake") ? "EOF" : "tls: " + message;
@@ -53,7 +57,7 @@ public final class TlsFailure {
    *
    * @param host the name or address that was asked for; empty if any will do
    */
-  static String ofCertificate(CertificateException refused, X509Certificate certificate, String host) {
+  public static String ofCertificate(CertificateException refused, X509Certificate certificate, String host) {
     var name = host.isEmpty() || isOutdated(refused) ? Optional.<String>empty() : wrongName(certificate, host);
     return "tls: failed to verify certificate: x509: " + name.orElseGet(() -> reason(refused));
   }
@@ -89,6 +93,19 @@ public final class TlsFailure {
     return Optional.of(address.isPresent()
         ? "cannot validate certificate for " + host + " because it doesn't contain any IP SANs"
         : "certificate is not valid for any names, but wanted to match " + host);
+  }
+
+  /** Whether the certificate is for that host name or address, as Go's {@code VerifyHostname} decides it. */
+  public static boolean isFor(X509Certificate certificate, String host) {
+    return wrongName(certificate, host).isEmpty();
+  }
+
+  public static List<String> dnsNames(X509Certificate certificate) {
+    return names(certificate, DNS_NAME);
+  }
+
+  public static List<String> ipAddresses(X509Certificate certificate) {
+    return names(certificate, IP_ADDRESS);
   }
 
   private static List<String> names(X509Certificate certificate, int type) {
