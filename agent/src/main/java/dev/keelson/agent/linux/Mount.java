@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A mount point.
@@ -25,13 +25,36 @@ public record Mount(Path root, Path target, String type, String options) {
   private static final int TARGET = 4;
   private static final int OPTIONAL = 6;
 
+  /** Longer fields are cut off: a pod can make the path of a mounted directory as long as it likes. */
+  private static final int FIELD_BYTES_MAX = 64 << 10;
+
+  private static final int BUFFER_BYTES = 8_192;
+
   /** Blanks, tabs, line feeds and backslashes are written as three octal digits; all other bytes as they are. */
   private static final Pattern ESCAPE = Pattern.compile("\\\\([0-3][0-7]{2})");
 
   /** Reads a {@code mountinfo} file. Pods choose some of the names in it, so it need not be text in any encoding. */
   public static List<Mount> table(Path mountinfo) throws IOException {
-    return Stream.of(Files.readString(mountinfo, StandardCharsets.ISO_8859_1).split("\n"))
-        .map(Mount::parse).flatMap(Optional::stream).toList();
+    var mounts = new ArrayList<Mount>();
+    var line = new StringBuilder();
+    var buffer = new byte[BUFFER_BYTES];
+    int field = 0;
+    try (var in = Files.newInputStream(mountinfo)) {
+      for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+        for (int i = 0; i < length; i++) {
+          char next = (char) Byte.toUnsignedInt(buffer[i]);
+          field = next == ' ' || next == '\n' ? 0 : Math.min(field, FIELD_BYTES_MAX) + 1;
+          if (next == '\n') {
+            parse(line.toString()).ifPresent(mounts::add);
+            line.setLength(0);
+          } else if (field <= FIELD_BYTES_MAX) {
+            line.append(next);
+          }
+        }
+      }
+    }
+    parse(line.toString()).ifPresent(mounts::add);
+    return mounts;
   }
 
   /** Parses a line that has one character for each byte; empty if it describes no mount. */

@@ -14,6 +14,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * {@code subPath}: mounts a part of a volume. Containers can write to volumes, so a link in it may lead anywhere, and
@@ -21,8 +23,13 @@ import java.util.List;
  * opened file is mounted instead of a name.
  */
 final class SubPaths {
+  private static final Logger LOG = LoggerFactory.getLogger(SubPaths.class);
+
   /** Volume, container, number. */
   private static final int PLACE_DEPTH = 3;
+
+  /** Twice PATH_MAX. With escapes it stays well below the 64 KiB that runc accepts for a line of the mount table. */
+  private static final int ROOT_CHARS_MAX = 8_192;
 
   private final Linux linux;
   private final Mounting mounting;
@@ -48,6 +55,7 @@ final class SubPaths {
     mounting.clear(target);
     Files.deleteIfExists(target);
     try (var opened = making ? openOrMake(volume, part) : linux.openBelow(volume, part)) {
+      var _ = opened.path().toRealPath(); // fails if links lead deeper than PATH_MAX; see detachOverlong
       if (Files.isDirectory(opened.path())) {
         Permissions.makeDirectory(target, Permissions.PUBLIC_DIRECTORY);
       } else {
@@ -62,6 +70,23 @@ final class SubPaths {
         throw new ConfigFailure("subPath " + part + " leads out of the volume");
       }
       throw failure;
+    }
+  }
+
+  /**
+   * Unmounts parts that their pods have moved very deep. The mount table has the whole path, and with such a line in it
+   * runc starts no container on the node. A running container is not affected, because it has its own mount.
+   */
+  void detachOverlong(Path pods) throws IOException {
+    for (var mount : linux.mounts()) {
+      if (mount.root().toString().length() > ROOT_CHARS_MAX && mount.target().startsWith(pods)) {
+        try {
+          linux.unmount(mount.target());
+          LOG.warn("Unmounted {}, because its pod has moved the directory too deep", mount.target());
+        } catch (IOException failed) {
+          LOG.warn("Failed to unmount a subPath that lies too deep: {}", failed.getMessage());
+        }
+      }
     }
   }
 

@@ -102,11 +102,11 @@ public final class Volumes implements AutoCloseable {
     }
   }
 
-  /** Every pod needs a directory and the mount table. */
+  /** Every pod needs a directory, and a mount table that the agent and the OCI runtime can read. */
   private void checkNode() {
     try {
       pods.getFileSystem().provider().checkAccess(pods, AccessMode.WRITE);
-      mounting.linux().mounts();
+      parts.detachOverlong(pods);
       reporting.health().working();
     } catch (IOException failed) {
       reporting.health().failing("cannot write to " + pods + " or read the mount table: " + failed);
@@ -134,6 +134,7 @@ public final class Volumes implements AutoCloseable {
    * tried again.
    */
   public void prepare(ObjectNode pod) throws VolumeFailure, InterruptedException {
+    checkNode();
     busy.lock(uid(pod));
     try {
       leftBehind.remove(uid(pod)); // a static pod returns with the same uid
@@ -160,9 +161,6 @@ public final class Volumes implements AutoCloseable {
     try {
       step.run();
     } catch (ConfigFailure | IOException | RuntimeException failed) {
-      if (failed instanceof IOException) {
-        checkNode();
-      }
       throw VolumeFailure.of(named.path("name").asText(), failed);
     }
   }
@@ -174,6 +172,7 @@ public final class Volumes implements AutoCloseable {
    */
   public List<MountPoint> mounts(ObjectNode pod, JsonNode container, Map<String, String> environment)
       throws VolumeFailure, InterruptedException {
+    checkNode();
     busy.lock(uid(pod));
     try {
       for (var volume : UsedVolumes.addedBy(pod, container)) {

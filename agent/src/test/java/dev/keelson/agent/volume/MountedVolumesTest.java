@@ -12,6 +12,7 @@ import dev.keelson.agent.linux.Mount;
 import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.linux.OddTrees;
 import dev.keelson.agent.linux.Privilege;
+import dev.keelson.agent.linux.Removal;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import java.io.IOException;
@@ -129,6 +130,27 @@ final class MountedVolumesTest {
     assertTrue(Files.isDirectory(part.resolve("memory")));
     try (var names = Files.list(top.resolve("pods/u1/volumes/kubernetes.io~secret/secret"))) {
       assertEquals(2, names.filter(name -> name.toString().contains("..1970")).count(), "the mounted and the current");
+    }
+  }
+
+  @Test
+  void a_part_that_is_moved_too_deep_for_runc_leaves_the_mount_table() throws Exception {
+    assumeTrue(Privilege.mounts(), "mounting needs CAP_SYS_ADMIN");
+    var pod = pod();
+    var volumes = volumes();
+    volumes.prepare(pod);
+    volumes.mounts(pod, pod.at("/spec/containers/0"), Map.of());
+    var made = data.resolve("made");
+    for (int i = 0; i < 300; i++) {
+      Files.move(made, Files.createDirectory(data.resolve("next")).resolve("x".repeat(250)));
+      Files.move(data.resolve("next"), made);
+    }
+    try {
+      assertEquals(64 << 10, mounts().getLast().root().toString().length());
+      volumes.prepare(pod);
+      assertEquals(3, mounts().size());
+    } finally {
+      Removal.tree(made);
     }
   }
 
