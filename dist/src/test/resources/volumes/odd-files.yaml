@@ -1,13 +1,15 @@
-# A subPath whose real name is not UTF-8 does not keep later pods from starting, nor the node from giving statistics.
-# $ kubectl exec latin -- cat /part/file
-# > found
+# A subPath whose real name is not UTF-8, or is 75 KB long, neither keeps later pods from starting nor ends statistics.
+# $ kubectl logs latin -c c
+# > moved
+# $ kubectl exec latin -- cat /part/file /deep/file
+# > found\nstill
 # $ kubectl patch pod bystander -p '{"spec":{"schedulingGates":null}}' >&2 && kubectl exec bystander -- echo started
 # > started
 # $ kubectl get --raw /api/v1/nodes/$(kubectl get pod latin -o jsonpath={.spec.nodeName})/proxy/stats/summary
 # ~ "name":"latin"
-# This pod writes 2 MiB to each of four places that are easy to miss. Only all four together exceed the limit.
+# This pod writes 2 MiB to each of six places that are easy to miss. Only all six together exceed the limit.
 # $ kubectl get pod hiding -o jsonpath='{.status.reason}: {.status.message}'
-# > Evicted: Pod ephemeral local storage usage exceeds the total limit of containers 8Mi.
+# > Evicted: Pod ephemeral local storage usage exceeds the total limit of containers 12Mi.
 apiVersion: v1
 kind: Pod
 metadata: {name: latin}
@@ -20,7 +22,22 @@ spec:
     command: [sh, -ec, 'cd /v; name=$(printf "caf\351\r"); mkdir $name; echo found >$name/file; ln -s $name link']
     volumeMounts: [{name: v, mountPath: /v}]
   containers:
-  - {name: c, image: "busybox:1", command: [sleep, "3600"], volumeMounts: [{name: v, mountPath: /part, subPath: link}]}
+  - name: c
+    image: busybox:1
+    volumeMounts:
+    - {name: v, mountPath: /v}
+    - {name: v, mountPath: /part, subPath: link}
+    - {name: v, mountPath: /deep, subPath: deep}
+    command:
+    - sh
+    - -ec
+    - |
+      cd /v
+      echo still >deep/file
+      long=$(printf %0250d 0)
+      for level in $(seq 300); do mkdir next; mv deep next/$long; mv next deep; done
+      echo moved
+      exec sleep 3600
 ---
 apiVersion: v1
 kind: Pod
@@ -39,17 +56,19 @@ spec:
   containers:
   - name: c
     image: busybox:1
-    resources: {limits: {ephemeral-storage: 8Mi}}
+    resources: {limits: {ephemeral-storage: 12Mi}}
     volumeMounts: [{name: v, mountPath: /v}]
     command:
     - sh
     - -ec
     - |
-      cd /v
-      mkdir deep
-      for file in deep/file "$(printf 'caf\351')" /dev/termination-log /etc/hosts; do
-        head -c 2097152 /dev/urandom >>"$file"
-      done
+      write() { head -c 2097152 /dev/urandom >>"$1"; }
       long=$(printf %0250d 0)
-      for level in $(seq 40); do mkdir next; mv deep next/$long; mv next deep; done
+      for top in / /v; do
+        cd $top
+        mkdir deep
+        write deep/file
+        for level in $(seq 40); do mkdir next; mv deep next/$long; mv next deep; done
+      done
+      for file in "$(printf 'caf\351')" /dev/termination-log /etc/hosts /etc/resolv.conf; do write "$file"; done
       exec sleep 3600

@@ -118,6 +118,11 @@ public final class PodCgroups {
     return tree.usage(path(pod));
   }
 
+  /** The ids of a pod's containers, its sandbox's among them. */
+  public Set<String> containerIds(ObjectNode pod) throws IOException {
+    return tree.children(path(pod));
+  }
+
   /** By the ids of a pod's containers, its sandbox's among them. */
   public Map<String, Usage> containerUsages(ObjectNode pod) throws IOException {
     var usages = new TreeMap<String, Usage>();

@@ -1,7 +1,9 @@
 package dev.keelson.agent.collect;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.linux.Footprint;
+import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.volume.Volumes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,14 +28,36 @@ public record DiskUse(Volumes volumes, RuntimeContents stock) {
 
   /** Of each of these pods, in the same order. What cannot be measured counts as nothing, and the rest still counts. */
   public List<PodDiskUse> written(List<ObjectNode> pods) {
+    return pods(pods, measure("writable layers", stock::layers, Map.of()), Map.of());
+  }
+
+  /** The same for eviction, where a pod must not hide anything: it also walks the containers' files itself. */
+  public List<PodDiskUse> verified(List<ObjectNode> pods, PodCgroups cgroups, Linux linux) {
+    var layers = new HashMap<String, Footprint>(measure("writable layers", stock::layers, Map.of()));
+    var files = new ContainerdFiles(measure("overlay mounts", linux::mounts, List.of()));
+    var sandboxes = new HashMap<String, Footprint>();
+    for (var pod : pods) {
+      var uid = pod.path("metadata").path("uid").asText();
+      Set<String> ids = measure("pod " + uid, () -> cgroups.containerIds(pod), Set.of());
+      for (var id : ids) {
+        layers.merge(id, measure("container " + id, () -> files.layer(id), Footprint.NONE),
+            (reported, walked) -> walked.bytes() > reported.bytes() ? walked : reported);
+        sandboxes.merge(uid, measure("sandbox " + id, () -> files.sandbox(id), Footprint.NONE), Footprint::plus);
+      }
+    }
+    return pods(pods, layers, sandboxes);
+  }
+
+  private List<PodDiskUse> pods(List<ObjectNode> pods, Map<String, Footprint> layers,
+      Map<String, Footprint> sandboxByUid) {
     List<KeptContainer> containers = measure("containers", stock::containers, List.of());
-    Map<String, Footprint> layers = measure("writable layers", stock::layers, Map.of());
     var written = new ArrayList<PodDiskUse>();
     for (var pod : pods) {
       var uid = pod.path("metadata").path("uid").asText();
       var own = containers.stream().filter(container -> container.podUid().equals(uid)).toList();
       written.add(new PodDiskUse(measure("the containers of pod " + uid, () -> written(own, layers), Map.of()),
-          measure("the directory of pod " + uid, () -> volumes.footprint(uid), Footprint.NONE)));
+          measure("the directory of pod " + uid, () -> volumes.footprint(uid), Footprint.NONE)
+              .plus(sandboxByUid.getOrDefault(uid, Footprint.NONE))));
     }
     return written;
   }

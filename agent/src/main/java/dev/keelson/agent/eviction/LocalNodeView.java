@@ -8,6 +8,7 @@ import dev.keelson.agent.collect.DiskUse;
 import dev.keelson.agent.collect.GarbageCollector;
 import dev.keelson.agent.collect.PodDiskUse;
 import dev.keelson.agent.linux.Footprint;
+import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.machine.Capacity;
 import dev.keelson.agent.machine.Gauge;
 import dev.keelson.agent.machine.Resource;
@@ -114,7 +115,7 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUse disk, Garba
 
   @Override
   public List<PodDiskUse> written(List<ObjectNode> pods) {
-    return disk.written(pods);
+    return disk.verified(pods, cgroups, new NativeLinux());
   }
 
   @Override
