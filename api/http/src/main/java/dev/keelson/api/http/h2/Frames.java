@@ -17,12 +17,15 @@ final class Frames extends Http2FrameAdapter {
   private final StreamRouter router;
   private final Http2Connection connection;
   private final Http2Connection.PropertyKey readerKey;
+  /** Netty's isTrailersReceived() cannot replace this: it is also true for a request without a body. */
+  private final Http2Connection.PropertyKey routedKey;
 
   Frames(Session session, StreamRouter router) {
     this.session = session;
     this.router = router;
     this.connection = session.connection();
     this.readerKey = connection.newKey();
+    this.routedKey = connection.newKey();
     connection.addListener(new Http2ConnectionAdapter() {
       @Override
       public void onStreamClosed(Http2Stream stream) {
@@ -45,8 +48,8 @@ final class Frames extends Http2FrameAdapter {
       known.received(Unpooled.EMPTY_BUFFER, last); // trailers: neither gRPC nor HTTP handlers have a use for them
       return;
     }
-    if (stream.isTrailersReceived()) {
-      return; // of a request that has been refused; they must not start another one
+    if (stream.setProperty(routedKey, true) != null) {
+      return; // trailers of a request that has been refused; they must not start another one
     }
     var reader = router.open(new Stream(session, stream), headers, last);
     if (reader != null) {
