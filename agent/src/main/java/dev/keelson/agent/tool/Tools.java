@@ -20,6 +20,11 @@ public final class Tools {
     this.prefix = prefix;
   }
 
+  /** In a network namespace that {@code ip netns} knows by this name. */
+  public static Tools inNamespace(String name) {
+    return new Tools(List.of("ip", "netns", "exec", name));
+  }
+
   /** What the program printed. */
   public String run(String... command) throws ToolFailure, InterruptedException {
     return feed("", command);

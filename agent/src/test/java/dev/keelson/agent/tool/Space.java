@@ -34,7 +34,7 @@ public record Space(String name) {
 
   /** Programs that run here. */
   public Tools tools() {
-    return new Tools(List.of("ip", "netns", "exec", name));
+    return Tools.inNamespace(name);
   }
 
   /**
