@@ -127,7 +127,7 @@ public final class ClusterDns implements AutoCloseable {
     Thread.ofVirtual().name("dns question").start(() -> {
       try {
         work.run();
-      } catch (IOException gone) {
+      } catch (IOException | RuntimeException gone) {
         LOG.debug("a client has gone: {}", gone.getMessage());
       } finally {
         freeQuestions.release();

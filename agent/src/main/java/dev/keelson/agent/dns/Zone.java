@@ -68,7 +68,7 @@ final class Zone {
   Answer find(Name name, int type) {
     try {
       return lookUp(name, type);
-    } catch (IllegalArgumentException inexpressible) {
+    } catch (RuntimeException inexpressible) { // No query may end the server.
       return new Answer.Failed();
     }
   }

@@ -1,5 +1,6 @@
 package dev.keelson.agent.firewall;
 
+import dev.keelson.agent.readiness.Worker;
 import dev.keelson.agent.tool.ToolFailure;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,7 +56,7 @@ public final class RuleSync implements AutoCloseable {
     this.healing = healing;
     this.clock = clock;
     this.reporter = reporter;
-    this.thread = Thread.ofVirtual().name("rules of " + name).unstarted(this::run);
+    this.thread = Worker.thread("rules of " + name, this::run);
   }
 
   /** Starts when {@code known} completes, that is, when all input for the rules is available. */

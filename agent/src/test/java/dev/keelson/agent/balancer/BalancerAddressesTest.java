@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -101,6 +102,22 @@ class BalancerAddressesTest {
     assertEquals(List.of("fd99::200"), Shares.addresses(service("Cluster")));
     assertEquals(List.of(), Shares.addresses(SampleCluster.read("""
         {spec: {type: 'LoadBalancer'}, status: {loadBalancer: {ingress: [{ip: '10.0.0.1'}]}}}""")), "another's");
+  }
+
+  @Test
+  void an_address_that_the_kernel_refuses_gets_an_event_and_the_others_are_announced() throws Exception {
+    network.build(1, 0).addSix();
+    new SampleCluster().service("odd", "{type: 'LoadBalancer'}", STATUS.formatted("::"))
+        .service("web", "{type: 'LoadBalancer'}", STATUS.formatted("fd99::200")).put(api);
+    api.put(NODES, node(1, true));
+    var reports = new SampleReporter();
+    var announced = new CompletableFuture<Integer>();
+    start(BalancerAddresses.start(new BalancerSettings("m1", "10.99.0.1", network.machine(1).tools()),
+        start(ServiceBook.start(api, new Random(1))), start(Informer.start(api, NODES, Selection.ALL, new Random(1))),
+        (device, _) -> announced.complete(device), () -> Instant.EPOCH, reports.reporter()));
+    assertTrue(reports.nextEvent().startsWith("Warning FailedToAnnounce Service default/odd: "));
+    announced.join();
+    assertEquals(Set.of("fd99::200"), new Device(network.machine(1).tools()).present());
   }
 
   @ParameterizedTest
