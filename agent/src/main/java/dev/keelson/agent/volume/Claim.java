@@ -6,7 +6,6 @@ import dev.keelson.agent.environment.ConfigFailure;
 import dev.keelson.agent.environment.Objects;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.selector.NodeSelector;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +46,7 @@ final class Claim implements VolumeKind {
     busy.lock(data);
     try {
       if (!bound.path("spec").has("hostPath")) { // what is the node's own keeps its owners, as with kubelet
-        groups.apply(directory, pod, Metadata.name(bound), data, isReadOnly(volume));
+        groups.apply(directory, pod, name(bound), data, isReadOnly(volume));
       }
       Files.createDirectories(link.getParent());
       Files.createSymbolicLink(link, data);
@@ -61,7 +60,7 @@ final class Claim implements VolumeKind {
     var required = volume.path("spec").path("nodeAffinity").path("required");
     if (required.isObject() && objects.object(ResourceTypes.NODES, ObjectKey.of(node))
         .filter(found -> NodeSelector.matches(required, found)).isEmpty()) {
-      throw new ConfigFailure("the node affinity of persistentvolume \"" + Metadata.name(volume)
+      throw new ConfigFailure("the node affinity of persistentvolume \"" + name(volume)
           + "\" does not match node \"" + node + "\"");
     }
   }
@@ -76,7 +75,7 @@ final class Claim implements VolumeKind {
     if (volume.has("ephemeral") && claim.path("metadata").path("ownerReferences").valueStream()
         .noneMatch(owner -> owner.path("controller").asBoolean() && owner.path("uid").equals(metadata.path("uid")))) {
       throw new ConfigFailure("PVC " + key.namespace() + "/" + name + " was not created for pod " + key.namespace()
-          + "/" + Metadata.name(pod) + " (pod is not owner)");
+          + "/" + name(pod) + " (pod is not owner)");
     }
     var bound = claim.path("spec").path("volumeName").asText("");
     if (bound.isEmpty() || !claim.path("status").path("phase").asText("").equals("Bound")) {
@@ -88,6 +87,10 @@ final class Claim implements VolumeKind {
       throw new ConfigFailure("persistentvolume \"" + bound + "\" is bound to another claim than \"" + name + "\"");
     }
     return found;
+  }
+
+  private static String name(JsonNode object) {
+    return object.path("metadata").path("name").asText();
   }
 
   private static Path data(JsonNode spec) throws ConfigFailure, IOException {

@@ -3,16 +3,13 @@ package dev.keelson.agent.volume.local;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.volume.ClaimView;
-import dev.keelson.orchestrator.volume.VolumeAnnotations;
-import dev.keelson.orchestrator.volume.VolumeView;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /** PersistentVolumes of the class {@code local}: each is a directory of one node. */
 final class LocalVolume {
   /** The provisioner's name, by which it recognizes its claims and volumes. */
-  static final String PROVISIONER = VolumeAnnotations.LOCAL_PROVISIONER;
+  static final String PROVISIONER = "local.keelson.dev";
 
   static final String CLASS = "local";
 
@@ -52,6 +49,12 @@ final class LocalVolume {
         && !claim.path("metadata").has("deletionTimestamp");
   }
 
+  /** A claim's storage class. The deprecated annotation wins over the field, as it does for the binder. */
+  static String className(ObjectNode claim) {
+    var old = annotation(claim, "volume.beta.kubernetes.io/storage-class");
+    return old.isEmpty() ? claim.path("spec").path("storageClassName").asText("") : old;
+  }
+
   /** Why no volume can be created for a claim of this class; empty if one can. */
   static Optional<String> obstacle(ObjectNode claim, ObjectNode storageClass) {
     var name = storageClass.path("metadata").path("name").asText();
@@ -86,7 +89,7 @@ final class LocalVolume {
     var volume = JsonNodeFactory.instance.objectNode();
     volume.putObject("metadata").put("name", name(claim)).putObject("annotations").put(PROVISIONED_BY, PROVISIONER);
     var desired = claim.path("spec");
-    var spec = volume.putObject("spec").put("storageClassName", new ClaimView(claim).storageClass())
+    var spec = volume.putObject("spec").put("storageClassName", className(claim))
         .put("persistentVolumeReclaimPolicy", reclaim).put("volumeMode", "Filesystem");
     spec.set("accessModes", desired.path("accessModes").deepCopy());
     spec.putObject("capacity").set("storage", desired.path("resources").path("requests").path("storage"));
@@ -103,7 +106,14 @@ final class LocalVolume {
 
   /** Whether a volume of this node has been left by its claim and is to go. */
   static boolean isLeft(ObjectNode volume, String node) {
-    return new VolumeView(volume).nodeToDeleteIt().filter(node::equals).isPresent();
+    return annotation(volume, PROVISIONED_BY).equals(PROVISIONER)
+        && node(volume).equals(node)
+        && volume.path("status").path("phase").asText("").equals("Released")
+        && volume.path("spec").path("persistentVolumeReclaimPolicy").asText("").equals("Delete");
+  }
+
+  private static String node(JsonNode volume) {
+    return volume.at("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values/0").asText("");
   }
 
   private static String annotation(JsonNode object, String name) {

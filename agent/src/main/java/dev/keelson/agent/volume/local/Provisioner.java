@@ -11,7 +11,6 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.volume.ClaimView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +42,7 @@ record Provisioner(ApiClient client, String node, Path directory, Mounting mount
     if (!LocalVolume.isWanted(claim, node)) {
       return;
     }
-    var className = new ClaimView(claim).storageClass();
+    var className = LocalVolume.className(claim);
     if (className.isEmpty()) {
       events.record(claim, EventType.WARNING, "ProvisioningFailed", "the claim has no storage class");
       return;
