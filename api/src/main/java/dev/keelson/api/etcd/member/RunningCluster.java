@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 public record RunningCluster(long clusterId, List<Member> members) {
   private static final Logger LOG = LoggerFactory.getLogger(RunningCluster.class);
 
-  /** For each member that is asked; etcd's is as long. */
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
+  /** For each member that is asked: connection, TLS handshake and response together. */
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
 
   private static final int HEXADECIMAL = 16;
   private static final Pattern CLUSTER_ID = Pattern.compile("(?im)^X-Etcd-Cluster-Id: *(\\p{XDigit}+)");
