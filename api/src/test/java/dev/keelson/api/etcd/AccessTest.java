@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,12 +9,16 @@ import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.gateway.EquivalentGrpcCall;
 import dev.keelson.api.http.Keys;
 import dev.keelson.api.lifecycle.Closer;
+import dev.keelson.api.proto.etcd.LeaseGrpc;
+import dev.keelson.api.proto.etcd.LeaseKeepAliveRequest;
 import dev.keelson.api.proto.health.HealthCheckRequest;
 import dev.keelson.api.proto.health.HealthCheckResponse;
 import dev.keelson.api.proto.health.HealthGrpc;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -319,6 +324,21 @@ class AccessTest {
     for (var caller : List.of("", ANN, ROOT)) {
       assertEquals(200, ask("PUT", "/v2/keys/a?value=2", caller, "").statusCode(), caller);
     }
+  }
+
+  @Test
+  void a_stream_of_renewals_outlives_its_token() throws Exception {
+    var headers = new Metadata();
+    headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), token("rita"));
+    var stream = LeaseGrpc.newBlockingV2Stub(plain.channel())
+        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers)).leaseKeepAlive();
+    for (int round = 0; round < 2; round++) {
+      assertTrue(stream.write(LeaseKeepAliveRequest.newBuilder().setID(77).build()));
+      assertEquals(3600, requireNonNull(stream.read()).getTTL());
+      assertEquals(200, ask("POST", "/v3/auth/user/changepw", token("root"), "{\"name\":\"rita\",\"password\":\"pw\"}")
+          .statusCode());
+    }
+    stream.halfClose();
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.keelson.api.etcd.metrics.GoCode;
 import dev.keelson.api.etcd.watch.Admission;
 import dev.keelson.api.proto.election.ElectionGrpc;
 import dev.keelson.api.proto.etcd.AuthGrpc;
+import dev.keelson.api.proto.etcd.LeaseKeepAliveRequest;
 import dev.keelson.api.proto.etcd.WatchGrpc;
 import dev.keelson.api.proto.health.HealthGrpc;
 import dev.keelson.api.proto.lock.LockGrpc;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Authenticates every call while authentication is enabled, and applies the {@link RemoteGuard}. */
 public final class AuthInterceptor implements ServerInterceptor, Admission, RenewalCheck {
@@ -81,11 +83,23 @@ public final class AuthInterceptor implements ServerInterceptor, Admission, Rene
         call.getAttributes()));
   }
 
+  /** A stream cannot get a new token, so it keeps its user when the token expires. Permissions are the current ones. */
   @Override
-  public CompletableFuture<Void> check(Object request, Metadata headers, Attributes connection) {
-    return remoteGuard.restricts(connection)
-        ? remoteGuard.check(request).thenCompose(_ -> checkPermission(request, headers, connection))
-        : checkPermission(request, headers, connection);
+  public Function<LeaseKeepAliveRequest, CompletableFuture<Void>> ofRenewals(Metadata headers, Attributes connection) {
+    if (accounts.now().enabled() && identification.caller(headers, connection) instanceof Caller.Named opener) {
+      return request -> guarded(request, connection,
+          () -> accounts.now().enabled() ? checkPermission(request, opener) : CompletableFuture.allOf());
+    }
+    return request -> check(request, headers, connection);
+  }
+
+  private CompletableFuture<Void> check(Object request, Metadata headers, Attributes connection) {
+    return guarded(request, connection, () -> checkPermission(request, headers, connection));
+  }
+
+  private CompletableFuture<Void> guarded(
+      Object request, Attributes connection, Supplier<CompletableFuture<Void>> next) {
+    return remoteGuard.restricts(connection) ? remoteGuard.check(request).thenCompose(_ -> next.get()) : next.get();
   }
 
   private static boolean isExempt(MethodDescriptor<?, ?> method) {

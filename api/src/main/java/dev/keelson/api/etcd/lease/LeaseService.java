@@ -43,7 +43,7 @@ public final class LeaseService {
                 .thenApply(leases -> list(backend, leases))))
         .addMethod(ServerMethodDefinition.create(LeaseGrpc.getLeaseKeepAliveMethod(), (call, metadata) ->
             new KeepAliveStream(call, backend, settings.requestTimeout(), leaderLoss,
-                request -> renewals.check(request, metadata, call.getAttributes())).start(metadata)))
+                renewals.ofRenewals(metadata, call.getAttributes())).start(metadata)))
         .build();
   }
 

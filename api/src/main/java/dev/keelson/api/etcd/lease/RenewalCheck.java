@@ -1,12 +1,14 @@
 package dev.keelson.api.etcd.lease;
 
+import dev.keelson.api.proto.etcd.LeaseKeepAliveRequest;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Checks each request of a keep-alive stream, because each names a lease. Called on event loops; must not block. */
 @FunctionalInterface
 public interface RenewalCheck {
-  /** Fails with the status of the refusal unless the caller may send the request. */
-  CompletableFuture<Void> check(Object request, Metadata headers, Attributes connection);
+  /** For one stream: fails with the status of the refusal unless the caller may send the request. */
+  Function<LeaseKeepAliveRequest, CompletableFuture<Void>> ofRenewals(Metadata headers, Attributes connection);
 }

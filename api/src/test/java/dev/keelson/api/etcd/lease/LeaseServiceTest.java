@@ -89,7 +89,7 @@ class LeaseServiceTest {
         () -> CompletableFuture.completedFuture(null));
     var leaderLoss = new LeaderLoss(loop, () -> replica.status().leads(), Duration.ofSeconds(1));
     service = LeaseService.define(backend, space, leaderLoss, SETTINGS, keeper, () -> -77,
-        (_, _, _) -> CompletableFuture.allOf());
+        (_, _) -> _ -> CompletableFuture.allOf());
   }
 
   @BeforeEach
