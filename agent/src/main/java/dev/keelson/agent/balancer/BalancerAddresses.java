@@ -26,6 +26,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +41,8 @@ public final class BalancerAddresses implements AutoCloseable {
 
   /** Also announces the addresses again, for machines that missed it. */
   private static final Duration HEALING = Duration.ofSeconds(30);
+  /** A new address is announced again after these times: its former node may still have answered for it at first. */
+  private static final List<Duration> REPEATS = List.of(Duration.ofSeconds(2), Duration.ofSeconds(8));
 
   private final BalancerSettings settings;
   private final ServiceBook services;
@@ -51,6 +55,7 @@ public final class BalancerAddresses implements AutoCloseable {
   /** Addresses that the kernel has refused and that were reported. They are retried in each round. */
   private final Set<String> refused = new HashSet<>();
   private final Set<ObjectKey> balanced = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean repeatIsDue = new AtomicBoolean();
   private final List<Runnable> silences = new ArrayList<>();
 
   /** The addresses that the device had last; empty if they are unknown, or after a failure. */
@@ -119,7 +124,7 @@ public final class BalancerAddresses implements AutoCloseable {
   private final class Writing implements RuleSync.Work {
     @Override
     public void apply() throws ToolFailure, InterruptedException {
-      move(false);
+      move(repeatIsDue.getAndSet(false));
     }
 
     @Override
@@ -169,6 +174,8 @@ public final class BalancerAddresses implements AutoCloseable {
       device.add(address);
       refused.remove(address);
       LOG.info("announcing {}", address);
+      REPEATS.forEach(delay -> CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS)
+          .execute(this::repeat));
       return true;
     } catch (ToolFailure failed) {
       if (refused.add(address)) {
@@ -177,6 +184,11 @@ public final class BalancerAddresses implements AutoCloseable {
       }
       return false;
     }
+  }
+
+  private void repeat() {
+    repeatIsDue.set(true);
+    rounds.news();
   }
 
   private void announce(Collection<String> addresses) throws IOException, InterruptedException {
