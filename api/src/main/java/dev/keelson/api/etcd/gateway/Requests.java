@@ -10,6 +10,7 @@ import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Message;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -57,6 +58,8 @@ final class Requests {
       throw new BadJson("unexpected EOF");
     } catch (JsonProcessingException malformed) {
       throw new BadJson(reason(malformed, body));
+    } catch (CharConversionException _) { // Jackson takes leading zeros for UTF-32
+      throw new BadJson(unexpectedCharacter((char) 0));
     } catch (IOException impossible) { // the body is in memory
       throw new UncheckedIOException(impossible);
     }

@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.codec.error.GoSyntax;
 import dev.keelson.orchestrator.codec.error.Unreadable;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.status.Refusals;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -35,7 +36,7 @@ final class JsonBodies {
         throw new Unreadable(NO_KIND + GoSyntax.explain(body, Limits.DEPTH_MAX));
       }
       return object;
-    } catch (JsonProcessingException broken) {
+    } catch (JsonProcessingException | CharConversionException broken) {
       throw new Unreadable(NO_KIND + GoSyntax.explain(body, Limits.DEPTH_MAX));
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
@@ -81,7 +82,7 @@ final class JsonBodies {
         throw Refusals.badRequest(GoSyntax.explain(body, Limits.DEPTH_MAX));
       }
       return new Document(root, List.of());
-    } catch (JsonProcessingException broken) {
+    } catch (JsonProcessingException | CharConversionException broken) {
       throw Refusals.badRequest(GoSyntax.explain(body, Limits.DEPTH_MAX));
     } catch (Unreadable unreadable) {
       throw Refusals.badRequest(unreadable.text());
@@ -95,7 +96,7 @@ final class JsonBodies {
     try (var tokens = FACTORY.createParser(text)) {
       tokens.nextToken();
       return new TokenReader(tokens, new Findings()).any();
-    } catch (JsonProcessingException broken) {
+    } catch (JsonProcessingException | CharConversionException broken) {
       throw new Unreadable(GoSyntax.explain(text, Limits.DEPTH_MAX));
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
