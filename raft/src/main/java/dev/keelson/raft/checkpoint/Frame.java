@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.model.Bytes;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -41,6 +42,14 @@ sealed interface Frame {
   }
 
   static Frame of(byte[] bytes) {
+    try {
+      return read(bytes);
+    } catch (BufferUnderflowException truncated) {
+      throw new IllegalArgumentException("a truncated checkpoint frame of " + bytes.length + " bytes", truncated);
+    }
+  }
+
+  private static Frame read(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     return switch (in.get()) {
       case 1 -> new Begin(new LogPosition(in.getLong(), in.getLong()));

@@ -19,8 +19,12 @@ public record Chunk(long term, long origin, long number, int count, Bytes propos
         .putLong(term).putLong(origin).putLong(number).putInt(count).put(proposals.array()).array();
   }
 
+  /** Throws IllegalArgumentException for an incomplete chunk: in the log, it would stop every member. */
   public static Chunk of(byte[] bytes) {
     ByteBuffer head = ByteBuffer.wrap(bytes);
+    if (bytes.length < HEAD_BYTES || head.getInt(HEAD_BYTES - Integer.BYTES) != EntryCodec.count(head, HEAD_BYTES)) {
+      throw new IllegalArgumentException("a chunk of " + bytes.length + " bytes lacks the proposals that it announces");
+    }
     return new Chunk(head.getLong(), head.getLong(), head.getLong(), head.getInt(),
         Bytes.wrap(Arrays.copyOfRange(bytes, HEAD_BYTES, bytes.length)));
   }

@@ -43,6 +43,9 @@ public final class EntryCodec {
   }
 
   public static void read(byte[] entry, Reader reader) {
+    if (entry.length == 0) {
+      throw new IllegalArgumentException("an empty log entry");
+    }
     if (entry[0] != VERSION) {
       throw new IllegalArgumentException(
           "log entry of version " + entry[0] + ", this program reads version " + VERSION);
@@ -50,9 +53,27 @@ public final class EntryCodec {
     ByteBuffer head = ByteBuffer.wrap(entry);
     for (int at = 1; at < entry.length;) {
       int from = at + HEAD_BYTES;
-      int to = from + head.getInt(at + 16);
+      int to = end(head, at);
       reader.proposal(head.getLong(at), head.getLong(at + 8), from, to);
       at = to;
     }
+  }
+
+  /** The number of proposals from {@code from} on. Throws IllegalArgumentException if the last is incomplete. */
+  static int count(ByteBuffer bytes, int from) {
+    int count = 0;
+    for (int at = from; at < bytes.limit(); at = end(bytes, at)) {
+      count++;
+    }
+    return count;
+  }
+
+  private static int end(ByteBuffer bytes, int at) {
+    int rest = bytes.limit() - at - HEAD_BYTES;
+    int length = rest < 0 ? -1 : bytes.getInt(at + 16);
+    if (length < 0 || length > rest) {
+      throw new IllegalArgumentException("a truncated proposal at byte " + at + " of " + bytes.limit());
+    }
+    return at + HEAD_BYTES + length;
   }
 }

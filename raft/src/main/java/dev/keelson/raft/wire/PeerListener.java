@@ -176,6 +176,9 @@ public final class PeerListener {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
+      if (!context.channel().isOpen()) {
+        return; // it came in the same read as an invalid frame, after which nothing can be trusted
+      }
       Frame frame = Frame.decode(bytes);
       Hello caller = hello;
       if (caller == null) {

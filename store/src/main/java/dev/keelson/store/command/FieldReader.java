@@ -29,7 +29,12 @@ public final class FieldReader {
   }
 
   public long number() {
-    long value = Varint.read(source, at);
+    long value;
+    try {
+      value = Varint.read(source, at);
+    } catch (ArrayIndexOutOfBoundsException _) {
+      throw truncated();
+    }
     at += Varint.size(value);
     require(0);
     return value;
@@ -98,7 +103,11 @@ public final class FieldReader {
 
   private void require(int bytes) {
     if (end - at < bytes) {
-      throw new IllegalArgumentException("command ends at byte " + end + " in the middle of a field");
+      throw truncated();
     }
+  }
+
+  private IllegalArgumentException truncated() {
+    return new IllegalArgumentException("command ends at byte " + end + " in the middle of a field");
   }
 }
