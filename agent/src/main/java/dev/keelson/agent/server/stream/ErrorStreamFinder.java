@@ -1,6 +1,8 @@
 package dev.keelson.agent.server.stream;
 
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.spdy.SpdyFrameCodec;
 import io.netty.handler.codec.spdy.SpdySynStreamFrame;
@@ -12,7 +14,7 @@ final class ErrorStreamFinder implements AutoCloseable {
   /** Clients open their streams first, with a few hundred bytes. */
   private static final int SEARCHED_BYTES_MAX = 64 << 10;
 
-  private final EmbeddedChannel decoder = new EmbeddedChannel(new SpdyFrameCodec(SpdyVersion.SPDY_3_1));
+  private final EmbeddedChannel decoder = new EmbeddedChannel(new SpdyFrameCodec(SpdyVersion.SPDY_3_1), new Stop());
   private int searched;
   private volatile int stream;
 
@@ -32,11 +34,7 @@ final class ErrorStreamFinder implements AutoCloseable {
       return;
     }
     searched += length;
-    try {
-      decoder.writeInbound(Unpooled.copiedBuffer(piece, 0, length));
-    } catch (Exception malformed) { // Netty throws its checked SpdyProtocolException undeclared.
-      searched = SEARCHED_BYTES_MAX; // The runtime gets the same bytes, and refuses them.
-    }
+    decoder.writeInbound(Unpooled.copiedBuffer(piece, 0, length));
     for (var frame = decoder.readInbound(); frame != null; frame = decoder.readInbound()) {
       if (frame instanceof SpdySynStreamFrame opened && "error".equals(opened.headers().getAsString("streamtype"))) {
         stream = opened.streamId();
@@ -49,5 +47,13 @@ final class ErrorStreamFinder implements AutoCloseable {
   public void close() {
     var _ = decoder.pipeline().close();
     decoder.releaseInbound();
+  }
+
+  /** Without it, Netty logs a stack trace for each malformed frame. */
+  private final class Stop extends ChannelInboundHandlerAdapter {
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable malformed) {
+      searched = SEARCHED_BYTES_MAX; // The runtime gets the same bytes, and refuses them.
+    }
   }
 }
