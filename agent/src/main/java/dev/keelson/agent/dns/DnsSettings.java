@@ -1,11 +1,10 @@
 package dev.keelson.agent.dns;
 
 import dev.keelson.agent.tool.Tools;
+import dev.keelson.gotext.TextFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,8 +32,7 @@ public record DnsSettings(InetSocketAddress address, String domain, List<InetSoc
    * @param resolvers the node's {@code resolv.conf}, whose name servers know the names outside; it may be missing
    */
   public static DnsSettings of(String address, String domain, Path resolvers) throws IOException {
-    var lines = Files.exists(resolvers) ? Files.readAllLines(resolvers, StandardCharsets.ISO_8859_1)
-        : List.<String>of();
+    var lines = TextFile.textIfExists(resolvers).lines().toList();
     // A server that forwards queries to itself would never finish.
     var upstreams = servers(lines.stream()).filter(server -> !server.equals(address))
         .flatMap(DnsSettings::upstream).toList();

@@ -2,9 +2,9 @@ package dev.keelson.agent.program;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.Issuer;
-import dev.keelson.orchestrator.pki.Kubeconfig;
 import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.pki.ServingNames;
 import java.io.IOException;
@@ -38,7 +38,7 @@ final class ServingIdentity {
 
   /** The CA of the cluster's servers is also that of its users. */
   List<X509Certificate> authorities() throws IOException {
-    return Kubeconfig.read(settings.cluster().kubeconfigs().getFirst()).map(Kubeconfig::authorities).orElse(List.of());
+    return Kubeconfig.authorities(settings.cluster().kubeconfigs().getFirst());
   }
 
   ObjectNode configuration() {
