@@ -93,6 +93,7 @@ public final class ServerCommand implements Callable<Integer> {
       closing.add(new KeyRenewal(KeyRenewal.PERIOD, () -> keys, _ -> peerKeys.ensure(settings)));
     });
     return program.run(closing -> {
+      settings.notices().forEach(LOG::warn);
       new StoreExposure(settings).warnings(insecureClientUrls).forEach(LOG::warn);
       peerKeys.ensure(settings);
       var member = closing.add(
