@@ -113,6 +113,25 @@ final class TlsIT {
     }
   }
 
+  /** Go's programs refuse these files, so there is nothing to compare with. */
+  @Test
+  void our_programs_read_pem_files_that_were_saved_on_windows() throws Exception {
+    run(Files.readString(CERTIFICATES), Path.of("/usr/bin"));
+    for (var name : List.of("ca.pem", "server.pem", "server.key", "client.pem", "client.key")) {
+      var file = home.resolve(name);
+      Files.writeString(file, "\uFEFF" + Files.readString(file).replace("\n", "\r\n"), StandardCharsets.UTF_16LE);
+    }
+    var address = "127.0.0.1:" + Ports.free();
+    var ours = start(Program.underTest(), address);
+    try {
+      assertTrue(ours.awaitReady(LIMIT), ours::tail);
+      assertEquals("OK\nexit 0\n", runUntil(answer -> !answer.contains(LATE), V3 + V3_FILES + "put a 1", address,
+          Program.ours().executable()));
+    } finally {
+      ours.kill();
+    }
+  }
+
   /** On a busy machine, a server may need longer than the program waits before it asks for Java. */
   private void assertQuick(String line, String address, Path quick) {
     var expected = run(line, address, Program.etcdctl());
