@@ -74,6 +74,7 @@
     <junit.version>5.14.4</junit.version>
     <!-- jqwik stays at 1.9.3: see docs/decisions/0002-dependencies.md. -->
     <jqwik.version>1.9.3</jqwik.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <archunit.version>1.5.0</archunit.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -343,6 +344,11 @@
         <groupId>net.jqwik</groupId>
         <artifactId>jqwik</artifactId>
         <version>${jqwik.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.code-intelligence</groupId>
+        <artifactId>jazzer</artifactId>
+        <version>${jazzer.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
