@@ -7,7 +7,7 @@
 # > app="volumes"
 # $ kubectl exec volumes -- sh -c 'cat /about/cpu; ls /all'
 # > 250colour\ntoken
-# $ kubectl exec volumes -- cut -d. -f2 /all/token | tr _- /+ | base64 -d 2>&1
+# $ kubectl exec volumes -- cut -d. -f2 /all/token | awk '{ while (length($0) % 4) $0 = $0 "="; print }' | basenc --base64url -d
 # ~ system:serviceaccount:default:default
 # $ kubectl exec volumes -- sh -c 'touch /part/x && ls /disk/volumes/in/x'
 # > /disk/volumes/in/x
