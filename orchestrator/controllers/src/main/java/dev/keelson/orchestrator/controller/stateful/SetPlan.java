@@ -56,6 +56,9 @@ final class SetPlan {
     }
   }
 
+  /** Bounds the memory of a plan, and the time for which one set holds a worker. New pods cause the next pass. */
+  private static final int CREATIONS_MAX = 500;
+
   private final Observed observed;
   private final StatefulSet set;
   private final List<Action> actions = new ArrayList<>();
@@ -75,17 +78,19 @@ final class SetPlan {
 
   /** Whether the plan may go on behind them. */
   private boolean bringUp() {
-    for (int ordinal = set.start(); ordinal < set.start() + set.replicas(); ordinal++) {
+    int creations = 0;
+    for (int ordinal = set.start(); set.hasOrdinal(ordinal); ordinal++) {
       var pod = observed.pods().get(ordinal);
       if (pod == null) {
         actions.add(new Action.Create(ordinal, revisionFor(ordinal)));
+        creations++;
       } else if (pod.hasEnded()) {
         recreate(pod);
       } else {
         keep(pod, ordinal);
       }
       boolean stands = pod != null && !pod.hasEnded() && !pod.isTerminating() && observed.isAvailable(pod);
-      if (set.isOrdered() && !stands) {
+      if ((set.isOrdered() && !stands) || creations == CREATIONS_MAX) {
         return false;
       }
     }
@@ -112,7 +117,7 @@ final class SetPlan {
 
   /** Pods below the partition keep their revision, also when they are created again. */
   private String revisionFor(int ordinal) {
-    return !set.updatesOnDelete() && ordinal < set.start() + set.partition() ? observed.current() : observed.update();
+    return !set.updatesOnDelete() && ordinal - set.start() < set.partition() ? observed.current() : observed.update();
   }
 
   private List<SetPod> condemned() {
@@ -147,8 +152,8 @@ final class SetPlan {
     if (set.updatesOnDelete()) {
       return;
     }
-    for (int ordinal = set.start() + set.replicas() - 1; ordinal >= set.start() + set.partition(); ordinal--) {
-      var pod = observed.pods().get(ordinal);
+    for (int index = set.replicas() - 1; index >= set.partition(); index--) {
+      var pod = observed.pods().get(set.start() + index);
       if (pod == null) {
         return;
       }

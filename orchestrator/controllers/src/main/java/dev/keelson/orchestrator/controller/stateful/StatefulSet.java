@@ -25,7 +25,7 @@ record StatefulSet(ObjectNode object) {
   }
 
   boolean hasOrdinal(int ordinal) {
-    return ordinal >= start() && ordinal < start() + replicas();
+    return ordinal >= start() && ordinal - start() < replicas();
   }
 
   /** Whether pods wait for those before them. */

@@ -67,6 +67,18 @@ class SetPlanTest {
   }
 
   @Test
+  void two_billion_replicas_are_created_in_bounded_steps() {
+    assertEquals(500, SetPlan.actions(observed("replicas: 2000000000" + PARALLEL)).size());
+  }
+
+  @Test
+  void ordinals_do_not_overflow() {
+    assertEquals("+2147483646r2 +2147483647r2", plan("replicas: 5, ordinals: {start: 2147483646}" + PARALLEL));
+    assertEquals("+1r1", plan("replicas: 1, ordinals: {start: 1},"
+        + " updateStrategy: {type: 'RollingUpdate', rollingUpdate: {partition: 2147483647}}"));
+  }
+
+  @Test
   void pods_come_one_after_the_other() {
     assertEquals("+0r2", plan("replicas: 3"));
     assertEquals("claims0", plan("replicas: 3", "Pending"));
