@@ -2,8 +2,11 @@ package dev.keelson.orchestrator.controller.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.seeds.Seeds;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -34,5 +37,28 @@ class IndexSetTest {
     var set = IndexSet.of(indexes);
     assertEquals(set, IndexSet.parse(set.text(), 71));
     assertEquals(indexes.size(), set.total());
+  }
+
+  @Test
+  void billions_of_indexes_take_no_memory() {
+    var rules = Stream.generate(() -> IndexSet.parse("1-2147483647", Integer.MAX_VALUE)).limit(20).toList();
+    var all = rules.stream().reduce(IndexSet.NONE, IndexSet::plus);
+    assertEquals("1-2147483646", all.text());
+    assertEquals(Integer.MAX_VALUE - 1, all.total());
+    assertEquals(List.of(0), all.missing(5, Integer.MAX_VALUE));
+  }
+
+  @Seeds(20)
+  void it_behaves_as_a_set_of_numbers(long seed) {
+    var random = new Random(seed);
+    var left = random.ints(25, 0, 40).boxed().toList();
+    var right = random.ints(25, 0, 40).boxed().toList();
+    var both = IndexSet.of(left).both(IndexSet.of(right));
+    var sum = IndexSet.of(left).plus(IndexSet.of(right));
+    for (int index = 0; index <= 40; index++) {
+      assertEquals(left.contains(index) && right.contains(index), both.has(index));
+      assertEquals(!left.contains(index) && !right.contains(index), sum.missing(41, 41).contains(index));
+    }
+    assertEquals(sum, IndexSet.parse(sum.text(), 40));
   }
 }
