@@ -155,7 +155,7 @@ static void add_other_frames(struct part *to) {
   }
 }
 
-static void generate_response(struct part *to) {
+static void generate_response(struct part *to, size_t stream) {
   static const char *const fields[] = {"\x10\x0bgrpc-status\x01" "0", "\x40\x88\x9a\xca\xc8\xb2\x12\x34\xda\x8f\x81\x07",
       "\x10\x0bgrpc-status\x01" "5", "\x88", "\x3f\xe1\x1f", "\x0f\x10\x01x", "\xff\xff\xff\xff\x7f"};
   static struct part message, trailers;
@@ -171,14 +171,14 @@ static void generate_response(struct part *to) {
   add_text(&trailers, fields[below(2)]);
   add_frame(to, 4, 0, 0, (unsigned char[]){0, 4, 0, (unsigned char)below(2), 0, (unsigned char)below(9)}, 6 * below(2));
   add_other_frames(to);
-  add_frame(to, 1, 4, 1, "\x88", 1);
+  add_frame(to, 1, 4, stream, "\x88", 1);
   for (size_t at = 0, length; at < message.length; at += length) {
     length = below(3) == 0 ? below(8) : 16300;
     length = length < message.length - at ? length : message.length - at;
-    add_frame(to, 0, 0, 1, message.bytes + at, length);
+    add_frame(to, 0, 0, stream, message.bytes + at, length);
     add_other_frames(to);
   }
-  add_frame(to, 1, 5, 1, trailers.bytes, trailers.length);
+  add_frame(to, 1, 5, stream, trailers.bytes, trailers.length);
 }
 
 void generate(struct input *input) {
@@ -188,7 +188,10 @@ void generate(struct input *input) {
   generate_arguments(&input->parts[ARGUMENTS]);
   generate_variables(&input->parts[VARIABLES]);
   add_filler(&input->parts[STANDARD_INPUT], below(20) == 0 ? PART_BYTES_MAX : some_length());
-  generate_response(&input->parts[RESPONSE]);
+  generate_response(&input->parts[RESPONSE], 1);
+  if (below(3) == 0) {
+    generate_response(&input->parts[RESPONSE], 3); /* endpoint health also asks for the alarms */
+  }
   input->conditions = (uint32_t)below(UINT32_MAX);
 }
 

@@ -69,7 +69,7 @@ static bool check_sent(void) {
   for (; at < now.sent; at += HEAD_BYTES + frame_length(sent + at)) {
     REQUIRE(frame_length(sent + at) <= FRAME_BYTES_MAX, "no frame is too long");
     REQUIRE(sent[at + 3] != PING || frame_length(sent + at) == 8, "a PING has 8 bytes");
-    REQUIRE(sent[at + 3] != HEADERS || !request, "one request is sent");
+    REQUIRE(sent[at + 3] != HEADERS || !request || now.health, "only endpoint health sends a second request");
     request |= sent[at + 3] == HEADERS;
   }
   REQUIRE(now.sent == 0 || at == now.sent, "frames are sent whole");
@@ -79,10 +79,12 @@ static bool check_sent(void) {
 /* The program may report success only for a response that has the form of one. */
 static void check_received(void) {
   const unsigned char *head = input->parts[RESPONSE].bytes, *end = head + now.received, *last = head;
+  unsigned char stream[3] = {0, 0, 1};
   for (; head < end; last = head, head += HEAD_BYTES + frame_length(head)) {
     REQUIRE(head[3] != SETTINGS || frame_length(head) % 6 == 0, "malformed SETTINGS are refused");
-    REQUIRE(head[3] > HEADERS || ((head[5] & 0x7f) == 0 && memcmp(head + 6, "\0\0\1", 3) == 0),
+    REQUIRE(head[3] > HEADERS || ((head[5] & 0x7f) == 0 && memcmp(head + 6, stream, 3) == 0),
         "the response is on the stream of the request");
+    stream[2] += head[3] == HEADERS && (head[4] & END_STREAM) != 0 ? 2 : 0;
   }
   REQUIRE(last[3] == HEADERS && (last[4] & END_STREAM) != 0, "the response ends with trailers");
 }
