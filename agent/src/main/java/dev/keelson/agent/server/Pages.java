@@ -7,9 +7,14 @@ import dev.keelson.orchestrator.status.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 
 /** The handlers of all requests, by the first part of their path. */
 final class Pages {
+  /** Pages without paths below them. */
+  private static final Set<String> LEAVES = Set.of("healthz", "pods", "runningpods", "configz");
+  /** The names of kubelet's health checks. */
+  private static final Set<String> CHECKS = Set.of("ping", "log", "syncloop");
   private static final String JSON = "application/json";
   private static final String TEXT = "text/plain; charset=utf-8";
 
@@ -32,6 +37,9 @@ final class Pages {
   }
 
   void answer(HttpCall call, Route route) {
+    if (LEAVES.contains(route.page()) && !String.join("", route.rest()).isEmpty() && !isHealthCheck(route)) {
+      throw notFound();
+    }
     switch (route.page()) {
       case "healthz" -> reply(call, TEXT, "ok");
       case "pods" -> reply(call, JSON, PodLists.all(nodePods.pods()).toString());
@@ -47,6 +55,10 @@ final class Pages {
       case "configz" -> reply(call, JSON, settings.configuration().toString());
       default -> throw notFound();
     }
+  }
+
+  private static boolean isHealthCheck(Route route) {
+    return route.page().equals("healthz") && CHECKS.contains(String.join("/", route.rest()));
   }
 
   private void stats(HttpCall call, Route route) {

@@ -254,6 +254,10 @@ final class NodeServerTest {
   @Test
   void who_has_a_certificate_needs_no_token() throws Exception {
     assertEquals("200 ok", ask(admin, "/healthz"));
+    assertEquals("200 ok", ask(admin, "/healthz/ping"));
+    for (var unknown : List.of("/healthz/x", "/pods/x", "/configz/x", "/metrics/x")) {
+      assertEquals("404", ask(admin, unknown).substring(0, 3), unknown);
+    }
     assertEquals("200 {\"a\":\"b\"}", ask(admin, "/configz"));
     assertEquals("200 {\"node\":{}}", ask(admin, "/stats/summary"));
     assertEquals("404 404 page not found", ask(admin, "/nothing"));
