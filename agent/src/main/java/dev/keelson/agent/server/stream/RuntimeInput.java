@@ -25,7 +25,7 @@ final class RuntimeInput extends OutputStream {
   private final Socket socket;
   /** The server's row in state 04, FIN-WAIT-1: closed, with data or the FIN not yet acknowledged. */
   private final Pattern closedRow;
-  private volatile long checkedAt = System.nanoTime() - CHECK_PERIOD_NANOS;
+  private volatile long checkedAt = SystemTime.nanos() - CHECK_PERIOD_NANOS;
   private volatile boolean serverClosed;
 
   RuntimeInput(Socket socket) {
@@ -48,10 +48,10 @@ final class RuntimeInput extends OutputStream {
 
   /** Only unread output can be lost, so the tables are not read while the client keeps up. */
   private boolean hasServerClosed() throws IOException {
-    if (!serverClosed && System.nanoTime() - checkedAt >= CHECK_PERIOD_NANOS
+    if (!serverClosed && SystemTime.nanos() - checkedAt >= CHECK_PERIOD_NANOS
         && socket.getInputStream().available() > 0) {
       serverClosed = SOCKET_TABLES.stream().anyMatch(this::hasClosedRow);
-      checkedAt = System.nanoTime();
+      checkedAt = SystemTime.nanos();
     }
     return serverClosed;
   }

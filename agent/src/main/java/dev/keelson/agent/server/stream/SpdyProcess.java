@@ -1,5 +1,6 @@
 package dev.keelson.agent.server.stream;
 
+import dev.keelson.agent.cri.ErrorStreamFinder;
 import dev.keelson.api.http.Tunnel;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -15,6 +15,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -43,14 +44,16 @@ final class EtcdChannel implements AutoCloseable {
 
   private final ManagedChannel channel;
   private final ExecutorService callbacks;
-  private final AtomicLong lastReconnect = new AtomicLong(System.nanoTime());
+  private final InstantSource time;
+  private final AtomicLong lastReconnect = new AtomicLong();
 
-  private EtcdChannel(ManagedChannel channel, ExecutorService callbacks) {
+  private EtcdChannel(ManagedChannel channel, ExecutorService callbacks, InstantSource time) {
     this.channel = channel;
     this.callbacks = callbacks;
+    this.time = time;
   }
 
-  static EtcdChannel open(EtcdEndpoints endpoints) throws IOException {
+  static EtcdChannel open(EtcdEndpoints endpoints, InstantSource time) throws IOException {
     ExecutorService callbacks = Executors.newVirtualThreadPerTaskExecutor();
     ManagedChannel channel = Grpc.newChannelBuilder(EndpointResolver.target(endpoints), endpoints.credentials())
         .executor(callbacks)
@@ -59,7 +62,7 @@ final class EtcdChannel implements AutoCloseable {
         .keepAliveTime(KEEPALIVE.toSeconds(), TimeUnit.SECONDS)
         .keepAliveTimeout(KEEPALIVE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
         .build();
-    return new EtcdChannel(channel, callbacks);
+    return new EtcdChannel(channel, callbacks, time);
   }
 
   /** A call that must not be made twice. */
@@ -88,9 +91,9 @@ final class EtcdChannel implements AutoCloseable {
     if (channel.getState(false) != ConnectivityState.TRANSIENT_FAILURE) {
       return;
     }
-    long now = System.nanoTime();
+    long now = time.millis();
     long last = lastReconnect.get();
-    if (now - last >= RECONNECT.toNanos() && lastReconnect.compareAndSet(last, now)) {
+    if (Math.abs(now - last) >= RECONNECT.toMillis() && lastReconnect.compareAndSet(last, now)) {
       channel.resetConnectBackoff();
     }
   }

@@ -35,7 +35,7 @@ public final class EtcdStore implements ObjectStore {
 
   /** Connects in the background; calls wait for it. */
   public static EtcdStore open(EtcdEndpoints endpoints, InstantSource time) throws IOException {
-    return new EtcdStore(EtcdChannel.open(endpoints), time);
+    return new EtcdStore(EtcdChannel.open(endpoints, time), time);
   }
 
   @Override

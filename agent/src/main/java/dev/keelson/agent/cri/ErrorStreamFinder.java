@@ -1,4 +1,4 @@
-package dev.keelson.agent.server.stream;
+package dev.keelson.agent.cri;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -10,7 +10,7 @@ import io.netty.handler.codec.spdy.SpdyVersion;
 import io.netty.util.ReferenceCountUtil;
 
 /** Finds out which of a SPDY client's streams is the error stream. One thread feeds it; any thread may ask. */
-final class ErrorStreamFinder implements AutoCloseable {
+public final class ErrorStreamFinder implements AutoCloseable {
   /** Clients open their streams first, with a few hundred bytes. */
   private static final int SEARCHED_BYTES_MAX = 64 << 10;
 
@@ -19,17 +19,17 @@ final class ErrorStreamFinder implements AutoCloseable {
   private volatile int stream;
 
   /** Whether this is the error stream, as far as is known. */
-  boolean isErrorStream(int id) {
+  public boolean isErrorStream(int id) {
     return id != 0 && id == stream;
   }
 
   /** Its id; 0 while it is unknown. */
-  int stream() {
+  public int stream() {
     return stream;
   }
 
   /** Takes the next bytes of the client. */
-  void read(byte[] piece, int length) {
+  public void read(byte[] piece, int length) {
     if (stream != 0 || searched >= SEARCHED_BYTES_MAX) {
       return;
     }
