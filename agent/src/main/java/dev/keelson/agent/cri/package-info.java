@@ -1,5 +1,5 @@
 /**
- * A client for the Container Runtime Interface (CRI), over a unix socket, and the SPDY headers of its streams.
+ * A client for the Container Runtime Interface (CRI), over a unix socket.
  *
  * <p>Enter at {@link dev.keelson.agent.cri.Cri}. The runtime has the state; this package only has the connection. Calls
  * block, so callers are virtual threads; any number of them.

@@ -1,6 +1,6 @@
 package dev.keelson.agent.server.stream;
 
-import dev.keelson.agent.cri.ErrorStreamFinder;
+import dev.keelson.api.http.SpdyErrorStream;
 import dev.keelson.api.http.Tunnel;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -24,12 +24,12 @@ final class SpdyProcess {
   private SpdyProcess() {}
 
   static void run(Tunnel client, RuntimeConnection runtime) throws InterruptedException {
-    try (var finder = new ErrorStreamFinder()) {
+    try (var finder = new SpdyErrorStream()) {
       Pipe.run(client, runtime, finder::read, () -> copyFrames(runtime.input(), client.output(), finder));
     }
   }
 
-  private static void copyFrames(InputStream runtime, OutputStream client, ErrorStreamFinder finder)
+  private static void copyFrames(InputStream runtime, OutputStream client, SpdyErrorStream finder)
       throws IOException {
     boolean opened = false;
     boolean reported = false;

@@ -1,4 +1,4 @@
-package dev.keelson.agent.cri;
+package dev.keelson.api.http;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -10,7 +10,7 @@ import io.netty.handler.codec.spdy.SpdyVersion;
 import io.netty.util.ReferenceCountUtil;
 
 /** Finds out which of a SPDY client's streams is the error stream. One thread feeds it; any thread may ask. */
-public final class ErrorStreamFinder implements AutoCloseable {
+public final class SpdyErrorStream implements AutoCloseable {
   /** Clients open their streams first, with a few hundred bytes. */
   private static final int SEARCHED_BYTES_MAX = 64 << 10;
 
