@@ -113,7 +113,11 @@ final class SpdyStreams {
       } catch (EOFException over) {
         return Optional.empty();
       }
-      var bytes = in.readNBytes(in.readInt() & LENGTH_MAX);
+      int length = in.readInt() & LENGTH_MAX;
+      var bytes = in.readNBytes(length);
+      if (bytes.length < length) {
+        throw new EOFException("the connection to the container runtime ended in the middle of a frame");
+      }
       if (first >= 0 && bytes.length > 0) {
         return Optional.of(new Data(first, bytes));
       }
