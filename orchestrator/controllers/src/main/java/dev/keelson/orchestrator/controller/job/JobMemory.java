@@ -22,10 +22,13 @@ final class JobMemory {
   private final Map<ObjectKey, Backoff> backoffs = new ConcurrentHashMap<>();
   private final Set<ObjectKey> trusted = ConcurrentHashMap.newKeySet();
 
-  /** The job as it was last written, if the cache has not come that far. */
+  /**
+   * The job as it was last written, if the cache has not come that far. A write is forgotten once the cache has it:
+   * after a restore of the store, it would hide the restored job, and every write of the status would conflict.
+   */
   ObjectNode newest(ObjectNode cached) {
-    return Optional.ofNullable(written.get(ObjectKey.of(cached)))
-        .filter(own -> Metadata.uid(own).equals(Metadata.uid(cached)) && version(own) > version(cached))
+    return Optional.ofNullable(written.computeIfPresent(ObjectKey.of(cached), (_, own) ->
+        Metadata.uid(own).equals(Metadata.uid(cached)) && version(own) > version(cached) ? own : null))
         .orElse(cached);
   }
 

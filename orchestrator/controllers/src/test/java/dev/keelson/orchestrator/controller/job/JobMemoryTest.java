@@ -1,0 +1,23 @@
+package dev.keelson.orchestrator.controller.job;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.fixture.Yaml;
+import org.junit.jupiter.api.Test;
+
+class JobMemoryTest {
+  private static ObjectNode job(int version) {
+    return Yaml.object("{metadata: {name: 'pi', namespace: 'default', uid: 'j', resourceVersion: '" + version + "'}}");
+  }
+
+  @Test
+  void aWriteHidesAnOutdatedCacheButNotARestoredJob() {
+    var memory = new JobMemory();
+    memory.wrote(job(10));
+    assertEquals(job(10), memory.newest(job(8)));
+    assertEquals(job(10), memory.newest(job(9)));
+    assertEquals(job(10), memory.newest(job(10)));
+    assertEquals(job(5), memory.newest(job(5)));
+  }
+}
