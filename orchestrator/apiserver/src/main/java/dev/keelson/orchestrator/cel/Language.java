@@ -41,14 +41,15 @@ public final class Language {
       var strings = CelExtensions.strings(EnumSet.complementOf(EnumSet.copyOf(TextFunctions.REPLACED)));
       var options = CelOptions.current().comprehensionMaxIterations(ITERATIONS_MAX)
           .enableHeterogeneousNumericComparisons(true).build();
-      var standard = CelStandardFunctions.newBuilder()
-          .filterFunctions((_, overload) -> !Equality.replaces(overload) && !Printing.replaces(overload)).build();
+      var standard = CelStandardFunctions.newBuilder().filterFunctions((_, overload) ->
+          !Equality.replaces(overload) && !Printing.replaces(overload) && !Matching.replaces(overload)).build();
       return CelFactory.plannerCelBuilder().setOptions(options).setStandardFunctions(standard)
           .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
           .addCompilerLibraries(strings, CelExtensions.optional(), CelExtensions.sets())
           .addRuntimeLibraries(strings, CelExtensions.optional(), CelExtensions.sets())
           .addFunctionDeclarations(functions.declarations())
           .addFunctionBindings(functions.bindings())
+          .addFunctionBindings(Matching.bindings())
           .addFunctionBindings(Equality.bindings()).build();
     }
   }
@@ -93,7 +94,9 @@ public final class Language {
    */
   public Expression compile(String text) {
     try {
-      var program = cel.createProgram(checked(text));
+      var expression = checked(text);
+      Matching.checkLiterals(expression);
+      var program = cel.createProgram(expression);
       return new Expression(text, (values, meter) -> program.trace(values, meter));
     } catch (CelEvaluationException wrong) {
       throw new BadExpression(String.valueOf(wrong.getMessage()));

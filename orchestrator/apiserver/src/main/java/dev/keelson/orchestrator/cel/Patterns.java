@@ -12,7 +12,7 @@ public final class Patterns {
   /** Atoms after the expansion. Go allows nested repetitions up to a product of 1,000. */
   private static final long SIZE_MAX = 200_000;
   private static final java.util.regex.Pattern TOKEN = java.util.regex.Pattern.compile(
-      "\\\\Q.*?(?:\\\\E|\\z)|\\\\[xpP]\\{\\^?\\w*+\\}|\\\\."
+      "\\\\Q.*?(?:\\\\E|\\z)|\\\\[xpP]\\{\\^?\\w*+\\}|\\\\.|\\(\\?[imsU-]*+\\)"
           + "|\\[\\^?+\\]?+(?:\\[:\\^?\\w++:\\]|\\\\.|[^\\]])*+\\]?|\\{(\\d{1,4})(?:,(\\d{0,4}))?\\}|.",
       java.util.regex.Pattern.DOTALL);
 
@@ -34,11 +34,11 @@ public final class Patterns {
         total += repeated - last;
         last = repeated;
       } else if (token.group().equals("(")) {
-        outer.push(total);
+        outer.push(total++); // an empty group is repeated too
       } else if (token.group().equals(")") && !outer.isEmpty()) {
         last = total - outer.pop();
       } else {
-        last = token.group().startsWith("\\Q") ? Math.max(last, 1) : 1;
+        last = mayBeNoAtom(token.group()) ? Math.max(last, 1) : 1;
         total += token.end() - token.start();
       }
       if (total > SIZE_MAX) {
@@ -46,5 +46,10 @@ public final class Patterns {
       }
     }
     return Pattern.compile(pattern);
+  }
+
+  /** After an operator, flags or an empty quotation, a repetition applies to what came before them. */
+  private static boolean mayBeNoAtom(String token) {
+    return "*+?".contains(token) || token.startsWith("(?") || token.startsWith("\\Q");
   }
 }

@@ -62,7 +62,7 @@ final class TextFunctions {
    */
   private static List<String> findAll(String text, String pattern, long limit) {
     var found = new ArrayList<String>();
-    var matcher = Patterns.compile(pattern).matcher(text);
+    var matcher = Matching.compiled(pattern).matcher(text);
     int end = -1;
     while ((limit < 0 || found.size() < limit) && matcher.find()) {
       boolean inside = matcher.start() < text.length() && Character.isLowSurrogate(text.charAt(matcher.start()));
