@@ -132,6 +132,25 @@ final class TlsIT {
     }
   }
 
+  @Test
+  void a_certificate_that_names_no_user_is_enough_to_check_health() throws Exception {
+    run(Files.readString(CERTIFICATES), Path.of("/usr/bin"));
+    var address = "127.0.0.1:" + Ports.free();
+    var ours = start(Program.underTest(), address);
+    try {
+      assertTrue(ours.awaitReady(LIMIT), ours::tail);
+      for (var words : List.of("user add root:secret", "user grant-role root root", "auth enable")) {
+        var answer = run(V3 + V3_FILES + "--dial-timeout=1m --command-timeout=1m " + words, address, Program.etcdctl());
+        assertTrue(answer.endsWith("exit 0\n"), answer);
+      }
+      var health = run(V3 + V3_FILES + "--dial-timeout=1m --command-timeout=1m endpoint health", address,
+          Program.ours().executable());
+      assertTrue(health.contains("is healthy") && health.endsWith("exit 0\n"), health);
+    } finally {
+      ours.kill();
+    }
+  }
+
   /** On a busy machine, a server may need longer than the program waits before it asks for Java. */
   private void assertQuick(String line, String address, Path quick) {
     var expected = run(line, address, Program.etcdctl());

@@ -68,8 +68,7 @@ final class HealthCommand {
       client.ask(Rpcs.range(), PROBE, deadline);
       return "";
     } catch (RpcException refused) {
-      var text = ErrorText.of(refused.status());
-      return text.equals("etcdserver: permission denied") ? "" : text;
+      return isDenied(refused) ? "" : ErrorText.of(refused.status());
     }
   }
 
@@ -86,7 +85,12 @@ final class HealthCommand {
       }
       return text.isEmpty() ? "" : "Active Alarm(s): " + text;
     } catch (RpcException refused) {
-      return "Unable to fetch the alarm list";
+      return isDenied(refused) ? "" : "Unable to fetch the alarm list";
     }
+  }
+
+  /** A probe often has a certificate whose name is not that of a user. */
+  private static boolean isDenied(RpcException refused) {
+    return ErrorText.of(refused.status()).equals("etcdserver: permission denied");
   }
 }
