@@ -3,8 +3,11 @@ package dev.keelson.agent.tool;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Runs programs and blocks until they have finished; callers are virtual threads. */
 public final class Tools {
@@ -12,12 +15,20 @@ public final class Tools {
   public static final Tools HERE = new Tools(List.of());
 
   private static final int SHOWN_CHARACTERS = 600;
+  /** Long, because the rules of a large cluster can take minutes on a busy machine. */
+  private static final int TIMEOUT_MINUTES = 5;
 
   private final List<String> prefix;
+  private final Duration timeout;
 
   /** @param prefix of every command line, such as one that enters another namespace */
   Tools(List<String> prefix) {
+    this(prefix, Duration.ofMinutes(TIMEOUT_MINUTES));
+  }
+
+  Tools(List<String> prefix, Duration timeout) {
     this.prefix = prefix;
+    this.timeout = timeout;
   }
 
   /** In a network namespace that {@code ip netns} knows by this name. */
@@ -25,7 +36,7 @@ public final class Tools {
     return new Tools(List.of("ip", "netns", "exec", name));
   }
 
-  /** What the program printed. */
+  /** What the program printed. One that does not finish in time is killed, and counts as failed. */
   public String run(String... command) throws ToolFailure, InterruptedException {
     return feed("", command);
   }
@@ -33,20 +44,35 @@ public final class Tools {
   /** The same with {@code input} to read. */
   public String feed(String input, String... command) throws ToolFailure, InterruptedException {
     var process = start(command);
+    var overdue = new CompletableFuture<Boolean>().completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS);
+    var _ = overdue.thenAccept(late -> {
+      if (late) {
+        kill(process.toHandle());
+      }
+    });
     try {
       // A thread of its own: a program that complains before it has read everything would wait for us, and we for it.
       Thread.ofVirtual().name("input of " + command[0]).start(() -> write(process.getOutputStream(), input));
       var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       int code = process.waitFor();
       if (code != 0) {
-        throw new ToolFailure(String.join(" ", command) + " ended with " + code + ": " + shown(output));
+        var end = overdue.isDone() ? " was killed after " + timeout.toSeconds() + " s" : " ended with " + code;
+        throw new ToolFailure(String.join(" ", command) + end + ": " + shown(output));
       }
       return output;
     } catch (IOException broken) {
       throw broken instanceof ToolFailure failure ? failure : new ToolFailure(String.join(" ", command), broken);
     } finally {
+      overdue.complete(false);
       process.destroy();
     }
+  }
+
+  /** With its children, which would keep its output open. */
+  private static void kill(ProcessHandle process) {
+    var children = process.descendants().toList();
+    process.destroyForcibly();
+    children.forEach(ProcessHandle::destroyForcibly);
   }
 
   /** Starts a program and does not wait for it. Its errors are part of its output. */
