@@ -3,6 +3,7 @@ package dev.keelson.agent.network;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.address.Network;
 import dev.keelson.agent.tool.Tools;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
@@ -27,10 +28,15 @@ public final class FormerNetworks {
     }
   }
 
-  /** Those of the networks that this node does not have; none while it waits for its pod network. */
+  /**
+   * Those of the networks that this node does not have; none while it waits for its pod network. One that overlaps a
+   * current network is not among them: new sandboxes would get addresses in it, and be replaced again and again.
+   */
   public static List<String> among(List<String> networks, ObjectNode node) {
-    var own = node.path("spec").path("podCIDRs").valueStream().map(JsonNode::asText).toList();
-    return own.isEmpty() ? List.of() : networks.stream().filter(network -> !own.contains(network)).toList();
+    var own = Network.parseAll(node.path("spec").path("podCIDRs"));
+    return own.isEmpty() ? List.of() : networks.stream()
+        .filter(text -> Network.parse(text).filter(network -> own.stream().noneMatch(network::overlaps)).isPresent())
+        .toList();
   }
 
   /** Removes the node's addresses in former networks from its devices. */

@@ -27,6 +27,14 @@ final class FormerNetworksTest {
   }
 
   @Test
+  void a_network_in_another_spelling_or_size_is_not_former() {
+    assertEquals(List.of(),
+        FormerNetworks.among(FORMER, FakeApi.json("{'spec': {'podCIDRs': ['10.244.2.1/24', 'FD00:2:0:0::/64']}}")));
+    assertEquals(List.of(),
+        FormerNetworks.among(FORMER, FakeApi.json("{'spec': {'podCIDRs': ['10.244.2.0/23', 'fd00:2::/80']}}")));
+  }
+
+  @Test
   void only_bridge_and_tunnel_lose_their_former_addresses() {
     var listing = FakeApi.json("""
         {'links': [
