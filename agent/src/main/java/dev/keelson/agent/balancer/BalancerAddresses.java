@@ -152,10 +152,10 @@ public final class BalancerAddresses implements AutoCloseable {
             LOG.info("another node announces {}, or nobody", address);
           }
         }
-        var announced = new ArrayList<String>();
+        var announced = new TreeMap<String, ObjectNode>();
         for (var each : owners.entrySet()) {
           if (present.contains(each.getKey()) ? anew : add(each.getKey(), each.getValue())) {
-            announced.add(each.getKey());
+            announced.put(each.getKey(), each.getValue());
           }
         }
         announce(announced);
@@ -178,11 +178,15 @@ public final class BalancerAddresses implements AutoCloseable {
           .execute(this::repeat));
       return true;
     } catch (ToolFailure failed) {
-      if (refused.add(address)) {
-        reporter.warn("v1", "Service", service, "FailedToAnnounce",
-            "Failed to announce load balancer IP " + address + ": " + failed.getMessage());
-      }
+      report(address, service, failed);
       return false;
+    }
+  }
+
+  private void report(String address, ObjectNode service, ToolFailure failed) {
+    if (refused.add(address)) {
+      reporter.warn("v1", "Service", service, "FailedToAnnounce",
+          "Failed to announce load balancer IP " + address + ": " + failed.getMessage());
     }
   }
 
@@ -191,7 +195,7 @@ public final class BalancerAddresses implements AutoCloseable {
     rounds.news();
   }
 
-  private void announce(Collection<String> addresses) throws IOException, InterruptedException {
+  private void announce(Map<String, ObjectNode> addresses) throws IOException, InterruptedException {
     if (addresses.isEmpty()) {
       return;
     }
@@ -199,9 +203,15 @@ public final class BalancerAddresses implements AutoCloseable {
     if (card.isEmpty()) {
       throw new IOException("no network card has the node's address " + settings.nodeAddress());
     }
-    for (var address : addresses) {
-      device.answer(card.get(), address);
-      wire.send(card.get().device(), Announcement.of(card.get().address(), address));
+    for (var each : addresses.entrySet()) {
+      var address = each.getKey();
+      try {
+        device.answer(card.get(), address);
+        wire.send(card.get().device(), Announcement.of(card.get().address(), address));
+        refused.remove(address);
+      } catch (ToolFailure failed) { // as with an IPv6 address on a card without IPv6; the node stays Ready
+        report(address, each.getValue(), failed);
+      }
     }
   }
 

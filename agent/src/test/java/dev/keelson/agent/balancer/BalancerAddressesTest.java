@@ -21,6 +21,7 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.Informer;
 import java.io.IOException;
 import java.net.NoRouteToHostException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,6 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -118,6 +120,20 @@ class BalancerAddressesTest {
     assertTrue(reports.nextEvent().startsWith("Warning FailedToAnnounce Service default/odd: "));
     announced.join();
     assertEquals(Set.of("fd99::200"), new Device(network.machine(1).tools()).present());
+  }
+
+  @Test
+  void an_address_for_which_the_card_cannot_answer_is_a_failure_of_its_service(@TempDir Path flag) throws Exception {
+    network.build(1, 0).addSix();
+    new SampleCluster().service("web", "{type: 'LoadBalancer'}", STATUS.formatted("fd99::200")).put(api);
+    api.put(NODES, node(1, true));
+    var reports = new SampleReporter();
+    var tools = network.machine(1).toolsWithout("sysctl", flag);
+    start(BalancerAddresses.start(new BalancerSettings("m1", "10.99.0.1", tools),
+        start(ServiceBook.start(api, new Random(1))), start(Informer.start(api, NODES, Selection.ALL, new Random(1))),
+        (_, _) -> { }, () -> Instant.EPOCH, reports.reporter()));
+    var event = reports.nextEvent();
+    assertTrue(event.startsWith("Warning FailedToAnnounce Service default/web: ") && event.contains("sysctl"), event);
   }
 
   @ParameterizedTest
