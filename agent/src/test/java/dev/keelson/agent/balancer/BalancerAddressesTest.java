@@ -118,7 +118,7 @@ class BalancerAddressesTest {
         start(ServiceBook.start(api, new Random(1))), start(Informer.start(api, NODES, Selection.ALL, new Random(1))),
         (device, _) -> announced.complete(device), () -> Instant.EPOCH, reports.reporter()));
     assertTrue(reports.nextEvent().startsWith("Warning FailedToAnnounce Service default/odd: "));
-    announced.join();
+    announced.get();
     assertEquals(Set.of("fd99::200"), new Device(network.machine(1).tools()).present());
   }
 
@@ -156,7 +156,7 @@ class BalancerAddressesTest {
       start(ServiceProxy.start(SampleProxy.settings("m" + i, ProxySettings.Mode.NFTABLES, machine.tools()),
           services,
           nodes, () -> Instant.EPOCH,
-            new SampleReporter().reporter())).ready().join();
+            new SampleReporter().reporter())).ready().get();
       start(BalancerAddresses.start(new BalancerSettings("m" + i, "10.99.0." + i, machine.tools()), services, nodes,
           (device, frame) -> machine.inside(() -> {
             EtherSocket.send(device, frame);

@@ -100,8 +100,8 @@ class DnsProcessTest {
             SampleProxy.settings("m1", ProxySettings.Mode.NFTABLES, network.machine(1).tools()), services, nodes,
             () -> Instant.EPOCH, reports.reporter());
         var dns = start(services)) {
-      proxy.ready().join();
-      dns.ready().join();
+      proxy.ready().get();
+      dns.ready().get();
       assertEquals("10.96.0.10", ask("ns.dns"));
     }
     service("10.96.1.2");
@@ -110,8 +110,8 @@ class DnsProcessTest {
       assertEquals("10.96.1.1", ask("web.default.svc"));
     }
     try (var services = ServiceBook.start(api, new Random(1)); var dns = start(services)) {
-      dns.ready().join();
-      first.onExit().join();
+      dns.ready().get();
+      first.onExit().get();
       assertEquals("10.96.1.2", ask("web.default.svc"));
     }
   }
@@ -126,7 +126,7 @@ class DnsProcessTest {
       assertEquals("working", reports.nextHealth());
       var first = servers().getFirst();
       first.destroyForcibly();
-      first.onExit().join();
+      first.onExit().get();
       while (!network.machine(1).tools().run("ss", "-Hlx").contains("dns.sock")) {
         Thread.onSpinWait();
       }

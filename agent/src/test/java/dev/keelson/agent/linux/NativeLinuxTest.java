@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -106,7 +107,7 @@ final class NativeLinuxTest {
     if (!Privilege.mounts()) {
       var refusal = assertThrows(LinuxFailure.class, () -> linux.mountMemory(memory, "")).toString();
       assertTrue(refusal.endsWith("Operation not permitted; the agent has to run as root"), refusal);
-      return;
+      abort("mounting needs CAP_SYS_ADMIN");
     }
     var shown = Files.createDirectory(directory.resolve("shown"));
     linux.mountMemory(memory, "size=65536");

@@ -74,8 +74,8 @@ class PodNetworkTest {
         var _ = Answerer.start(network.pod(2, 2), "pod", 8080);
         var _ = Answerer.start(network.machine(2), "node", 9090);
         var _ = Answerer.start(network.machine(3), "stranger", 8080)) {
-      one.ready().join();
-      two.ready().join();
+      one.ready().get();
+      two.ready().get();
       assertTrue(Files.readString(directory.resolve("m2").resolve(CniConfiguration.FILE)).contains("10.244.2.0/24"));
       assertEquals("pod to 10.244.1.2", Answerer.ask(network.pod(1, 2), "10.244.2.2", 8080));
       assertEquals("node to 10.244.1.2", Answerer.ask(network.pod(1, 2), "10.99.0.2", 9090));
@@ -94,8 +94,8 @@ class PodNetworkTest {
         var two = start(network, nodes, 2);
         var _ = Answerer.start(network.pod(2, 2), "pod", 8080);
         var _ = Answerer.start(network.machine(2), "node", 9090)) {
-      one.ready().join();
-      two.ready().join();
+      one.ready().get();
+      two.ready().get();
       assertEquals("pod to 10.244.1.2", Answerer.ask(network.pod(1, 2), "10.244.2.2", 8080));
       assertEquals("pod to 10.244.1.0", Answerer.ask(network.machine(1), "10.244.2.2", 8080));
       assertEquals("node to 10.99.1.2", Answerer.ask(network.pod(1, 2), "10.99.2.2", 9090));
@@ -122,8 +122,8 @@ class PodNetworkTest {
         var two = start(network, nodes, 2);
         var _ = Answerer.start(network.pod(2, 2), "pod", 8080);
         var _ = Answerer.start(network.machine(2), "node", 9090)) {
-      one.ready().join();
-      two.ready().join();
+      one.ready().get();
+      two.ready().get();
       assertEquals("pod to fd00:0:1:0:0:0:0:2", Answerer.ask(network.pod(1, 2), "fd00:0:2::2", 8080));
       assertEquals("pod to fd00:0:1:0:0:0:0:0", Answerer.ask(network.machine(1), "fd00:0:2::2", 8080));
       assertEquals("node to fd99:1:0:0:0:0:0:2", Answerer.ask(network.pod(1, 2), "fd99:2::2", 9090));
@@ -145,8 +145,8 @@ class PodNetworkTest {
         var two = start(network, nodes, 2);
         var _ = start(network, nodes, 3, reports);
         var _ = Answerer.start(network.pod(2, 2), "pod", 8080)) {
-      one.ready().join();
-      two.ready().join();
+      one.ready().get();
+      two.ready().get();
       assertEquals("pod to 10.244.1.2", Answerer.ask(network.pod(1, 2), "10.244.2.2", 8080));
       var cause = "pod CIDR 10.244.2.0/25 overlaps 10.244.2.0/24 of the older node m2";
       assertTrue(reports.nextHealth().contains(cause));

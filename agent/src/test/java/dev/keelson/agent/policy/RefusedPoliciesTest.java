@@ -52,7 +52,7 @@ class RefusedPoliciesTest {
         var _ = Answerer.start(network.pod(1, 2), "a", 8080);
         var _ = Answerer.start(network.pod(1, 3), "b", 8080)) {
       KernelSettings.write(network.machine(1).tools());
-      policies.ready().join();
+      policies.ready().get();
       assertTrue(reports.nextEvent().startsWith("Warning FailedToWriteRules NetworkPolicy a/allow: "));
       assertEquals(List.of(), reports.events());
       var client = network.pod(1, 4);

@@ -112,10 +112,10 @@ class WhoReachesWhomTest {
       start(ServiceProxy.start(SampleProxy.settings("m" + machine, ProxySettings.Mode.NFTABLES, tools),
           services, nodes,
           () -> Instant.EPOCH,
-            new SampleReporter().reporter())).ready().join();
+            new SampleReporter().reporter())).ready().get();
       start(NetworkPolicies.start(new PolicySettings("m" + machine, tools), api, nodes, () -> Instant.EPOCH,
           new Random(1),
-            new SampleReporter().reporter())).ready().join();
+            new SampleReporter().reporter())).ready().get();
     }
     for (var name : ADDRESSES.keySet()) {
       start(Answerer.start(place(name), name, 8080));

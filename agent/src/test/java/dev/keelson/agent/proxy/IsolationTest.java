@@ -93,7 +93,7 @@ class IsolationTest {
   void source_ranges_hold_in_every_spelling(ProxySettings.Mode mode) throws Exception {
     balanced("odd", 60, "['11.0.0.0/08', ' 10.244.1.5/030 ', '10.244.1.4/32', '11.1.0.0/16', 'FD00::/008']");
     balanced("other-family", 61, "['fd00::/8']");
-    start(mode, network.machine(1).tools()).ready().join();
+    start(mode, network.machine(1).tools()).ready().get();
     assertTrue(ask(network.pod(1, 4), "10.99.0.60", 80).startsWith("web to "));
     assertClosed(network.pod(1, 3), "10.99.0.60");
     assertClosed(network.pod(1, 4), "10.99.0.61");
@@ -106,7 +106,7 @@ class IsolationTest {
     balanced("before", 60, "[]");
     balanced("refused", 61, "['10.244.1.4/32', '192.0.2.0/24']");
     var proxy = start(mode, network.machine(1).toolsThatRefuse("192.0.2.0"));
-    proxy.ready().join();
+    proxy.ready().get();
     assertTrue(reports.nextEvent().startsWith("Warning FailedToWriteRules Service default/refused: "));
     awaitWeb("10.99.0.60");
     assertClosed(network.pod(1, 3), "10.99.0.61");
@@ -150,7 +150,7 @@ class IsolationTest {
     new SampleCluster().service("idle", "{clusterIP: '10.96.1.61', ports: [{port: 80}]}",
         BALANCED.formatted("10.99.0.61")).put(api);
     var proxy = start(mode, machine.tools());
-    proxy.ready().join();
+    proxy.ready().get();
     // What the CNI plugin portmap writes, for every port at once.
     for (var protocol : List.of("tcp", "udp")) {
       machine.tools().run("iptables", "-w", "-t", "nat", "-A", "PREROUTING", "-p", protocol, "-m", "addrtype",
@@ -179,7 +179,7 @@ class IsolationTest {
     network.machine(1).tools().run("ip", "addr", "add", "10.96.0.10/32", "dev", "lo");
     new SampleCluster().service("coredns", "{clusterIP: '10.96.0.10', ports: [{port: 53}]}")
         .endpoints(8080, "10.244.1.2").put(api);
-    start(mode, network.machine(1).tools()).ready().join();
+    start(mode, network.machine(1).tools()).ready().get();
     assertEquals("web to 10.244.1.4", ask(network.pod(1, 4), "10.96.0.10", 53));
   }
 }

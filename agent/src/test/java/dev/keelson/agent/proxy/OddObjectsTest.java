@@ -118,7 +118,7 @@ class OddObjectsTest {
     network.machine(2).tools().run("ip", "route", "add", "10.244.1.0/24", "via", "10.99.0.1");
   }
 
-  private void startFirstNode(ProxySettings.Mode mode) {
+  private void startFirstNode(ProxySettings.Mode mode) throws Exception {
     var tools = network.machine(1).tools();
     InstantSource clock = () -> Instant.EPOCH;
     var nodes = start(Informer.start(api, NODES, Selection.ALL, new Random(1)));
@@ -127,8 +127,8 @@ class OddObjectsTest {
     var routes = start(PodNetwork.start(
         new NetworkSettings("m1", directory, tools), nodes, policies.ready(), clock, reports.reporter()));
     start(ServiceProxy.start(SampleProxy.settings("m1", mode, tools), start(ServiceBook.start(api, new Random(1))),
-        nodes, clock, reports.reporter())).ready().join();
-    routes.ready().join();
+        nodes, clock, reports.reporter())).ready().get();
+    routes.ready().get();
   }
 
   private void assertBystanderWorks() throws IOException {

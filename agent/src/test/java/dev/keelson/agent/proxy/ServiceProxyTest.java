@@ -76,7 +76,7 @@ class ServiceProxyTest {
         var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
         var proxy = ServiceProxy.start(settings, services, nodes, () -> Instant.EPOCH,
             new SampleReporter().reporter())) {
-      proxy.ready().join();
+      proxy.ready().get();
       work.run();
     }
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -73,7 +74,7 @@ final class MountedVolumesTest {
       var refusal = assertThrows(VolumeFailure.class, () -> volumes().prepare(pod)).text();
       assertTrue(refusal.startsWith("MountVolume.SetUp failed for volume \"secret\" : cannot mount"), refusal);
       assertTrue(refusal.endsWith("the agent has to run as root"), refusal);
-      return;
+      abort("mounting needs CAP_SYS_ADMIN");
     }
     volumes().prepare(pod);
     var places = volumes().mounts(pod, pod.at("/spec/containers/0"), Map.of()).stream()
