@@ -70,8 +70,10 @@ class RestoreTest {
       throws InterruptedException {
     long backup = put("kept");
     put("kept");
-    put("lost");
     var watch = watch(cache.list(ListQuery.whole(new ReadPoint.Latest()), ALL).revision());
+    put("lost");
+    // Only with this event is it certain that the cache has a watch of the store, which the restore can break.
+    assertEquals("lost", ((Change) watch.next().getFirst()).object().name());
 
     store.restore(backup);
     IntStream.range(0, laterWrites).forEach(i -> store.put("/registry/others/" + i, new byte[0]));
