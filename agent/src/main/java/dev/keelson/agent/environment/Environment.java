@@ -38,11 +38,15 @@ public final class Environment {
     var variables = new Variables(pod, container, addresses, objects, allocatable);
     try {
       var all = new LinkedHashMap<>(ServiceLinks.of(known(pod)));
+      var budget = new TextBudget();
       for (var item : container.path("envFrom")) {
-        all.putAll(variables.imported(item));
+        variables.importInto(all, item, budget);
       }
       for (var item : container.path("env")) {
-        variables.value(item, all).ifPresent(value -> all.put(item.path("name").asText(), value));
+        var value = variables.value(item, all);
+        if (value.isPresent()) {
+          all.put(item.path("name").asText(), budget.take(value.get()));
+        }
       }
       return all;
     } catch (Refusal | Unreachable failed) {
@@ -51,9 +55,12 @@ public final class Environment {
   }
 
   /** A command or its arguments, with the values of variables in them. */
-  public static List<String> expand(JsonNode texts, Map<String, String> environment) {
+  public static List<String> expand(JsonNode texts, Map<String, String> environment) throws ConfigFailure {
     var expanded = new ArrayList<String>();
-    texts.forEach(text -> expanded.add(Expansion.expand(text.asText(), environment)));
+    var budget = new TextBudget();
+    for (var text : texts) {
+      expanded.add(budget.take(Expansion.expand(text.asText(), environment)));
+    }
     return expanded;
   }
 
@@ -61,7 +68,7 @@ public final class Environment {
    * The command of a probe. As in kubelet, only {@code env} counts, as it is written: a variable with {@code valueFrom}
    * is empty, so that no Secret gets into an event.
    */
-  public static List<String> expandAsWritten(JsonNode texts, JsonNode container) {
+  public static List<String> expandAsWritten(JsonNode texts, JsonNode container) throws ConfigFailure {
     var written = new LinkedHashMap<String, String>();
     container.path("env").forEach(item -> written.put(item.path("name").asText(), item.path("value").asText("")));
     return expand(texts, written);

@@ -9,7 +9,7 @@ public final class Expansion {
   private Expansion() {}
 
   /** What names no variable stays as it is written. */
-  public static String expand(String text, Map<String, String> variables) {
+  static String expand(String text, Map<String, String> variables) throws ConfigFailure {
     return expand(text, name -> variables.getOrDefault(name, "$(" + name + ")"));
   }
 
@@ -29,13 +29,15 @@ public final class Expansion {
     return expanded;
   }
 
-  private static String expand(String text, UnaryOperator<String> values) {
+  private static String expand(String text, UnaryOperator<String> values) throws ConfigFailure {
+    var budget = new TextBudget();
+    int lastClosing = text.lastIndexOf(')');
     var expanded = new StringBuilder(text.length());
     int i = 0;
     while (i < text.length()) {
-      int end = text.startsWith("$(", i) ? text.indexOf(')', i) : -1;
+      int end = i < lastClosing && text.startsWith("$(", i) ? text.indexOf(')', i) : -1;
       if (end > 0) {
-        expanded.append(values.apply(text.substring(i + 2, end)));
+        expanded.append(budget.take(values.apply(text.substring(i + 2, end))));
         i = end + 1;
       } else {
         expanded.append(text.charAt(i));

@@ -4,27 +4,27 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Resolves the environment variables of one container. */
 record Variables(ObjectNode pod, JsonNode container, Addresses addresses, Objects objects,
     Map<String, String> allocatable) {
 
-  /** What an item of {@code envFrom} brings. */
-  Map<String, String> imported(JsonNode item) throws ConfigFailure, InterruptedException {
-    var imported = new LinkedHashMap<String, String>();
+  /** Adds what an item of {@code envFrom} brings. */
+  void importInto(Map<String, String> all, JsonNode item, TextBudget budget)
+      throws ConfigFailure, InterruptedException {
     var prefix = item.path("prefix").asText("");
     for (var source : Source.values()) {
       var reference = item.path(source.field() + "Ref");
       if (reference.isObject()) {
-        contents(source, reference).ifPresent(all ->
-            all.forEach((key, bytes) -> imported.put(prefix + key, text(bytes))));
+        for (var each : contents(source, reference).orElseGet(TreeMap::new).entrySet()) {
+          all.put(budget.take(prefix + each.getKey()), budget.take(text(each.getValue())));
+        }
       }
     }
-    return imported;
   }
 
   /**

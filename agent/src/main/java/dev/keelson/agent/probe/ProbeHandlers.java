@@ -1,6 +1,7 @@
 package dev.keelson.agent.probe;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.environment.ConfigFailure;
 import dev.keelson.agent.environment.Environment;
 import dev.keelson.agent.probe.ProbeResult.Verdict;
 import dev.keelson.agent.probe.wire.Deadline;
@@ -32,8 +33,7 @@ record ProbeHandlers(Commands commands, InstantSource clock, JsonNode container,
   /** Of a probe that has exactly one way to ask, as the API makes sure. */
   ProbeHandler of(JsonNode probe, Duration timeout) {
     if (probe.has("exec")) {
-      var command = Environment.expandAsWritten(probe.path("exec").path("command"), container);
-      return () -> run(command, timeout);
+      return () -> exec(probe.path("exec"), timeout);
     }
     if (probe.has("httpGet")) {
       return withPort(() -> get(HttpGet.of(probe.path("httpGet"), container, podAddress, AGENT), timeout));
@@ -42,6 +42,14 @@ record ProbeHandlers(Commands commands, InstantSource clock, JsonNode container,
       return withPort(() -> connect(probe.path("tcpSocket"), timeout));
     }
     return withPort(() -> check(probe.path("grpc"), timeout));
+  }
+
+  private ProbeResult exec(JsonNode action, Duration timeout) throws InterruptedException {
+    try {
+      return run(Environment.expandAsWritten(action.path("command"), container), timeout);
+    } catch (ConfigFailure tooLarge) {
+      return new ProbeResult(Verdict.UNKNOWN, tooLarge.text());
+    }
   }
 
   private ProbeResult run(List<String> command, Duration timeout) throws InterruptedException {

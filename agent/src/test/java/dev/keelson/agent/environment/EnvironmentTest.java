@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.status.Reason;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -163,8 +167,40 @@ final class EnvironmentTest {
   }
 
   @Test
-  void commands_get_their_values() {
+  void commands_get_their_values() throws ConfigFailure {
     var texts = FakeApi.json("{'args': ['$(A)', 'x$', '$(', '$(NONE)', '$$(A)', '$$$(A)']}").path("args");
     assertEquals(List.of("1", "x$", "$(", "$(NONE)", "$(A)", "$1"), Environment.expand(texts, Map.of("A", "1")));
+  }
+
+  @Test
+  void variables_that_double_each_other_are_refused_before_they_fill_the_heap() {
+    var doubling = IntStream.range(0, 40)
+        .mapToObj(i -> "{'name': 'V%d', 'value': '$(V%d)$(V%2$d)'}".formatted(i + 1, i)).toList();
+    var refused = assertThrows(ConfigFailure.class, () -> variables("{'name': 'c', 'env': " + doubling + "}"));
+    assertTrue(refused.text().contains("more than 6 MiB"), refused.text());
+  }
+
+  @Test
+  void a_command_and_imports_that_repeat_a_large_value_are_refused() {
+    var large = "x".repeat(1 << 20);
+    var command = FakeApi.json("{'args': " + Collections.nCopies(5_000, "'$(A)'") + "}").path("args");
+    assertThrows(ConfigFailure.class, () -> Environment.expand(command, Map.of("A", large)));
+    api.with(ResourceTypes.CONFIG_MAPS,
+        "{'metadata': {'name': 'l', 'namespace': 'ns'}, 'data': {'a': '" + large + "'}}");
+    var imports = IntStream.range(0, 5_000).mapToObj("{'prefix': 'P%d', 'configMapRef': {'name': 'l'}}"::formatted);
+    assertThrows(ConfigFailure.class, () -> variables("{'name': 'c', 'envFrom': " + imports.toList() + "}"));
+  }
+
+  @Test
+  void large_objects_are_forgotten_before_small_ones() {
+    var known = new KnownObjects();
+    var references = IntStream.range(0, 100)
+        .mapToObj(i -> new Reference(ResourceTypes.CONFIG_MAPS, new ObjectKey("ns", "m" + i))).toList();
+    known.keep("pod", Set.copyOf(references));
+    known.put(references.getFirst(), List.of(FakeApi.json("{'data': {'a': 'small'}}")));
+    var large = FakeApi.json("{'data': {'a': '" + "x".repeat(1 << 20) + "'}}");
+    references.stream().skip(1).forEach(reference -> known.put(reference, List.of(large)));
+    assertTrue(known.get(references.getFirst()).isPresent());
+    assertEquals(32, references.stream().filter(reference -> known.get(reference).isPresent()).count());
   }
 }

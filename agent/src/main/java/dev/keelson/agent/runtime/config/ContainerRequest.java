@@ -14,6 +14,7 @@ import dev.keelson.agent.cri.proto.LinuxContainerSecurityContext;
 import dev.keelson.agent.cri.proto.Mount;
 import dev.keelson.agent.cri.proto.MountPropagation;
 import dev.keelson.agent.cri.proto.Signal;
+import dev.keelson.agent.environment.ConfigFailure;
 import dev.keelson.agent.environment.Environment;
 import dev.keelson.agent.volume.MountPoint;
 import java.util.List;
@@ -34,7 +35,8 @@ public record ContainerRequest(
     return container + "/" + attempt + ".log";
   }
 
-  public ContainerConfig config(LinuxContainerSecurityContext security, ContainerResources resources) {
+  public ContainerConfig config(LinuxContainerSecurityContext security, ContainerResources resources)
+      throws ConfigFailure {
     var name = container.path("name").asText();
     var metadata = pod.path("metadata");
     var config = ContainerConfig.newBuilder()

@@ -137,7 +137,8 @@ final class RuntimeConfigTest {
   @ParameterizedTest
   @CsvSource({"SIGUSR1, SIGNAL_SIGUSR1", "SIGRTMIN+3, SIGNAL_SIGRTMINPLUS3", "SIGRTMAX-1, SIGNAL_SIGRTMAXMINUS1",
       "'', SIGNAL_RUNTIME_DEFAULT", "SIGNONE, SIGNAL_RUNTIME_DEFAULT"})
-  void the_runtime_is_told_the_signal_that_a_pod_names(String name, Signal expected) throws JsonProcessingException {
+  void the_runtime_is_told_the_signal_that_a_pod_names(String name, Signal expected)
+      throws JsonProcessingException, ConfigFailure {
     var pod = pod("{'containers': [{'name': 'c', 'lifecycle': {'stopSignal': '" + name + "'}}]}");
     var container = pod.at("/spec/containers/0");
     var config = new ContainerRequest(pod, container, 0, "sha256:1", Map.of(), List.of())
