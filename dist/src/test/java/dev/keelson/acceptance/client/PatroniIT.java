@@ -21,7 +21,7 @@ final class PatroniIT {
     var home = PatroniNode.newHome();
     try (var cluster = Cluster.start(Program.underTest(), 3);
         var one = new PatroniNode("one", home, cluster.endpoints())) {
-      await("a primary", () -> one.isPrimary(), one);
+      await("a primary", () -> takesWrites(one), one);
       try (var two = new PatroniNode("two", home, cluster.endpoints())) {
         await("a replica", () -> two.isSynchronousReplica(), one, two);
         one.run("create table orders (id int)");
@@ -37,13 +37,18 @@ final class PatroniIT {
         }
 
         one.crash();
-        await("another primary", () -> two.isPrimary(), one, two);
+        await("another primary", () -> takesWrites(two), one, two);
         assertEquals("1,2,3,4", two.run("select string_agg(id::text, ',' order by id) from orders"));
         two.run("insert into orders values (5)");
       }
     } finally {
       Cluster.delete(home);
     }
+  }
+
+  /** Patroni reports a primary as soon as it begins the promotion. */
+  private static boolean takesWrites(PatroniNode node) throws IOException {
+    return node.isPrimary() && node.run("select pg_is_in_recovery()").equals("f");
   }
 
   private static void await(String what, Await.Look<Boolean> look, PatroniNode... nodes) {
