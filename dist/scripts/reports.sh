@@ -6,20 +6,26 @@
 # Classes that check guarantees: any failure of theirs may be a violation, also one that looks like a time-out.
 readonly checkers='[.](faults|history|differential)[.]|DifferentialIT$'
 readonly timeouts='[.](OutOfTime|TimeoutException|SocketTimeoutException|HttpTimeoutException)$'
+# What etcdctl prints when it gives up. In a comparison that expected something else, that is a time-out and no answer.
+readonly client_gave_up='Error: context deadline exceeded|exceeded header timeout'
 
 # One line for each test case, with tabs between: passed, failed, timeout or skipped; class; method; reason of a skip.
 outcomes() {
   # shellcheck disable=SC2016 # awk's variables
-  find . -path '*/target/*-reports/TEST-*.xml' -newer "$1" -exec awk -v timeouts="$timeouts" '
+  find . -path '*/target/*-reports/TEST-*.xml' -newer "$1" -exec awk -v timeouts="$timeouts" -v gave_up="$client_gave_up" '
     function attribute(key) {
       return match($0, " " key "=\"[^\"]*") ? substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 3) : ""
+    }
+    function client_timed_out(message, sides) {
+      return split(message, sides, /expected: &lt;|&gt; but was: &lt;/) == 3 && sides[2] !~ gave_up && sides[3] ~ gave_up
     }
     function end_case() { if (outcome) print outcome "\t" class "\t" method "\t" reason; outcome = reason = "" }
     quoted { quoted = !/\]\]><\//; next }
     /^<testsuite / { class = attribute("name"); sub(/[$].*/, "", class); cases = 0 }
     /^  <testcase / { end_case(); outcome = "passed"; method = attribute("name"); cases++ }
     /^    <(failure|error)[ >]/ {
-      late = attribute("type") ~ timeouts || attribute("message") ~ /^DEADLINE_EXCEEDED/
+      late = attribute("type") ~ timeouts || attribute("message") ~ /^DEADLINE_EXCEEDED/ ||
+        client_timed_out(attribute("message"))
       outcome = late && outcome != "failed" ? "timeout" : "failed"
     }
     /^    <skipped[ >\/]/ {

@@ -54,6 +54,14 @@ final class ReportsScriptTest {
   }
 
   @Test
+  void a_client_that_gave_up_is_a_timeout_unless_that_was_expected() throws Exception {
+    report("a.GoldenIT", comparison("OK", "Error: context deadline exceeded"));
+    assertEquals("a.GoldenIT\nexit 0\n", run("timed_out_classes start"));
+    report("a.GoldenIT", comparison("Error: context deadline exceeded 1", "Error: context deadline exceeded"));
+    assertEquals("exit 0\n", run("timed_out_classes start"));
+  }
+
+  @Test
   void a_wrong_answer_beside_a_timeout_is_final() throws Exception {
     report("a.kube.ApiIT", testCase("failure", WRONG_ANSWER, "404") + testCase("failure", TIMEOUT, "not within 60 s"));
     assertEquals("exit 0\n", run("timed_out_classes start"));
@@ -65,6 +73,14 @@ final class ReportsScriptTest {
   void unit_tests_and_checkers_get_no_second_try(String name) throws Exception {
     report(name, testCase("failure", TIMEOUT, "not within 60 s"));
     assertEquals("exit 0\n", run("timed_out_classes start"));
+  }
+
+  private static String comparison(String expected, String actual) {
+    return """
+          <testcase name="case">
+            <failure message="expected: &lt;%s&gt; but was: &lt;%s&gt;" type="%s"/>
+          </testcase>
+        """.formatted(expected, actual, WRONG_ANSWER);
   }
 
   private static String testCase(String element, String type, String message) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.keelson.acceptance.cluster.OutOfTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,10 +55,6 @@ final class GoldenIT {
     lines += group.lines().size();
     errors += (int) outcomes.getFirst().stream().filter(Outcome::isError).count();
     var differences = stages.differences(group, outcomes);
-    // The v2 client waits one second for a response. Later lines of the group depend on the one that gave up.
-    if (!differences.isEmpty() && differences.getFirst().contains("exceeded header timeout")) {
-      throw new OutOfTime(String.join("\n", differences));
-    }
     assertEquals("", String.join("\n", differences), differences.size() + " differences");
   }
 

@@ -28,7 +28,7 @@ final class UnixSocketIT {
       "ETCDCTL_API=3 etcdctl --endpoints=unix://$PWD/localhost:1 get a",
       "ETCDCTL_API=3 etcdctl --endpoints=unix://localhost:1 endpoint health --cluster",
       "ETCDCTL_API=3 etcdctl --endpoints=unixs://localhost:2 --insecure-transport=false --insecure-skip-tls-verify "
-          + "get a",
+          + "--command-timeout=1m get a",
       "ETCDCTL_API=3 etcdctl --endpoints=unix://missing:1 --command-timeout=1s endpoint status",
       "ETCDCTL_API=2 etcdctl --endpoints=unix://localhost:1 set /a 1",
       "ETCDCTL_API=2 etcdctl --endpoints=unix://localhost:1 cluster-health",
