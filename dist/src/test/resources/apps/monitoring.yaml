@@ -1,5 +1,5 @@
 # Monitoring by an operator: resources that scale as deployments do, ports by number or name.
-# $ kubectl scale monitor/all --replicas=3 && kubectl get monitor all -o jsonpath='{.spec.replicas}'
+# $ kubectl scale monitor/all --replicas=3 >/dev/null && kubectl get monitor all -o jsonpath='{.spec.replicas}'
 # > 3
 # $ kubectl get monitor all --subresource=scale -o jsonpath='{.kind}'
 # > Scale
