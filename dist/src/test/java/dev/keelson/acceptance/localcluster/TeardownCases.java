@@ -12,10 +12,50 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** What leaves the nodes unusable for other tests. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class TeardownCases {
+  private static final String RUN = "kubectl run %s --image=busybox"
+      + " --overrides='{\"spec\": {\"nodeName\": \"node2\", \"terminationGracePeriodSeconds\": 1}}' -- sleep %s";
+
+  /** The servers are frozen while their directories are replaced, and restarted by their nodes when they are killed. */
+  private static final String RESTORE = """
+      set -e
+      peer() { echo https://$KEELSON_NETWORK.0.1$1:2380; }
+      for n in 1 2 3; do
+        dist/target/keelson/bin/etcdutl snapshot restore $KEELSON_RUN/backup.db --data-dir $KEELSON_RUN/restored$n \\
+          --name m$n --initial-advertise-peer-urls $(peer $n) \\
+          --initial-cluster m1=$(peer 1),m2=$(peer 2),m3=$(peer 3)
+        server[n]=$(./dev node $n pgrep -of 'Main server')
+      done
+      for n in 1 2 3; do ./dev node $n kill -STOP ${server[n]}; done
+      for n in 1 2 3; do
+        mv $KEELSON_RUN/node$n/member $KEELSON_RUN/replaced$n
+        mv $KEELSON_RUN/restored$n $KEELSON_RUN/node$n/member
+        ./dev node $n kill -9 ${server[n]}
+      done""";
+
   private final ThreeNodes nodes;
 
   TeardownCases(ThreeNodes nodes) {
     this.nodes = nodes;
+  }
+
+  /** Without {@code --bump-revision}, so the agents have seen revisions that the store does not have. */
+  @Order(0)
+  @Test
+  void agents_follow_a_store_that_was_restored() {
+    nodes.succeeds(RUN.formatted("in-backup", 3701));
+    nodes.until("runs", "kubectl exec in-backup -- echo runs");
+    var kept = nodes.succeeds("./dev node 2 pgrep -xf 'sleep 3701'");
+    nodes.succeeds("ETCDCTL_API=3 etcdctl --endpoints=$KEELSON_NETWORK.0.11:$KEELSON_PORT_BASE"
+        + " snapshot save $KEELSON_RUN/backup.db");
+    nodes.succeeds(RUN.formatted("not-in-backup", 3702));
+    nodes.until("runs", "kubectl exec not-in-backup -- echo runs");
+
+    nodes.succeeds(RESTORE);
+
+    nodes.untilFails("NotFound", "kubectl get pod not-in-backup");
+    nodes.until("runs", RUN.formatted("after-restore", 3703) + " >&2; kubectl exec after-restore -- echo runs");
+    nodes.until("0", "./dev node 2 pgrep -cxf 'sleep 3702' || true");
+    assertEquals(kept, nodes.succeeds("./dev node 2 pgrep -xf 'sleep 3701'"));
   }
 
   /** Late, because its node takes no pods for five minutes. */
