@@ -45,7 +45,7 @@ abstract class TeardownCases {
     nodes.succeeds(RUN.formatted("in-backup", 3701));
     nodes.until("runs", "kubectl exec in-backup -- echo runs");
     var kept = nodes.succeeds("./dev node 2 pgrep -xf 'sleep 3701'");
-    nodes.succeeds("ETCDCTL_API=3 etcdctl --endpoints=$KEELSON_NETWORK.0.11:$KEELSON_PORT_BASE"
+    nodes.succeeds("ETCDCTL_API=3 etcdctl --endpoints=127.0.0.1:$KEELSON_PORT_BASE"
         + " snapshot save $KEELSON_RUN/backup.db");
     nodes.succeeds(RUN.formatted("not-in-backup", 3702));
     nodes.until("runs", "kubectl exec not-in-backup -- echo runs");
