@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A snapshot of ours is a database that the real etcd goes on with, and what that leaves behind, ours goes on with. */
 final class SnapshotIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
-  /** Of the newest key; what was deleted after it leaves no row. */
-  private static final int REVISION = 9;
+  /** The store's, although the last change is a deletion. */
+  private static final int REVISION = 10;
 
   /** Five hundred keys with values of up to six kilobytes, a hundred in a transaction. */
   private static final String FILL = """
