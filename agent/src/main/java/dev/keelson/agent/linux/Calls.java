@@ -4,7 +4,7 @@ import jnr.ffi.LastError;
 import jnr.ffi.LibraryLoader;
 import jnr.ffi.Runtime;
 
-/** The C library and its errors. It is loaded at the first call. */
+/** The C library and its errors. It is loaded with {@link NativeLinux}, or at the first call. */
 final class Calls {
   static final LibC LIBC = LibraryLoader.create(LibC.class).load("c");
   static final Runtime RUNTIME = Runtime.getRuntime(LIBC);

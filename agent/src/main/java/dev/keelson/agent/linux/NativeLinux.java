@@ -38,6 +38,11 @@ public final class NativeLinux implements Linux {
     static final int FILES_FREE = 48;
   }
 
+  /** Loads the C library now: a worker that is interrupted while it loads would leave it unusable for good. */
+  public NativeLinux() {
+    var _ = Calls.errno();
+  }
+
   @Override
   public void mountMemory(Path directory, String options) throws IOException {
     Calls.check(Calls.LIBC.mount(RawPath.of("tmpfs").terminated(), bytes(directory), "tmpfs", 0, options),
