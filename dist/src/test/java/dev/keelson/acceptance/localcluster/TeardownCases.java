@@ -30,7 +30,8 @@ abstract class TeardownCases {
         mv $KEELSON_RUN/node$n/member $KEELSON_RUN/replaced$n
         mv $KEELSON_RUN/restored$n $KEELSON_RUN/node$n/member
         ./dev node $n kill -9 ${server[n]}
-      done""";
+      done
+      rm -r $KEELSON_RUN/backup.db $KEELSON_RUN/replaced[123]""";
 
   private final ThreeNodes nodes;
 
