@@ -4,7 +4,7 @@
 # the totals in a report leave out failures of a class's set-up and tear-down when it has nested classes.
 
 # Classes that check guarantees: any failure of theirs may be a violation, also one that looks like a time-out.
-readonly checkers='[.](faults|history|differential)[.]|DifferentialIT$'
+readonly checking_classes='[.](faults|history|differential)[.]|DifferentialIT$'
 readonly timeouts='[.](OutOfTime|TimeoutException|SocketTimeoutException|HttpTimeoutException)$'
 # What etcdctl prints when it gives up. In a comparison that expected something else, that is a time-out and no answer.
 readonly client_gave_up='Error: context deadline exceeded|exceeded header timeout'
@@ -42,7 +42,7 @@ outcomes() {
 
 # The acceptance tests that deserve a second try, if nothing else is wrong: every failure of the run is a time-out.
 timed_out_classes() {
-  outcomes "$1" | awk -F '\t' -v checkers="$checkers" '
+  outcomes "$1" | awk -F '\t' -v checkers="$checking_classes" '
     $1 == "timeout" && $2 ~ /IT$/ && $2 !~ checkers { late[$2]; next }
     $1 == "timeout" || $1 == "failed" { wrong = 1 }
     END { if (!wrong) for (class in late) print class }' | sort
