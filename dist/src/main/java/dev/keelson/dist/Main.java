@@ -8,6 +8,7 @@ import dev.keelson.agent.program.HollowCommand;
 import dev.keelson.agent.program.TokenCommand;
 import dev.keelson.api.etcd.config.ConfigException;
 import dev.keelson.discovery.NameCache;
+import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.program.ApiServerCommand;
 import dev.keelson.orchestrator.program.ControllersCommand;
 import dev.keelson.orchestrator.program.SchedulerCommand;
@@ -29,8 +30,15 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Versions.class,
     description = "A Kubernetes control plane and the replicated store under it, in one program.",
-    subcommands = {ServerCommand.class, ApiServerCommand.class, ControllersCommand.class, SchedulerCommand.class,
-        AgentCommand.class, TokenCommand.class, HollowCommand.class},
+    subcommands = {
+        TokenCommand.class,
+        ServerCommand.class,
+        AgentCommand.class,
+        ApiServerCommand.class,
+        ControllersCommand.class,
+        SchedulerCommand.class,
+        HollowCommand.class,
+    },
     footer = {
         "",
         "Example: keelson server --data-dir=/var/lib/keelson",
@@ -58,7 +66,7 @@ public final class Main implements Runnable {
 
   /** What is wrong with flags and files is said in a sentence; for everything else, the stack trace is needed. */
   private static int explain(Exception failure, CommandLine command, ParseResult parsed) throws Exception {
-    if (failure instanceof ConfigException
+    if (failure instanceof UserError || failure instanceof ConfigException
         || (failure.getClass() == IllegalArgumentException.class && failure.getMessage() != null)) {
       command.getErr().println("keelson " + command.getCommandName() + ": " + failure.getMessage());
       return 1;
