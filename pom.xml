@@ -35,6 +35,9 @@
     <module>orchestrator/integration</module>
     <module>agent/proto</module>
     <module>agent</module>
+    <module>images</module>
+    <module>localcluster</module>
+    <module>setup</module>
     <module>bench</module>
     <module>dist</module>
   </modules>
@@ -67,6 +70,7 @@
     <nimbus.version>10.10</nimbus.version>
     <cel.version>0.15.0</cel.version>
     <re2j.version>1.8</re2j.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <kubernetes-client-java.version>27.0.0</kubernetes-client-java.version>
     <fabric8.version>8.0.0</fabric8.version>
@@ -223,6 +227,26 @@
         <groupId>dev.keelson</groupId>
         <artifactId>keelson-agent</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
+        <artifactId>keelson-images</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
+        <artifactId>keelson-localcluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
+        <artifactId>keelson-setup</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.ratis</groupId>

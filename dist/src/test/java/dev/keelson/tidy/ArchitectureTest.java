@@ -131,8 +131,8 @@ final class ArchitectureTest {
           "dev.keelson.agent.program..");
 
   @ArchTest
-  static final ArchRule only_the_product_depends_on_the_agent = noClasses()
-      .that().resideOutsideOfPackages("dev.keelson.agent..", "dev.keelson.dist..")
+  static final ArchRule only_setup_and_the_product_depend_on_the_agent = noClasses()
+      .that().resideOutsideOfPackages("dev.keelson.agent..", "dev.keelson.setup..", "dev.keelson.dist..")
       .should().dependOnClassesThat().resideInAPackage("dev.keelson.agent..");
 
   /** So the life cycle can be tested as a pure function. */
