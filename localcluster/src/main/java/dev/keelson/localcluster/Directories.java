@@ -1,0 +1,49 @@
+package dev.keelson.localcluster;
+
+import dev.keelson.localcluster.machine.Account;
+import dev.keelson.localcluster.machine.SavedSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Chooses the directory of a local cluster. */
+public final class Directories {
+  public static final Path SYSTEM = Path.of("/var/lib/keelson-local");
+
+  private Directories() {}
+
+  /** For {@code up} and {@code down}. Other accounts than root have a directory of their own, for hollow nodes. */
+  public static Path toChange(Optional<Path> given) {
+    return real(given.or(Directories::ofVariable)
+        .orElseGet(() -> Account.isRoot() ? SYSTEM : Account.home().resolve(".local/state/keelson-local")));
+  }
+
+  /** For commands that change no cluster: they also find root's, and that of {@code ./dev up} in this checkout. */
+  static Path toRead(Optional<Path> given) {
+    var own = toChange(given);
+    if (given.isPresent() || ofVariable().isPresent() || SavedSettings.exist(own)) {
+      return own;
+    }
+    var home = LocalCluster.home();
+    if (SavedSettings.exist(SYSTEM) || !home.endsWith("dist/target/keelson")) {
+      return real(SYSTEM);
+    }
+    var run = home.resolve("../../../run").normalize();
+    return SavedSettings.exist(run) ? run : real(SYSTEM);
+  }
+
+  private static Optional<Path> ofVariable() {
+    return Optional.ofNullable(System.getenv("KEELSON_RUN")).filter(value -> !value.isEmpty()).map(Path::of);
+  }
+
+  /** The cluster's name is derived from its directory, so every spelling must give the same path. */
+  private static Path real(Path path) {
+    var absolute = path.toAbsolutePath();
+    try {
+      return absolute.toRealPath();
+    } catch (IOException _) {
+      var parent = absolute.getParent();
+      return parent == null ? absolute : real(parent).resolve(absolute.getFileName()).normalize();
+    }
+  }
+}

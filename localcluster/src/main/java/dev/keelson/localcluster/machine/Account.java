@@ -1,0 +1,19 @@
+package dev.keelson.localcluster.machine;
+
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/** The account that this process runs as. */
+public final class Account {
+  private Account() {}
+
+  public static boolean isRoot() {
+    return Pattern.compile("(?m)^Uid:\\s+\\d+\\s+0\\s").matcher(Processes.text(Path.of("/proc/self/status"))).find();
+  }
+
+  /** As the shell and kubectl see it; Java's own property ignores the variable. */
+  public static Path home() {
+    var home = System.getenv("HOME");
+    return Path.of(home == null || home.isEmpty() ? System.getProperty("user.home") : home).toAbsolutePath();
+  }
+}

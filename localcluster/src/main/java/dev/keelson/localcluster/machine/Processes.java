@@ -1,0 +1,46 @@
+package dev.keelson.localcluster.machine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.keelson.localcluster.plan.Layout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+
+/** Finds the processes of a local cluster. */
+public final class Processes {
+  private Processes() {}
+
+  /** The process that a pid file names, if it runs and is what the file was written for. */
+  public static OptionalLong find(Layout layout, String process) {
+    var pid = firstNumber(layout.pidFile(process));
+    return pid.isPresent() && commandLine(pid.getAsLong()).contains(layout.signature(process))
+        ? pid : OptionalLong.empty();
+  }
+
+  /** Process 1 of a node, as the machine numbers it. The process of the node's pid file waits for it. */
+  public static OptionalLong init(Layout layout, String node) {
+    var pid = find(layout, node);
+    return pid.isEmpty() ? pid : firstNumber(Path.of("/proc/%1$s/task/%1$s/children".formatted(pid.getAsLong())));
+  }
+
+  /** Each word is followed by a space. Empty if the process has exited, also while nobody has reaped it yet. */
+  static String commandLine(long pid) {
+    return text(Path.of("/proc/" + pid + "/cmdline")).replace('\0', ' ');
+  }
+
+  private static OptionalLong firstNumber(Path file) {
+    var word = text(file).strip().replaceFirst("(?s)\\s.*", "");
+    return word.matches("\\d{1,9}") ? OptionalLong.of(Long.parseLong(word)) : OptionalLong.empty();
+  }
+
+  /** Empty if the file cannot be read: files in /proc and /sys vanish with their process or group. */
+  static String text(Path file) {
+    try {
+      return new String(Files.readAllBytes(file), UTF_8);
+    } catch (IOException _) {
+      return "";
+    }
+  }
+}

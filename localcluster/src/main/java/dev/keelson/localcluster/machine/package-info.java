@@ -1,0 +1,9 @@
+/**
+ * Observes the machine and executes the steps of a plan on it. The command's thread owns all state.
+ *
+ * <p>Must not know: why a step is needed, or the command line.
+ */
+@NullMarked
+package dev.keelson.localcluster.machine;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,148 @@
+package dev.keelson.localcluster.plan;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The names, ports and files of a local cluster. Nodes and members count from 0.
+ *
+ * @param directory absolute
+ */
+public record Layout(Path directory, Settings settings) {
+  public static final int NODES_MAX = 3;
+
+  /** The process that forwards ports and serves the registry proxy; also the name of its pid file and log. */
+  public static final String FORWARDER = "forwarder";
+  public static final String REGISTRY = "registry";
+  public static final String HOLLOW = "hollow";
+
+  /** The namespace with the bridge, and the cgroup of the programs that run beside the nodes. */
+  static final String HUB = "hub";
+
+  /** The ports of etcd's Procfile. */
+  private static final List<Integer> CLIENT_PORTS = List.of(2379, 22_379, 32_379);
+  private static final List<Integer> API_PORTS = List.of(6443, 16_443, 26_443);
+
+  public static String node(int index) {
+    return "node" + (index + 1);
+  }
+
+  public static String member(int index) {
+    return "m" + (index + 1);
+  }
+
+  /** Every namespace, cgroup, interface and table has this in its name, so they are found without any file. */
+  public String name() {
+    try {
+      var digest = MessageDigest.getInstance("SHA-256").digest(directory.toString().getBytes(UTF_8));
+      return "k" + HexFormat.of().formatHex(digest).substring(0, 5);
+    } catch (NoSuchAlgorithmException required) {
+      throw new IllegalStateException("every Java runtime has SHA-256", required);
+    }
+  }
+
+  /** Of the network namespace and the cgroup of a node or the hub. */
+  public String name(String part) {
+    return name() + "-" + part;
+  }
+
+  public List<Integer> indexes() {
+    return IntStream.range(0, settings.number(Setting.NODES)).boxed().toList();
+  }
+
+  public boolean hasContainers() {
+    return settings.is(Setting.CONTAINERS);
+  }
+
+  /** The name of the process that holds a member: its node, if it has one. */
+  public String holder(int index) {
+    return hasContainers() ? node(index) : member(index);
+  }
+
+  public Addresses four() {
+    return Addresses.four(settings.get(Setting.NETWORK));
+  }
+
+  Addresses six() {
+    return Addresses.six(settings.get(Setting.NETWORK));
+  }
+
+  List<Addresses> families(boolean hasIpv6) {
+    return hasIpv6 ? List.of(four(), six()) : List.of(four());
+  }
+
+  public int clientPort(int index) {
+    return hasPortBase() ? settings.number(Setting.PORT_BASE) + 10 * index : CLIENT_PORTS.get(index);
+  }
+
+  int peerPort(int index) {
+    return clientPort(index) + 1;
+  }
+
+  public int apiPort(int index) {
+    return hasPortBase() ? clientPort(index) + 2 : API_PORTS.get(index);
+  }
+
+  public int proxyPort() {
+    return clientPort(0) + 3;
+  }
+
+  /** Of the built-in registry. */
+  public int registryPort() {
+    return clientPort(0) + 4;
+  }
+
+  private boolean hasPortBase() {
+    return settings.find(Setting.PORT_BASE).isPresent();
+  }
+
+  public String clientUrl(int index) {
+    return "http://127.0.0.1:" + clientPort(index);
+  }
+
+  public String apiUrl(int index) {
+    return "https://127.0.0.1:" + apiPort(index);
+  }
+
+  /** Whether Debian's docker-registry serves the images, instead of the built-in registry. */
+  public boolean hasDockerRegistry() {
+    return settings.find(Setting.REGISTRY_STORAGE).isPresent();
+  }
+
+  public Path samples() {
+    return settings.find(Setting.REGISTRY_STORAGE).map(Path::of).orElse(file("images/samples"));
+  }
+
+  public Path file(String name) {
+    return directory.resolve(name);
+  }
+
+  public Path kubeconfig(int index) {
+    return file(member(index) + ".kubeconfig");
+  }
+
+  public Path pidFile(String process) {
+    return file(process + ".pid");
+  }
+
+  public Path log(String process) {
+    return file(process + ".log");
+  }
+
+  /** Text in the command line of a process. A pid file outlives its process, and the number may be another's. */
+  public String signature(String process) {
+    return switch (process) {
+      case FORWARDER -> "HubMain " + directory + " ";
+      case REGISTRY -> " serve " + file("registry.yml") + " ";
+      case HOLLOW -> "--kubeconfig " + kubeconfig(0);
+      default -> process.startsWith("node") ? "node.sh " + process + " " + file(process) + " "
+          : "--data-dir " + file(process + ".etcd") + " ";
+    };
+  }
+}
