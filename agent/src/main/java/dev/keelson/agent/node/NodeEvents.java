@@ -6,16 +6,21 @@ import dev.keelson.orchestrator.client.event.EventType;
 import java.util.List;
 
 /** Records the events of a node, with kubelet's reasons and messages. */
-final class NodeEvents {
+public final class NodeEvents {
   private final LiveNode live;
   private final ObjectNode about;
 
   NodeEvents(LiveNode live) {
     this.live = live;
-    var name = live.info().name();
-    this.about = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Node");
+    this.about = reference(live.info().name());
+  }
+
+  /** The object that the events of a node are about. */
+  public static ObjectNode reference(String name) {
+    var about = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Node");
     // Kubectl looks for a node's events by this uid.
     about.putObject("metadata").put("name", name).put("uid", name);
+    return about;
   }
 
   void starting() {

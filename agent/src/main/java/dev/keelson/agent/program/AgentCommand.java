@@ -95,6 +95,11 @@ public final class AgentCommand implements Callable<Integer> {
       description = "A registry that is asked first for every image.")
   private @Nullable String mirror;
 
+  @Option(names = "--image-dir", paramLabel = "DIRECTORY",
+      description = "Directory of image archives to import: .tar, .tar.gz or .tar.zst, in docker-save or OCI format"
+          + " (default: DATA-DIR/images).")
+  private @Nullable Path imageDirectory;
+
   @Option(names = "--cluster-dns", paramLabel = "ADDRESS", defaultValue = "10.96.0.10",
       description = "Whom pods ask for names; this node answers there, unless it is empty (default:"
           + " ${DEFAULT-VALUE}).")
@@ -157,6 +162,11 @@ public final class AgentCommand implements Callable<Integer> {
     if (addresses.size() > addresses.stream().map(IpSyntax::isV6).distinct().count()) {
       throw new IOException("--node-ip: give one address, or one of IPv4 and one of IPv6");
     }
+    var images = (imageDirectory == null ? data.resolve("images") : imageDirectory).toAbsolutePath().normalize();
+    // A mistyped path is not created; the default one is.
+    if (!Files.isDirectory(images) && !images.equals(data.resolve("images").toAbsolutePath().normalize())) {
+      throw new IOException("--image-dir: " + images + " is not a directory; create it or correct the path");
+    }
     var nodeName = name == null ? InetAddress.getLocalHost().getHostName().toLowerCase(Locale.ROOT) : name;
     Files.createDirectories(data);
     parts.add(lock(data));
@@ -174,7 +184,7 @@ public final class AgentCommand implements Callable<Integer> {
     var settings = new AgentSettings(data.toAbsolutePath(), nodeName,
         addresses.isEmpty() ? List.of(HostAddress.advertised("0.0.0.0")) : addresses, port,
         Optional.ofNullable(runtime).map(socket -> Path.of(socket.replaceFirst("^unix://", ""))),
-        new AgentSettings.Containers(pauseImage, ociRuntime, Optional.ofNullable(mirror)),
+        new AgentSettings.Containers(pauseImage, ociRuntime, Optional.ofNullable(mirror)), images,
         new AgentSettings.Cluster(credentials, dns, domain, proxyMode, chains()),
         Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels,
         Limits.of(podsMax, podPidsMax, reserved, thresholds, sysctls));

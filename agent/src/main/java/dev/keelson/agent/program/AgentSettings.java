@@ -13,11 +13,12 @@ import java.util.Optional;
  * @param data where everything of it is: papers, pods' volumes, images
  * @param addresses of the node, by which others reach it: one, or one of each kind of IP
  * @param runtime the socket of a container runtime that somebody else looks after
+ * @param imageDirectory contains image archives
  * @param manifests of static pods
  */
 record AgentSettings(
     Path data, String name, List<String> addresses, int port, Optional<Path> runtime, Containers containers,
-    Cluster cluster, Optional<Path> manifests, Map<String, String> labels, Limits limits) {
+    Path imageDirectory, Cluster cluster, Optional<Path> manifests, Map<String, String> labels, Limits limits) {
   AgentSettings {
     addresses = List.copyOf(addresses);
   }

@@ -3,6 +3,9 @@ package dev.keelson.agent.program;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.archive.CtrImageStore;
+import dev.keelson.agent.archive.ImageArchives;
+import dev.keelson.agent.archive.ImageStore;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.containerd.Containerd;
 import dev.keelson.agent.containerd.ContainerdConfig;
@@ -26,6 +29,7 @@ import dev.keelson.agent.manifest.StaticPods;
 import dev.keelson.agent.network.FormerNetworks;
 import dev.keelson.agent.node.Heartbeats;
 import dev.keelson.agent.node.LiveNode;
+import dev.keelson.agent.node.NodeEvents;
 import dev.keelson.agent.node.NodeInfo;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.pod.Signal;
@@ -52,7 +56,9 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventSource;
+import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.event.EventWriter;
 import dev.keelson.orchestrator.client.informer.Informer;
 import dev.keelson.orchestrator.client.informer.Listener;
@@ -124,14 +130,15 @@ final class NodeAgent {
     var socket = socket();
     var cri = parts.add(Cri.open(socket));
     var runtime = await(cri);
-    var contents = new CriContents(cri, LOGS, settings.containers().pauseImage());
+    var events = parts.add(EventWriter.start(client, SystemTime.CLOCK))
+        .recorder(new EventSource("kubelet", settings.name()));
+    var archives = importArchives(new CtrImageStore(runtime.getRuntimeName(), socket, name -> has(cri, name)), events);
+    var contents = new CriContents(cri, LOGS, settings.containers().pauseImage(), archives::images);
     endOldShims(socket, cri, contents);
     var machine = LinuxMachine.open(MachinePaths.USUAL, settings.data());
     int podsMax = settings.limits().podsMax();
     var reserve = settings.limits().reserve(machine);
     var allocatable = machine.allocatable(podsMax, reserve);
-    var events = parts.add(EventWriter.start(client, SystemTime.CLOCK))
-        .recorder(new EventSource("kubelet", settings.name()));
     var pressures = new AtomicReference<Set<Pressure>>(Set.of());
     var vitals = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
     var info = new NodeInfo(settings.name(), settings.addresses(), machine.capacity(podsMax),
@@ -149,6 +156,7 @@ final class NodeAgent {
     var mirrors = parts.add(MirrorPods.start(
         client, () -> nodes.indexer().get(ObjectKey.of(settings.name())), reports::offer, SystemTime.CLOCK));
     var statics = parts.add(new StaticPods(settings.manifests(), settings.name(), mirrors, SystemTime.CLOCK));
+    archives.awaitImported();
     var node = parts.add(PodNode.start(equipment, place,
         new PodNode.Dependencies(statics.reports(reports::offer), events, gate(nodes, pressures::get),
             SystemTime.CLOCK, fault::complete)));
@@ -170,6 +178,22 @@ final class NodeAgent {
       heartbeats.reportNow();
     }, parts);
     startServer(cri, pods, upkeep.figures(machine));
+  }
+
+  private ImageArchives importArchives(ImageStore store, EventRecorder events) {
+    var packaged = Optional.ofNullable(System.getProperty("keelson.home")).map(home -> Path.of(home, "share/images"));
+    var node = NodeEvents.reference(settings.name());
+    return parts.add(ImageArchives.start(packaged, settings.imageDirectory(),
+        settings.data().resolve("imported-images.json"), store,
+        failure -> events.record(node, EventType.WARNING, "FailedToImportImages", failure)));
+  }
+
+  private static boolean has(Cri cri, String image) {
+    try {
+      return cri.images().find(image).isPresent();
+    } catch (CriFailure _) {
+      return false;
+    }
   }
 
   /** Only of our own containerd: where another one is used, its shims are no concern of the agent. */

@@ -15,10 +15,12 @@ import dev.keelson.agent.runtime.config.Labels;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,8 +29,10 @@ import java.util.stream.Stream;
  *
  * @param logs where each pod has a directory of logs
  * @param pauseImage of sandboxes, which no container shows as used
+ * @param imported the full names of the images that came from archives
  */
-public record CriContents(Cri cri, Path logs, String pauseImage) implements RuntimeContents {
+public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<String>> imported)
+    implements RuntimeContents {
   /** A call to the runtime, whose failure is converted to an IOException. */
   private interface Call<T> {
     T run() throws CriFailure;
@@ -71,7 +75,8 @@ public record CriContents(Cri cri, Path logs, String pauseImage) implements Runt
 
   private KeptImage kept(Image image) {
     var names = Stream.concat(image.getRepoDigestsList().stream(), image.getRepoTagsList().stream()).toList();
-    return new KeptImage(image.getId(), names, image.getSize(), image.getPinned() || names.contains(pauseImage));
+    boolean pinned = image.getPinned() || names.contains(pauseImage) || !Collections.disjoint(names, imported.get());
+    return new KeptImage(image.getId(), names, image.getSize(), pinned);
   }
 
   @Override
