@@ -1,7 +1,8 @@
 /**
  * Reads and writes durations, times, quoted strings and JSON strings as Go does, because users of etcd and Kubernetes
  * see Go's formats, and their scripts parse them.
- * {@link dev.keelson.gotext.TextFile} reads the files that users write.
+ * {@link dev.keelson.gotext.TextFile} reads the files that users write, and {@link dev.keelson.gotext.Causes} words
+ * failures for them.
  *
  * <p>Enter anywhere: no shared state. Must not know: anything else of Keelson.
  */
