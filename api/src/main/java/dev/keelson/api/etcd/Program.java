@@ -4,6 +4,7 @@ import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.http.server.ListenAddress;
 import dev.keelson.api.lifecycle.Closer;
+import dev.keelson.gotext.Causes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -37,7 +38,7 @@ final class Program {
       Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(this::stop));
       start();
     } catch (DirectoryException | IOException refused) {
-      fail(String.valueOf(refused.getMessage()));
+      fail(Causes.of(refused));
     }
     switch (exitCauses.await()) {
       case ExitCauses.Ending.Fault fault -> fail(fault.sentence());

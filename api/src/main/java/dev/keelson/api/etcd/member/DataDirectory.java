@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd.member;
 
+import dev.keelson.gotext.Causes;
 import dev.keelson.raft.disk.AppliedMark;
 import dev.keelson.store.disk.FileSync;
 import dev.keelson.store.disk.PrivateFiles;
@@ -7,6 +8,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -37,6 +39,9 @@ public final class DataDirectory implements AutoCloseable {
       FileChannel lock = lock(dataDirectory, member.resolve("lock"));
       restrict(dataDirectory, member);
       return new DataDirectory(member, lock);
+    } catch (FileSystemException failed) {
+      throw new DirectoryException("cannot use the data directory " + dataDirectory + " (--data-dir): "
+          + failed.getFile() + ": " + Causes.ofFile(failed));
     } catch (IOException failed) {
       throw new DirectoryException("cannot use the data directory " + dataDirectory + ": " + failed
           + "; choose another --data-dir or correct its permissions");

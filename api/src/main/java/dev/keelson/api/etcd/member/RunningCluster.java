@@ -3,6 +3,7 @@ package dev.keelson.api.etcd.member;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.keelson.gotext.Causes;
 import dev.keelson.raft.PeerTls;
 import dev.keelson.raft.wire.PageClient;
 import dev.keelson.store.model.Member;
@@ -40,16 +41,21 @@ public record RunningCluster(long clusterId, List<Member> members) {
    */
   public static RunningCluster ask(List<String> peerUrls, Optional<PeerTls> tls) throws DirectoryException {
     List<String> failures = new ArrayList<>();
+    var remedy = "; start the other members of --initial-cluster first";
     for (String url : peerUrls) {
       try {
         return get(url, tls);
       } catch (IOException | RuntimeException refused) {
-        LOG.warn("could not get cluster response from {}: {}", url, refused.toString());
-        failures.add(url + ": " + refused.getMessage());
+        var cause = Causes.ofConnection(refused);
+        LOG.warn("could not get cluster response from {}: {}", url, cause);
+        failures.add(url + ": " + cause);
+        if (Causes.ofCertificate(refused).isPresent()) {
+          remedy = ""; // that member runs, and the cause has the remedy
+        }
       }
     }
     throw new DirectoryException("cannot fetch cluster info from peer urls: could not retrieve cluster information from"
-        + " the given URLs (" + String.join("; ", failures) + "); start the other members of --initial-cluster first");
+        + " the given URLs (" + String.join("; ", failures) + ")" + remedy);
   }
 
   private static RunningCluster get(String peerUrl, Optional<PeerTls> tls) throws IOException {

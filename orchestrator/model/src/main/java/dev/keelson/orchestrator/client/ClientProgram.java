@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.client;
 
 import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.api.log.Logs;
+import dev.keelson.gotext.Causes;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -31,7 +32,7 @@ public final class ClientProgram {
       start.start(parts);
       LOG.info("started");
     } catch (IOException refused) {
-      LOG.error("{}", refused.getMessage());
+      LOG.error("{}", Causes.of(refused));
       return 1;
     }
     new CountDownLatch(1).await();

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.client.https;
 
+import dev.keelson.gotext.Causes;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import java.io.FilterInputStream;
@@ -130,7 +131,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
       responded = true;
       return response;
     } catch (IOException broken) {
-      throw new Unreachable(config.server() + ": " + broken.getMessage(), broken);
+      throw new Unreachable(config.server() + ": " + Causes.ofConnection(broken), broken);
     } finally {
       pending.decrementAndGet();
     }
