@@ -6,9 +6,7 @@ import dev.keelson.agent.program.AgentClasses;
 import dev.keelson.agent.program.AgentCommand;
 import dev.keelson.agent.program.HollowCommand;
 import dev.keelson.agent.program.TokenCommand;
-import dev.keelson.api.etcd.config.ConfigException;
 import dev.keelson.discovery.NameCache;
-import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.program.ApiServerCommand;
 import dev.keelson.orchestrator.program.ControllersCommand;
 import dev.keelson.orchestrator.program.SchedulerCommand;
@@ -16,12 +14,12 @@ import dev.keelson.orchestrator.program.ServerCommand;
 import dev.keelson.orchestrator.program.Versions;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Spec;
 
 /** The {@code keelson} program: selects a command. */
@@ -29,7 +27,8 @@ import picocli.CommandLine.Spec;
     name = "keelson",
     mixinStandardHelpOptions = true,
     versionProvider = Versions.class,
-    description = "A Kubernetes control plane and the replicated store under it, in one program.",
+    description = "Sets up and runs a Kubernetes cluster and the replicated store under it.",
+    commandListHeading = "",
     subcommands = {
         TokenCommand.class,
         ServerCommand.class,
@@ -38,22 +37,28 @@ import picocli.CommandLine.Spec;
         ControllersCommand.class,
         SchedulerCommand.class,
         HollowCommand.class,
+        HelpCommand.class,
+        VersionCommand.class,
     },
     footer = {
         "",
-        "Example: keelson server --data-dir=/var/lib/keelson",
-        "then:    kubectl --kubeconfig=/var/lib/keelson/pki/admin.conf get namespaces"
+        "First machine:     sudo keelson init",
+        "Further machines:  sudo keelson join TOKEN@https://10.0.0.1:6443",
+        "Or, on this one:   sudo keelson up",
+        "",
+        "\"keelson help COMMAND\" lists the flags of a command."
     })
-public final class Main implements Runnable {
+public final class Main implements Callable<Integer> {
   @Spec
   private @Nullable CommandSpec spec;
 
   private Main() {}
 
   @Override
-  public void run() {
-    throw new ParameterException(requireNonNull(spec).commandLine(),
-        "keelson: say what to run, such as server (keelson --help lists the commands)");
+  public Integer call() {
+    var keelson = requireNonNull(spec).commandLine();
+    keelson.usage(keelson.getErr());
+    return UsageMistakes.EXIT_CODE;
   }
 
   public static void main(String[] args) throws IOException {
@@ -61,16 +66,14 @@ public final class Main implements Runnable {
     if (System.getenv("KEELSON_AOT_TRAINING") != null && List.of(args).contains("hollow")) {
       AgentClasses.load();
     }
-    System.exit(new CommandLine(new Main()).setExecutionExceptionHandler(Main::explain).execute(args));
+    System.exit(commandLine().execute(args));
   }
 
-  /** What is wrong with flags and files is said in a sentence; for everything else, the stack trace is needed. */
-  private static int explain(Exception failure, CommandLine command, ParseResult parsed) throws Exception {
-    if (failure instanceof UserError || failure instanceof ConfigException
-        || (failure.getClass() == IllegalArgumentException.class && failure.getMessage() != null)) {
-      command.getErr().println("keelson " + command.getCommandName() + ": " + failure.getMessage());
-      return 1;
-    }
-    throw failure;
+  static CommandLine commandLine() {
+    var keelson = new CommandLine(new Main()).setParameterExceptionHandler(UsageMistakes::report)
+        .setExecutionExceptionHandler(Failures::report);
+    keelson.getSubcommands().values().forEach(command -> command.getCommandSpec().versionProvider(new Versions()));
+    keelson.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
+    return keelson;
   }
 }

@@ -1,0 +1,35 @@
+package dev.keelson.dist;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Help;
+
+/** Lists the commands in {@code keelson --help} by task, beginning with those that a new user needs. */
+final class CommandGroups {
+  private static final List<Group> GROUPS = List.of(
+      new Group("Start a cluster", List.of("init", "join", "up")),
+      new Group("Operate it", List.of("status", "token", "remove", "reset")),
+      new Group("Use the cluster of \"keelson up\"", List.of("down", "ssh", "ip", "images")),
+      new Group("Run one component",
+          List.of("server", "agent", "apiserver", "controllers", "scheduler", "hollow")));
+
+  private record Group(String title, List<String> names) {}
+
+  private CommandGroups() {}
+
+  static String render(Help help) {
+    var rest = new LinkedHashMap<>(help.subcommands());
+    var text = new StringBuilder();
+    for (var group : GROUPS) {
+      var commands = new LinkedHashMap<String, Help>();
+      group.names().stream().filter(rest::containsKey).forEach(name -> commands.put(name, rest.remove(name)));
+      text.append(section(help, group.title(), commands));
+    }
+    return text + section(help, "Other commands", rest);
+  }
+
+  private static String section(Help help, String title, Map<String, Help> commands) {
+    return commands.isEmpty() ? "" : "\n" + title + ":\n" + help.commandList(commands);
+  }
+}
