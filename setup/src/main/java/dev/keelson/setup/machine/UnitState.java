@@ -9,7 +9,7 @@ package dev.keelson.setup.machine;
  * @param restarts automatic restarts since it was last started by hand
  */
 public record UnitState(boolean installed, boolean enabled, String active, String sub, int restarts) {
-  /** Whether the program has reported that it is ready. */
+  /** Whether the program runs; it need not be ready. */
   public boolean isActive() {
     return active.equals("active");
   }
