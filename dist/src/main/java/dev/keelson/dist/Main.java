@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.program.ControllersCommand;
 import dev.keelson.orchestrator.program.SchedulerCommand;
 import dev.keelson.orchestrator.program.ServerCommand;
 import dev.keelson.orchestrator.program.Versions;
+import dev.keelson.setup.config.ConfigOption;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -74,6 +75,6 @@ public final class Main implements Callable<Integer> {
         .setExecutionExceptionHandler(Failures::report);
     keelson.getSubcommands().values().forEach(command -> command.getCommandSpec().versionProvider(new Versions()));
     keelson.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
-    return keelson;
+    return ConfigOption.addTo(keelson, System.getenv());
   }
 }

@@ -1,0 +1,38 @@
+package dev.keelson.setup.config;
+
+import java.util.List;
+
+/**
+ * A key of the configuration file.
+ *
+ * @param name that of the flag, without dashes
+ * @param isPath whether its values are files or directories
+ * @param isEtcd whether the server passes it on to its member of the store
+ */
+public record Key(String name, Form form, boolean isPath, boolean isEtcd) {
+  /** Which values it takes, and how they become flags. */
+  public enum Form {
+    SINGLE,
+    BOOLEAN,
+    /** A list that becomes one flag, with commas. */
+    JOINED,
+    /** A list that becomes a flag for each item. */
+    REPEATED,
+    /** As {@link #REPEATED}, with items of the form {@code name=value}; may be written as a map. */
+    MAP;
+
+    public boolean isList() {
+      return this != SINGLE && this != BOOLEAN;
+    }
+  }
+
+  /** Whether messages must not show its value. */
+  public boolean isSecret() {
+    return name.equals(Keys.JOIN) || name.endsWith("password");
+  }
+
+  List<String> flags(List<String> values) {
+    var items = form == Form.JOINED && !values.isEmpty() ? List.of(String.join(",", values)) : values;
+    return items.stream().map(item -> "--" + name + "=" + item).toList();
+  }
+}

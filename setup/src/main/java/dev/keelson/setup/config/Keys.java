@@ -1,0 +1,85 @@
+package dev.keelson.setup.config;
+
+import dev.keelson.api.etcd.config.MemberFlag;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** All keys: the flags of the two commands, and those of etcd, which the server takes too. */
+public final class Keys {
+  public static final String JOIN = "join";
+  public static final String DATA_DIR = "data-dir";
+
+  /** With etcd's config-file, the member would ignore all other keys. */
+  private static final Set<String> NO_SETTINGS = Set.of("help", "version", "config-file");
+
+  /** Flags that are declared as one text, but hold a list with commas. */
+  private static final Set<String> COMMA_LISTS =
+      Set.of("initial-cluster", "feature-gates", "cluster-cidr", "service-cluster-ip-range", "eviction-hard");
+
+  private static final Map<String, Key> OF_SERVER = read(Program.SERVER);
+  private static final Map<String, Key> OF_AGENT = read(Program.AGENT);
+
+  private Keys() {}
+
+  /** Sorted by name. */
+  public static Collection<Key> of(Program program) {
+    return List.copyOf(table(program).values());
+  }
+
+  public static Optional<Key> find(Program program, String name) {
+    return Optional.ofNullable(table(program).get(name)).or(() -> MemberFlag.named(name)
+        .flatMap(flag -> Optional.ofNullable(table(program).get(flag.name()))).filter(Key::isEtcd));
+  }
+
+  /** The key of that name in either program. */
+  public static Optional<Key> find(String name) {
+    return find(Program.SERVER, name).or(() -> find(Program.AGENT, name));
+  }
+
+  /** Whether both programs have the key, but must not get the same value. */
+  static boolean needsSection(String name) {
+    return name.equals(DATA_DIR);
+  }
+
+  private static Map<String, Key> table(Program program) {
+    return program == Program.SERVER ? OF_SERVER : OF_AGENT;
+  }
+
+  private static Map<String, Key> read(Program program) {
+    var keys = new TreeMap<String, Key>();
+    if (program == Program.SERVER) {
+      MemberFlag.all().forEach(flag -> keys.put(flag.name(), key(flag)));
+    }
+    program.parser().getCommandSpec().options().stream().map(Keys::key).forEach(key -> keys.put(key.name(), key));
+    keys.keySet().removeAll(NO_SETTINGS);
+    return keys;
+  }
+
+  private static Key key(MemberFlag flag) {
+    var form = flag.isBoolean() ? Key.Form.BOOLEAN : flag.isList() ? Key.Form.JOINED : textForm(flag.name());
+    return new Key(flag.name(), form, flag.name().endsWith("-file") || flag.name().endsWith("-dir"), true);
+  }
+
+  private static Key key(OptionSpec option) {
+    var name = option.longestName().substring(2);
+    var type = option.typeInfo();
+    Key.Form form;
+    if (type.isMultiValue()) {
+      form = type.isMap() ? Key.Form.MAP : Key.Form.REPEATED;
+    } else {
+      form = type.isBoolean() ? Key.Form.BOOLEAN : textForm(name);
+    }
+    return new Key(name, form, Arrays.asList(option.auxiliaryTypes()).contains(Path.class), false);
+  }
+
+  private static Key.Form textForm(String name) {
+    return COMMA_LISTS.contains(name) ? Key.Form.JOINED : Key.Form.SINGLE;
+  }
+}

@@ -1,0 +1,191 @@
+package dev.keelson.setup.config;
+
+import dev.keelson.api.etcd.config.ConfigException;
+import dev.keelson.api.etcd.config.Settings;
+import dev.keelson.gotext.TextFile;
+import dev.keelson.gotext.UserError;
+import dev.keelson.setup.machine.MachineLayout;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * A configuration file with its drop-ins. A later file wins over an earlier one; within a file, a section wins over the
+ * top level. Mistakes are thrown as {@link UserError}, with file and line.
+ */
+public final class MachineConfig {
+  private static final Pattern NAMED_FLAG = Pattern.compile("--([a-z0-9-]+)");
+
+  private final ConfigFile main;
+  private final List<ConfigFile> dropIns;
+  private final Map<String, Value> server;
+  private final Map<String, Value> agent;
+
+  private MachineConfig(ConfigFile main, List<ConfigFile> dropIns) {
+    this.main = main;
+    this.dropIns = dropIns;
+    this.server = merge(Program.SERVER);
+    this.agent = merge(Program.AGENT);
+  }
+
+  /** The configuration of a machine; it is empty if there is no file. */
+  public static MachineConfig read(MachineLayout layout) {
+    return read(layout.config(), true);
+  }
+
+  /** Reads a file that must exist, and the drop-ins in the directory {@code FILE.d}. */
+  public static MachineConfig read(Path file) {
+    return read(file, false);
+  }
+
+  private static MachineConfig read(Path file, boolean optional) {
+    if (Files.notExists(file) && !optional) {
+      throw new UserError("the configuration file " + file + " does not exist: check --config, or set up this"
+          + " machine with \"keelson init\" or \"keelson join\"");
+    }
+    try {
+      var main = ConfigParser.parse(Files.notExists(file) ? new TextFile(file.toString(), "") : TextFile.read(file));
+      var dropIns = new ArrayList<ConfigFile>();
+      for (var dropIn : dropIns(Path.of(file + ".d"))) {
+        dropIns.add(ConfigParser.parse(TextFile.read(dropIn)));
+      }
+      return new MachineConfig(main, dropIns);
+    } catch (IOException invalid) {
+      boolean denied = invalid.getCause() instanceof AccessDeniedException;
+      throw new UserError(invalid.getMessage() + (denied ? "; run the command as root" : ""), invalid);
+    }
+  }
+
+  private static List<Path> dropIns(Path directory) throws IOException {
+    if (!Files.exists(directory)) {
+      return List.of();
+    }
+    if (!Files.isDirectory(directory)) {
+      throw new IOException(directory + " is not a directory: create the directory, and move the file into it");
+    }
+    try (var files = Files.list(directory)) {
+      return files.filter(file -> file.getFileName().toString().matches("[^.].*\\.ya?ml")).sorted().toList();
+    } catch (AccessDeniedException denied) {
+      throw new IOException("open " + directory + ": permission denied", denied);
+    }
+  }
+
+  private Map<String, Value> merge(Program program) {
+    var values = new LinkedHashMap<String, Value>();
+    apply(program, main, false, values);
+    dropIns.forEach(file -> apply(program, file, true, values));
+    return Collections.unmodifiableMap(values);
+  }
+
+  private static void apply(Program program, ConfigFile file, boolean isDropIn, Map<String, Value> values) {
+    var ordered = file.entries().stream().sorted(
+        Comparator.comparing((ConfigFile.Entry entry) -> entry.setting().section().isPresent())
+            .thenComparing(entry -> entry.setting().appends()));
+    for (var entry : ordered.toList()) {
+      var setting = entry.setting();
+      var key = Keys.find(program, setting.key().name());
+      if (key.isEmpty() || setting.section().orElse(program) != program) {
+        continue;
+      }
+      var earlier = setting.appends() ? values.get(key.get().name()) : null;
+      var items = new ArrayList<>(earlier == null ? List.of() : earlier.items());
+      items.addAll(setting.values());
+      boolean replacedByDropIn = setting.appends() ? earlier != null && earlier.inDropIn() : isDropIn;
+      values.put(key.get().name(), new Value(key.get(), items, file.source().place(entry.line()), replacedByDropIn));
+    }
+  }
+
+  /** By key, in the order in which the keys first appear. */
+  public Map<String, Value> values(Program program) {
+    return program == Program.SERVER ? server : agent;
+  }
+
+  /** The value of a key for the server; the items of a list have commas between them. */
+  public Optional<String> server(String key) {
+    return Optional.ofNullable(server.get(key)).map(Value::text);
+  }
+
+  /** As {@link #server}, for the agent. */
+  public Optional<String> agent(String key) {
+    return Optional.ofNullable(agent.get(key)).map(Value::text);
+  }
+
+  /** The program's command line. It may contain secrets. */
+  public List<String> flags(Program program) {
+    return flags(values(program).values());
+  }
+
+  static List<String> flags(Collection<Value> values) {
+    return values.stream().flatMap(value -> value.key().flags(value.items()).stream()).toList();
+  }
+
+  /** The text of the main file. */
+  public String text() {
+    return main.source().text();
+  }
+
+  /** The same with settings added to the main file, or replaced in it. Comments and other lines are kept. */
+  public MachineConfig with(String header, List<Setting> settings) {
+    return new MachineConfig(ConfigEditor.edit(main, header, settings), dropIns);
+  }
+
+  /** Checks the program's values as far as that is possible without starting it. */
+  public void check(Program program) {
+    checkRules(values(program).values());
+    try {
+      program.parser().parseArgs(flags(program).toArray(String[]::new));
+    } catch (ParameterException invalid) {
+      throw locate(program, invalid).orElseGet(() -> new UserError(main.source() + ": " + invalid.getMessage()));
+    }
+  }
+
+  static void checkRules(Collection<Value> values) {
+    for (var value : values) {
+      ValueRules.remedy(value.key(), value.items()).ifPresent(remedy -> {
+        throw value.invalid(remedy);
+      });
+    }
+  }
+
+  /** The settings of the server's member of the store, as the server will read them. */
+  public Settings member() {
+    var flags = flags(server.values().stream().filter(value -> value.key().isEtcd()).toList());
+    try {
+      // The server creates these keys. Here it only matters that there are some, so that https:// URLs are valid.
+      var peerKeys = Map.of("peer-cert-file", "peer.crt", "peer-key-file", "peer.key");
+      return ((Settings.Request.Start) Settings.read(flags, Map.of(), _ -> peerKeys)).settings();
+    } catch (ConfigException invalid) {
+      throw locate(server, invalid).orElseGet(() -> new UserError(main.source() + ": " + invalid.getMessage()));
+    }
+  }
+
+  /** The error with file and line, if it is about a value from here. */
+  Optional<UserError> locate(Program program, ParameterException invalid) {
+    if (!(invalid.getArgSpec() instanceof OptionSpec option)) {
+      return Optional.empty();
+    }
+    var remedy = String.valueOf(invalid.getMessage()).replaceFirst("^Invalid value for option '[^']*'[^:]*: ", "")
+        .replaceFirst("^'.*' is not an? (int|long)$", "give a whole number");
+    return Optional.ofNullable(values(program).get(option.longestName().substring(2)))
+        .map(value -> value.invalid(value.key().isSecret() ? "see --help for its form" : remedy));
+  }
+
+  /** The error with file and line, if it names one of these values. */
+  static Optional<UserError> locate(Map<String, Value> values, ConfigException invalid) {
+    var message = String.valueOf(invalid.getMessage()).replace(". See 'etcd --help'.", "");
+    return NAMED_FLAG.matcher(message).results().map(flag -> flag.group(1)).filter(values::containsKey).findFirst()
+        .map(values::get).map(value -> new UserError(value.place() + ": " + message, invalid));
+  }
+}

@@ -1,0 +1,33 @@
+package dev.keelson.setup.config;
+
+import dev.keelson.gotext.GoQuote;
+import dev.keelson.gotext.UserError;
+import java.util.List;
+
+/**
+ * The value that a program gets for a key, after all files are merged.
+ *
+ * @param place the file and line that set it last
+ * @param inDropIn whether a drop-in has replaced the value of the main file
+ */
+public record Value(Key key, List<String> items, String place, boolean inDropIn) {
+  public Value {
+    items = List.copyOf(items);
+  }
+
+  /** As the flag takes it. */
+  public String text() {
+    return String.join(",", items);
+  }
+
+  UserError invalid(String remedy) {
+    return new UserError(place + ": invalid value " + (key.isSecret() ? "" : GoQuote.quote(text()) + " ") + "for \""
+        + key.name() + "\": " + remedy);
+  }
+
+  /** Without the items, which may be secret. */
+  @Override
+  public String toString() {
+    return key.name() + " (" + place + ")";
+  }
+}
