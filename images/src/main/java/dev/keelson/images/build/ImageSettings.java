@@ -1,0 +1,68 @@
+package dev.keelson.images.build;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.images.oci.Blob;
+import dev.keelson.images.oci.Image;
+import dev.keelson.images.oci.Json;
+import dev.keelson.images.oci.Scratch;
+import java.io.IOException;
+import java.util.List;
+
+/** How the containers of an image run, in the terms of a Dockerfile. */
+public final class ImageSettings {
+  private final ObjectNode settings = Json.object();
+
+  public ImageSettings() {
+    env("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+  }
+
+  public ImageSettings env(String assignment) {
+    return append("Env", assignment);
+  }
+
+  public ImageSettings entrypoint(String... words) {
+    return append("Entrypoint", words);
+  }
+
+  public ImageSettings cmd(String... words) {
+    return append("Cmd", words);
+  }
+
+  public ImageSettings user(String user) {
+    settings.put("User", user);
+    return this;
+  }
+
+  public ImageSettings workdir(String directory) {
+    settings.put("WorkingDir", directory);
+    return this;
+  }
+
+  public ImageSettings stopSignal(String signal) {
+    settings.put("StopSignal", signal);
+    return this;
+  }
+
+  public ImageSettings expose(int port) {
+    settings.withObjectProperty("ExposedPorts").putObject(port + "/tcp");
+    return this;
+  }
+
+  public ImageSettings label(String key, String value) {
+    settings.withObjectProperty("Labels").put(key, value);
+    return this;
+  }
+
+  private ImageSettings append(String field, String... words) {
+    List.of(words).forEach(settings.withArrayProperty(field)::add);
+    return this;
+  }
+
+  public Image build(List<Layer> layers, Scratch scratch) throws IOException {
+    var config = Json.object().put("architecture", Image.architecture()).put("os", "linux");
+    config.set("config", settings);
+    var diffIds = config.putObject("rootfs").put("type", "layers").putArray("diff_ids");
+    layers.forEach(layer -> diffIds.add(layer.diffId()));
+    return Image.of(scratch.write(Blob.CONFIG, Json.bytes(config)), layers.stream().map(Layer::blob).toList(), scratch);
+  }
+}

@@ -1,0 +1,85 @@
+package dev.keelson.images.oci;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/** A directory that holds blobs while they are built or checked. Closing it deletes them. Not thread-safe. */
+public final class Scratch implements AutoCloseable {
+  private static final int BUFFER_BYTES = 128 << 10;
+
+  /** Writes the content of a blob. */
+  public interface Content {
+    void writeTo(OutputStream out) throws IOException;
+  }
+
+  private final Path directory;
+
+  private Scratch(Path directory) {
+    this.directory = directory;
+  }
+
+  public static Scratch temporary() throws IOException {
+    return new Scratch(Files.createTempDirectory("keelson-images"));
+  }
+
+  /** Uses a directory that the caller has locked, and deletes what a killed process left there. */
+  public static Scratch at(Path directory) throws IOException {
+    var scratch = new Scratch(Files.createDirectories(directory));
+    scratch.clear();
+    return scratch;
+  }
+
+  /** A place for a file that is not a blob. */
+  public Path file(String name) {
+    return directory.resolve(name);
+  }
+
+  public Blob write(String mediaType, byte[] content) throws IOException {
+    return write(mediaType, out -> out.write(content));
+  }
+
+  public Blob write(String mediaType, Content content) throws IOException {
+    var part = file("part");
+    var hash = sha256();
+    try (var out = new BufferedOutputStream(new DigestOutputStream(Files.newOutputStream(part), hash), BUFFER_BYTES)) {
+      content.writeTo(out);
+    }
+    var sha256 = hex(hash);
+    var file = Files.move(part, file(sha256), StandardCopyOption.ATOMIC_MOVE);
+    return new Blob(mediaType, sha256, Files.size(file), file);
+  }
+
+  public static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException("every Java runtime has SHA-256", impossible);
+    }
+  }
+
+  public static String hex(MessageDigest hash) {
+    return HexFormat.of().formatHex(hash.digest());
+  }
+
+  private void clear() throws IOException {
+    try (var files = Files.newDirectoryStream(directory)) {
+      for (var file : files) {
+        Files.delete(file);
+      }
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    clear();
+    Files.delete(directory);
+  }
+}

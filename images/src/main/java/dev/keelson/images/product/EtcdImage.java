@@ -1,0 +1,138 @@
+package dev.keelson.images.product;
+
+import dev.keelson.gotext.UserError;
+import dev.keelson.images.build.ImageSettings;
+import dev.keelson.images.build.Layer;
+import dev.keelson.images.build.Licences;
+import dev.keelson.images.build.Machine;
+import dev.keelson.images.build.RootDirectory;
+import dev.keelson.images.oci.Image;
+import dev.keelson.images.oci.Scratch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+
+/** The store as a container image, with the paths and ports of etcd's official image. */
+final class EtcdImage {
+  private static final String HOME = "/usr/local/lib/keelson";
+  private static final List<String> PROGRAMS = List.of("etcd", "etcdctl", "etcdutl");
+
+  /** The jars to leave out are listed, so that a new dependency makes the image larger instead of breaking it. */
+  private static final Pattern NOT_FOR_THE_STORE = Pattern.compile("("
+      + "keelson-(agent|apiserver|controllers|cri|images|localcluster|model|orchestrator|scheduler|setup)"
+      + "|cel|common|compiler|protobuf|runtime|v1alpha1|antlr4-runtime|auto-value-annotations|re2j|threeten-extra"
+      + "|jffi|jnr-[a-z0-9]+|asm(-[a-z]+)?|dnsjava|commons-(codec|compress|io|lang3)"
+      + "|grpc-(core|netty|util)|gson|perfmark-api|netty-(codec-socks|handler-proxy)"
+      + ")-[0-9].*\\.jar");
+
+  private final Path tree;
+  private final Scratch scratch;
+
+  /** The tree is an installed Keelson, with its Java runtime. */
+  EtcdImage(Path tree, Scratch scratch) throws IOException {
+    if (!Files.isExecutable(tree.resolve("runtime/bin/java"))) {
+      throw new UserError(tree + " has no runtime/bin/java: build the etcd image from the tree of a package");
+    }
+    this.tree = tree.toRealPath();
+    this.scratch = scratch;
+  }
+
+  static boolean isForTheStore(String jar) {
+    return !NOT_FOR_THE_STORE.matcher(jar).matches();
+  }
+
+  Image build(String version) throws IOException {
+    var runtime = new RootDirectory().copy(HOME + "/runtime", tree.resolve("runtime"));
+    var store = store();
+    var binaries = Stream.concat(runtime.sources().stream(), store.sources().stream())
+        .filter(file -> file.toString().endsWith(".so") || Files.isExecutable(file)).toList();
+    return new ImageSettings().env("KEELSON_JAVA_HOME=" + HOME + "/runtime")
+        .cmd("/usr/local/bin/etcd").workdir("/var/lib/etcd").expose(2379).expose(2380)
+        .label("org.opencontainers.image.title", "Keelson etcd").label("org.opencontainers.image.version", version)
+        .build(List.of(system(binaries), runtime.toLayer(scratch), store.toLayer(scratch)), scratch);
+  }
+
+  /** A shell for the launchers, and the libraries that the binaries load. */
+  private Layer system(List<Path> binaries) throws IOException {
+    var busybox = Machine.program("busybox").orElseThrow(
+        () -> new UserError("the etcd image needs a shell: install the package busybox-static"));
+    var libraries = Machine.libraries(binaries).stream().filter(library -> !library.startsWith(tree)).toList();
+    var root = RootDirectory.debian().busybox(busybox).copyInPlace(libraries)
+        .directory("/var/etcd", RootDirectory.WRITABLE_BY_ALL).directory("/var/lib/etcd", RootDirectory.WRITABLE_BY_ALL)
+        .text("/etc/nsswitch.conf", RootDirectory.DATA, "passwd: files\ngroup: files\nhosts: files dns\n")
+        .text("/etc/passwd", RootDirectory.DATA, "root:x:0:0::/root:/bin/sh\nnobody:x:65534:65534::/:/bin/false\n")
+        .text("/etc/group", RootDirectory.DATA, "root:x:0:\nnogroup:x:65534:\n");
+    // The launchers select this locale. Without it, Java refuses paths that are not ASCII.
+    root.copyInPlace(Stream.of("/usr/lib/locale/C.utf8", "/usr/lib/locale/C.UTF-8").map(Path::of)
+        .filter(Files::isDirectory).toList());
+    if (!Licences.add(root, root.sources())) {
+      System.err.println("warning: the etcd image has no licence notices for busybox and the system libraries, which "
+          + "dpkg does not know");
+    }
+    return root.toLayer(scratch);
+  }
+
+  private RootDirectory store() throws IOException {
+    var root = new RootDirectory();
+    for (var program : PROGRAMS) {
+      copy(root, tree.resolve("bin").resolve(program));
+      root.link("/usr/local/bin/" + program, HOME + "/bin/" + program);
+    }
+    for (var file : list(tree.resolve("lib"))) {
+      var name = file.getFileName().toString();
+      if (name.startsWith("netty-transport-native-epoll")) {
+        unpackNatives(file, root);
+      }
+      if (name.endsWith(".sh") || (name.endsWith(".jar") && isForTheStore(name))) {
+        copy(root, file);
+      }
+    }
+    for (var file : list(tree.resolve("lib/native"))) {
+      if (isForThisMachine(file.getFileName().toString())) {
+        copy(root, file);
+      }
+    }
+    for (var notices : Stream.of("LICENSE", "share/doc").map(tree::resolve).filter(Files::exists).toList()) {
+      copy(root, notices);
+    }
+    return root;
+  }
+
+  /** Netty would unpack its library into /tmp, which is not writable in a container with a read-only root. */
+  private void unpackNatives(Path jar, RootDirectory root) throws IOException {
+    try (var zip = new ZipFile(jar.toFile())) {
+      for (var entry : zip.stream().toList()) {
+        var name = entry.getName().substring(entry.getName().lastIndexOf('/') + 1);
+        if (name.endsWith(".so") && isForThisMachine(name)) {
+          try (var content = zip.getInputStream(entry)) {
+            Files.copy(content, scratch.file(name));
+          }
+          root.copy(HOME + "/lib/native/" + name, scratch.file(name));
+        }
+      }
+    }
+  }
+
+  /** Libraries spell architectures in several ways; RocksDB's "linux64" is x86-64. */
+  private static boolean isForThisMachine(String name) {
+    return name.matches(switch (Image.architecture()) {
+      case "amd64" -> ".*(x86_64|linux64).*";
+      case "arm64" -> ".*aarch_?64.*";
+      default -> ".*" + Image.architecture() + ".*";
+    });
+  }
+
+  private void copy(RootDirectory root, Path file) throws IOException {
+    root.copy(HOME + "/" + tree.relativize(file), file);
+  }
+
+  private static List<Path> list(Path directory) throws IOException {
+    try (var files = Files.list(directory)) {
+      return files.toList();
+    }
+  }
+}

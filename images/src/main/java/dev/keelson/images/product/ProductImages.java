@@ -1,0 +1,44 @@
+package dev.keelson.images.product;
+
+import dev.keelson.gotext.UserError;
+import dev.keelson.images.archive.ArchiveWriter;
+import dev.keelson.images.oci.ImageName;
+import dev.keelson.images.oci.Scratch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** The step of packaging that writes the pause image into an installed tree, and the etcd image beside it. */
+public final class ProductImages {
+  private ProductImages() {}
+
+  public static void main(String[] args) throws IOException {
+    try {
+      if (args.length != 3 && args.length != 4) {
+        throw new UserError("expected the arguments TREE VERSION PAUSE.c [ETCD-ARCHIVE]");
+      }
+      var tree = Path.of(args[0]);
+      writePause(Path.of(args[2]), tree.resolve("share/images/pause.tar"));
+      if (args.length == 4) {
+        writeEtcd(tree, args[1], Path.of(args[3]));
+      }
+    } catch (UserError wrong) {
+      System.err.println("images: " + wrong.getMessage());
+      System.exit(1);
+    }
+  }
+
+  static void writePause(Path source, Path archive) throws IOException {
+    try (var scratch = Scratch.temporary()) {
+      ArchiveWriter.write(Map.of(PauseImage.NAME, PauseImage.build(source, scratch)), archive);
+    }
+  }
+
+  static void writeEtcd(Path tree, String version, Path archive) throws IOException {
+    // Debian's versions may contain ~ and +, which tags may not.
+    var name = new ImageName("keelson.dev", "etcd", version.replaceAll("[^\\w.-]", "-"));
+    try (var scratch = Scratch.temporary()) {
+      ArchiveWriter.write(Map.of(name, new EtcdImage(tree, scratch).build(version)), archive);
+    }
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * The images that are built with the packages: pause and etcd.
+ *
+ * <p>Must not know: nodes and clusters.
+ */
+@NullMarked
+package dev.keelson.images.product;
+
+import org.jspecify.annotations.NullMarked;
