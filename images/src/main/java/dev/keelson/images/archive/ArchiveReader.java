@@ -1,0 +1,93 @@
+package dev.keelson.images.archive;
+
+import dev.keelson.gotext.UserError;
+import dev.keelson.images.oci.Blob;
+import dev.keelson.images.oci.Image;
+import dev.keelson.images.oci.ImageName;
+import dev.keelson.images.oci.Scratch;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the images of an OCI archive or of {@code docker save} in one pass, and verifies all their checksums. */
+public final class ArchiveReader {
+  private ArchiveReader() {}
+
+  /**
+   * Returns at least one image; of an image for several platforms, that for this machine.
+   *
+   * @param source what error messages call the archive
+   * @param scratch receives the blobs
+   * @throws UserError if any image of the archive is unusable
+   * @throws IOException if the blobs cannot be written
+   */
+  public static Map<ImageName, Image> read(String source, InputStream in, Scratch scratch) throws IOException {
+    try {
+      var images = images(Entries.unpack(in, scratch), scratch);
+      if (images.isEmpty()) {
+        throw BadArchive.foreign("it lists no image");
+      }
+      var checked = new HashSet<Image>();
+      for (var image : images.entrySet()) {
+        if (checked.add(image.getValue())) {
+          ImageCheck.layers(image.getKey(), image.getValue());
+        }
+      }
+      return images;
+    } catch (BadArchive bad) {
+      throw new UserError(source + " " + bad.getMessage(), bad);
+    }
+  }
+
+  /** Where an archive has both formats, the OCI layout keeps the digest that the image had before. */
+  private static Map<ImageName, Image> images(Entries entries, Scratch scratch) throws IOException {
+    var index = entries.find(ArchiveWriter.INDEX);
+    var docker = entries.find(ArchiveWriter.DOCKER_MANIFEST);
+    if (index.isPresent()) {
+      var layout = new OciLayout(entries, index.get());
+      if (layout.hasNames() || docker.isEmpty()) {
+        return layout.images();
+      }
+    }
+    if (docker.isEmpty()) {
+      throw new BadArchive("is truncated or not an image archive (it has neither manifest.json nor index.json): "
+          + "create one with \"docker save -o FILE NAME\"");
+    }
+    return dockerImages(entries, docker.get(), scratch);
+  }
+
+  private static Map<ImageName, Image> dockerImages(Entries entries, Blob list, Scratch scratch) throws IOException {
+    var images = new LinkedHashMap<ImageName, Image>();
+    for (var entry : Entries.json(list, ArchiveWriter.DOCKER_MANIFEST)) {
+      if (!entry.path("Config").isTextual()) {
+        throw BadArchive.foreign("its manifest.json does not describe images");
+      }
+      var config = entries.get(entry.path("Config").asText()).as(Blob.CONFIG);
+      var claimed = entry.path("Config").asText().replaceAll(".*[/:]|\\.json$", "");
+      if (claimed.matches("[0-9a-f]{64}") && !claimed.equals(config.sha256())) {
+        throw BadArchive.damaged("the configuration " + claimed + " has the wrong checksum");
+      }
+      var layers = new ArrayList<Blob>();
+      for (var layer : entry.path("Layers")) {
+        layers.add(ImageCheck.typed(entries.get(layer.asText())));
+      }
+      if (entry.path("RepoTags").isEmpty()) {
+        throw ImageCheck.unnamed();
+      }
+      var platform = ImageCheck.platform(ImageCheck.config(config));
+      var image = Image.of(config, layers, scratch);
+      for (var tag : entry.path("RepoTags")) {
+        var name = ImageCheck.name(tag.asText());
+        if (!platform.equals(ImageCheck.PLATFORM)) {
+          throw ImageCheck.otherPlatform(name, List.of(platform));
+        }
+        images.put(name, image);
+      }
+    }
+    return images;
+  }
+}

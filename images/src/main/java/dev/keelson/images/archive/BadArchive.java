@@ -1,0 +1,26 @@
+package dev.keelson.images.archive;
+
+import java.io.IOException;
+
+/** An archive cannot be used. The message continues a sentence that begins with the archive's name. */
+final class BadArchive extends IOException {
+  private static final long serialVersionUID = 1L;
+
+  BadArchive(String predicate) {
+    super(predicate);
+  }
+
+  static BadArchive damaged(String detail) {
+    return new BadArchive("is truncated or damaged (" + detail + "): save or copy it again");
+  }
+
+  static BadArchive foreign(String detail) {
+    return new BadArchive("is not an image archive (" + detail + "): create one with \"docker save -o FILE NAME\"");
+  }
+
+  /** Text from an archive, made fit for one line of a terminal. */
+  static String shown(String text) {
+    var line = text.replaceAll("\\p{Cc}", "?");
+    return line.length() > 200 ? line.substring(0, 200) + "..." : line;
+  }
+}

@@ -1,0 +1,90 @@
+package dev.keelson.images.archive;
+
+import static dev.keelson.images.archive.BadArchive.shown;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.images.oci.Blob;
+import dev.keelson.images.oci.Image;
+import dev.keelson.images.oci.ImageName;
+import dev.keelson.images.oci.Scratch;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.security.DigestOutputStream;
+import java.util.Collection;
+
+/** The checks that both archive formats share. */
+final class ImageCheck {
+  static final String PLATFORM = "linux/" + Image.architecture();
+
+  private ImageCheck() {}
+
+  /** Of a configuration, or of the platform field of a descriptor. */
+  static String platform(JsonNode node) {
+    return node.path("os").asText() + "/" + node.path("architecture").asText();
+  }
+
+  static BadArchive otherPlatform(ImageName name, Collection<String> platforms) {
+    return new BadArchive("has " + name.familiar() + " for " + shown(String.join(", ", platforms))
+        + ", but this machine is " + PLATFORM + ": build or pull the image with --platform=" + PLATFORM);
+  }
+
+  static BadArchive unnamed() {
+    return new BadArchive("has an image without a name and tag: save it by name instead of by ID or digest, as in "
+        + "\"docker save -o FILE NAME:TAG\"");
+  }
+
+  static ImageName name(String text) throws BadArchive {
+    return ImageName.parse(text).orElseThrow(() -> new BadArchive("has the invalid image name \"" + shown(text)
+        + "\": tag the image with a name such as example.com/app:1.0, and save it again"));
+  }
+
+  static JsonNode config(Blob config) throws BadArchive {
+    var document = Entries.json(config, "the configuration of an image");
+    if (!document.path("rootfs").isObject()) {
+      throw BadArchive.foreign("it has an artifact without a root file system");
+    }
+    return document;
+  }
+
+  /** Makes sure that the layers are those that the configuration lists, or every node would fail to unpack them. */
+  static void layers(ImageName name, Image image) throws IOException {
+    var diffIds = config(image.config()).path("rootfs").path("diff_ids");
+    if (diffIds.size() != image.layers().size()) {
+      throw BadArchive.damaged(name.familiar() + " has " + image.layers().size() + " of " + diffIds.size() + " layers");
+    }
+    for (var i = 0; i < diffIds.size(); i++) {
+      if (!isLayer(image.layers().get(i), diffIds.path(i).asText())) {
+        throw BadArchive.damaged("layer " + (i + 1) + " of " + name.familiar() + " has the wrong checksum");
+      }
+    }
+  }
+
+  private static boolean isLayer(Blob layer, String diffId) throws IOException {
+    if (layer.digest().equals(diffId)) {
+      return true;
+    }
+    var hash = Scratch.sha256();
+    try (var file = Files.newInputStream(layer.file()); var content = Decompression.open(file)) {
+      content.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), hash));
+    } catch (BadArchive explained) {
+      throw explained;
+    } catch (IOException corrupt) {
+      return false;
+    }
+    return diffId.equals("sha256:" + Scratch.hex(hash));
+  }
+
+  /** The format of docker save does not say how a layer is compressed. */
+  static Blob typed(Blob layer) throws IOException {
+    try (var in = new BufferedInputStream(Files.newInputStream(layer.file()))) {
+      return layer.as(switch (Decompression.format(in)) {
+        case NONE -> Blob.LAYER;
+        case GZIP -> Blob.GZIP_LAYER;
+        case ZSTD -> Blob.LAYER + "+zstd";
+        case BZIP2, XZ -> throw BadArchive.foreign("containerd cannot unpack layers in bzip2 or xz");
+      });
+    }
+  }
+}

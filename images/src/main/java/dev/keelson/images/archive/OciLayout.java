@@ -1,0 +1,133 @@
+package dev.keelson.images.archive;
+
+import static dev.keelson.images.archive.BadArchive.shown;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.images.oci.Blob;
+import dev.keelson.images.oci.Image;
+import dev.keelson.images.oci.ImageName;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Finds the images for this machine in an OCI layout. */
+final class OciLayout {
+  /** Indexes refer to indexes, but not deeper than this in practice. */
+  private static final int DEPTH_MAX = 4;
+
+  private final Entries entries;
+  private final JsonNode index;
+
+  OciLayout(Entries entries, Blob index) throws BadArchive {
+    this.entries = entries;
+    this.index = Entries.json(index, ArchiveWriter.INDEX);
+  }
+
+  boolean hasNames() {
+    return index.path("manifests").valueStream().anyMatch(descriptor -> name(descriptor).isPresent());
+  }
+
+  Map<ImageName, Image> images() throws IOException {
+    var byName = new LinkedHashMap<ImageName, List<JsonNode>>();
+    var named = new HashSet<String>();
+    var all = new HashSet<String>();
+    for (var descriptor : index.path("manifests")) {
+      var name = name(descriptor);
+      if (name.isPresent()) {
+        byName.computeIfAbsent(ImageCheck.name(name.get()), _ -> new ArrayList<>()).add(descriptor);
+        named.add(descriptor.path("digest").asText());
+      }
+      if (!isAttestation(descriptor)) {
+        all.add(descriptor.path("digest").asText());
+      }
+    }
+    if (!named.containsAll(all)) {
+      throw ImageCheck.unnamed();
+    }
+    var images = new LinkedHashMap<ImageName, Image>();
+    for (var entry : byName.entrySet()) {
+      var others = new TreeSet<String>();
+      images.put(entry.getKey(), choose(entry.getValue(), others, 0).orElseThrow(() -> others.isEmpty()
+          ? BadArchive.damaged("the manifest of " + entry.getKey().familiar() + " is missing")
+          : ImageCheck.otherPlatform(entry.getKey(), others)));
+    }
+    return images;
+  }
+
+  /** The standard annotation often has only the tag, and containerd also names images by their digests. */
+  private static Optional<String> name(JsonNode descriptor) {
+    var annotations = descriptor.path("annotations");
+    var text = annotations.path(ArchiveWriter.FULL_NAME).asText(annotations.path(ArchiveWriter.REFERENCE).asText());
+    var name = text.replaceFirst("(^|@)sha256:.*", "");
+    var tagged = name.lastIndexOf(':') > name.lastIndexOf('/');
+    return tagged || (name.equals(text) && name.contains("/")) ? Optional.of(name) : Optional.empty();
+  }
+
+  private static boolean isAttestation(JsonNode descriptor) {
+    return descriptor.path("annotations").has("io.containerd.manifest.subject")
+        || ImageCheck.platform(descriptor.path("platform")).equals("unknown/unknown");
+  }
+
+  /** An index lists all platforms of an image, even if the archive has only one of them. */
+  private Optional<Image> choose(Iterable<JsonNode> descriptors, Set<String> others, int depth) throws BadArchive {
+    for (var descriptor : descriptors) {
+      if (isAttestation(descriptor) || entries.find(path(descriptor)).isEmpty()) {
+        continue;
+      }
+      var platform = ImageCheck.platform(descriptor.path("platform"));
+      if (descriptor.has("platform") && !platform.equals(ImageCheck.PLATFORM)) {
+        others.add(platform);
+        continue;
+      }
+      var manifest = blob(descriptor);
+      var document = Entries.json(manifest, "a manifest");
+      if (document.has("manifests") && depth == DEPTH_MAX) {
+        throw BadArchive.foreign("its indexes are nested too deeply");
+      }
+      var image = document.has("manifests")
+          ? choose(document.path("manifests"), others, depth + 1)
+          : image(manifest, document, others);
+      if (image.isPresent()) {
+        return image;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Image> image(Blob manifest, JsonNode document, Set<String> others) throws BadArchive {
+    var config = blob(document.path("config"));
+    var platform = ImageCheck.platform(ImageCheck.config(config));
+    if (!platform.equals(ImageCheck.PLATFORM)) {
+      others.add(platform);
+      return Optional.empty();
+    }
+    var layers = new ArrayList<Blob>();
+    for (var layer : document.path("layers")) {
+      layers.add(blob(layer));
+    }
+    return Optional.of(new Image(manifest.as(document.path("mediaType").asText(Blob.MANIFEST)), config, layers));
+  }
+
+  private Blob blob(JsonNode descriptor) throws BadArchive {
+    var blob = entries.get(path(descriptor));
+    var digest = descriptor.path("digest").asText();
+    if (!blob.digest().equals(digest) || blob.size() != descriptor.path("size").asLong()) {
+      throw BadArchive.damaged(digest + " has the wrong checksum or size");
+    }
+    return blob.as(descriptor.path("mediaType").asText());
+  }
+
+  private static String path(JsonNode descriptor) throws BadArchive {
+    var digest = descriptor.path("digest").asText();
+    if (!digest.matches("sha256:[0-9a-f]{64}")) {
+      throw BadArchive.foreign("\"" + shown(digest) + "\" is not a SHA-256 digest");
+    }
+    return ArchiveWriter.BLOBS + digest.substring("sha256:".length());
+  }
+}
