@@ -1,0 +1,147 @@
+package dev.keelson.images.sample;
+
+import static dev.keelson.images.build.RootDirectory.DATA;
+import static dev.keelson.images.build.RootDirectory.PROGRAM;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.keelson.images.build.ImageSettings;
+import dev.keelson.images.build.RootDirectory;
+import dev.keelson.images.oci.ImageName;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The names, layers and settings of the sample images. All tags of a name are the same program. */
+final class Catalogue {
+  /** The programs that layers need, and the Debian package of each. */
+  static final Map<String, String> PACKAGES = Map.of("catatonit", "catatonit", "busybox", "busybox-static",
+      "nginx", "nginx-light", "bash", "bash", "redis-server", "redis-server", "redis-cli", "redis-tools",
+      "curl", "curl", "stress", "stress");
+
+  /** The resources that define the images. */
+  static final List<String> DEFINITION = List.of("Catalogue.class", "wget", "nginx.conf", "serve-redis", "hog");
+
+  interface Files {
+    RootDirectory collect() throws IOException;
+  }
+
+  /** A layer, and the programs that it needs. */
+  record Part(List<String> programs, Files files) {}
+
+  record Sample(List<ImageName> names, List<Part> parts, ImageSettings settings) {}
+
+  private final Map<String, Path> programs;
+  private final boolean hasIpv6;
+
+  Catalogue(Map<String, Path> programs, boolean hasIpv6) {
+    this.programs = programs;
+    this.hasIpv6 = hasIpv6;
+  }
+
+  List<Sample> samples() {
+    var pause = new Part(List.of("catatonit"), () -> RootDirectory.debian().copy("/pause", path("catatonit")));
+    var busybox = new Part(List.of("busybox"), this::busybox);
+    var nginx = new Part(List.of("nginx", "bash"), this::nginx);
+    var redis = new Part(List.of("redis-server", "redis-cli"), () -> withPrograms("redis-server", "redis-cli")
+        .directory("/data").text("/usr/bin/serve-redis", PROGRAM, resource("serve-redis")));
+    var curl = new Part(List.of("curl"), () -> withPrograms("curl"));
+    var stress = new Part(List.of("stress"),
+        () -> withPrograms("stress").text("/usr/bin/hog", PROGRAM, resource("hog")));
+    var web = List.of(busybox, nginx);
+    var samples = new ArrayList<>(List.of(
+        new Sample(tags("registry.k8s.io/pause", "3.1 3.2 3.4.1 3.5 3.6 3.7 3.8 3.9 3.10 3.10.1"), List.of(pause),
+            new ImageSettings().entrypoint("/pause", "-P")),
+        new Sample(tags("busybox", "1 1.28 1.29 1.30 1.31 1.32 1.33 1.34 1.35 1.36 1.37 stable"), List.of(busybox),
+            new ImageSettings().cmd("sh")),
+        new Sample(tags("alpine", "3 3.18 3.19 3.20"), List.of(busybox), new ImageSettings().cmd("sh")),
+        new Sample(tags("nginx", "1 1.7.9 1.9.1 1.14 1.14.2 1.15 1.15.3-alpine 1.16 1.16.1 1.17 1.19 1.21 1.25 1.27"
+            + " alpine stable"), web, serving(80)),
+        page(tags("johscheuer/go-webserver", ""), web, 8000, "text/plain", "Hello from $hostname"),
+        page(List.of(ImageName.of("elasticsearch:2")), web, 9200, "application/json",
+            "{\"name\": \"$hostname\", \"tagline\": \"You Know, for Search\"}"),
+        new Sample(tags("redis", "5 6 7 alpine"), List.of(busybox, redis),
+            new ImageSettings().entrypoint("serve-redis").cmd("redis-server").workdir("/data").expose(6379)),
+        new Sample(tags("curlimages/curl", ""), List.of(busybox, curl), new ImageSettings().entrypoint("curl")),
+        new Sample(tags("vish/stress", ""), List.of(busybox, stress), new ImageSettings().entrypoint("hog"))));
+    for (var version : List.of(1, 2)) {
+      var names = Stream.of("jocatalin", "gcr.io/google-samples")
+          .map(owner -> ImageName.of(owner + "/kubernetes-bootcamp:v" + version)).toList();
+      samples.add(
+          page(names, web, 8080, "text/plain", "Hello Kubernetes bootcamp! | Running on: $hostname | v=" + version));
+    }
+    return samples;
+  }
+
+  private RootDirectory busybox() throws IOException {
+    return RootDirectory.debian().busybox(path("busybox")).text("/bin/wget", PROGRAM, resource("wget"))
+        .text("/etc/passwd", DATA, """
+            root:x:0:0:root:/root:/bin/sh
+            www-data:x:33:33::/var/www:/bin/false
+            nobody:x:65534:65534::/:/bin/false
+            """)
+        .text("/etc/group", DATA, "root:x:0:\nwww-data:x:33:\nnogroup:x:65534:\n");
+  }
+
+  private RootDirectory nginx() throws IOException {
+    var types = Path.of("/etc/nginx/mime.types");
+    var root = withPrograms("bash").program("/usr/sbin/nginx", path("nginx"));
+    if (types.toFile().isFile()) {
+      root.copyInPlace(List.of(types));
+    } else {
+      root.text(types.toString(), DATA, "types {\n  text/html html;\n}\n");
+    }
+    return root.directory("/var/lib/nginx")
+        .link("/var/log/nginx/access.log", "/dev/stdout").link("/var/log/nginx/error.log", "/dev/stderr")
+        .text("/etc/nginx/nginx.conf", DATA, resource("nginx.conf"))
+        .text("/etc/nginx/conf.d/default.conf", DATA, server(80, "root /usr/share/nginx/html;", "index index.html;"))
+        .text("/usr/share/nginx/html/index.html", DATA, "<!DOCTYPE html><title>Welcome to nginx!</title>"
+            + "<h1>Welcome to nginx!</h1><p>This page comes from a pod.</p>\n");
+  }
+
+  /** An nginx that answers every request with one line, in which $hostname is the name of the pod. */
+  private Sample page(List<ImageName> names, List<Part> web, int port, String type, String line) {
+    var page = new Part(List.of(), () -> RootDirectory.debian().text("/etc/nginx/conf.d/default.conf", DATA,
+        server(port, "default_type " + type + ";", "location / { return 200 '" + line + "\\n'; }")));
+    return new Sample(names, Stream.concat(web.stream(), Stream.of(page)).toList(), serving(port));
+  }
+
+  private String server(int port, String first, String second) {
+    return "server {\nlisten " + port + ";\n" + (hasIpv6 ? "listen [::]:" + port + ";\n" : "")
+        + "  " + first + "\n  " + second + "\n}\n";
+  }
+
+  private static ImageSettings serving(int port) {
+    return new ImageSettings().cmd("nginx", "-g", "daemon off;").stopSignal("SIGQUIT").expose(port);
+  }
+
+  private RootDirectory withPrograms(String... names) throws IOException {
+    var root = RootDirectory.debian();
+    for (var name : names) {
+      root.program("/usr/bin/" + name, path(name));
+    }
+    return root;
+  }
+
+  private Path path(String program) {
+    return requireNonNull(programs.get(program), program);
+  }
+
+  /** The given tags, and latest. */
+  private static List<ImageName> tags(String name, String tags) {
+    return Stream.of(("latest " + tags).strip().split(" ", -1)).map(tag -> ImageName.of(name + ":" + tag)).toList();
+  }
+
+  private static String resource(String name) throws IOException {
+    return new String(bytes(name), UTF_8);
+  }
+
+  static byte[] bytes(String resource) throws IOException {
+    try (var content = requireNonNull(Catalogue.class.getResourceAsStream(resource), resource)) {
+      return content.readAllBytes();
+    }
+  }
+}

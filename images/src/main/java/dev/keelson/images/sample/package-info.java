@@ -1,0 +1,9 @@
+/**
+ * Sample images made of Debian's programs, under the names that tutorials use.
+ *
+ * <p>Must not know: nodes and clusters.
+ */
+@NullMarked
+package dev.keelson.images.sample;
+
+import org.jspecify.annotations.NullMarked;
