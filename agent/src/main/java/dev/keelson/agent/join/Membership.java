@@ -5,6 +5,8 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.ServerRing;
+import dev.keelson.orchestrator.client.join.ClusterDiscovery;
+import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.Kubeconfig;
@@ -29,6 +31,9 @@ import java.util.stream.Stream;
  */
 public final class Membership {
   private static final String SUFFIX = ".kubeconfig";
+
+  /** A controller signs a new token a moment after it is created. */
+  private static final Duration DISCOVERY_PATIENCE = Duration.ofSeconds(5);
 
   private final Path directory;
   private final String nodeName;
@@ -60,19 +65,8 @@ public final class Membership {
   public void join(JoinTicket ticket) throws IOException, InterruptedException {
     Files.createDirectories(
         directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    IOException last = new IOException("the token names no server");
-    for (var server : ticket.servers()) {
-      try {
-        var authorities = Discovery.authorities(ticket, server);
-        keep(ticket.servers(), authorities, apply(ticket, server, authorities));
-        return;
-      } catch (CertificateRequester.RefusedException refused) {
-        throw refused;
-      } catch (IOException failed) {
-        last = failed;
-      }
-    }
-    throw last;
+    var cluster = ClusterDiscovery.verify(ticket, clock, DISCOVERY_PATIENCE);
+    keep(ticket.servers(), cluster.authorities(), apply(ticket, cluster.server(), cluster.authorities()));
   }
 
   private Identity apply(JoinTicket ticket, String server, List<X509Certificate> authorities)
@@ -134,7 +128,7 @@ public final class Membership {
     var file = JsonNodeFactory.instance.objectNode().put("current-context", "join");
     file.putArray("clusters").addObject().put("name", "join").putObject("cluster").put("server", server)
         .put("certificate-authority-data", Base64.getEncoder().encodeToString(pem(authorities)));
-    file.putArray("users").addObject().put("name", "join").putObject("user").put("token", ticket.token());
+    file.putArray("users").addObject().put("name", "join").putObject("user").put("token", ticket.token().bearer());
     file.putArray("contexts").addObject().put("name", "join").putObject("context").put("cluster", "join")
         .put("user", "join");
     return new YAMLMapper().writeValueAsString(file);

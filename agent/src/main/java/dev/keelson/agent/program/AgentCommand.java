@@ -1,7 +1,6 @@
 package dev.keelson.agent.program;
 
 import dev.keelson.agent.eviction.Threshold;
-import dev.keelson.agent.join.JoinTicket;
 import dev.keelson.agent.join.MemberTransport;
 import dev.keelson.agent.join.Membership;
 import dev.keelson.agent.proxy.ProxySettings;
@@ -15,6 +14,7 @@ import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.account.Account;
 import dev.keelson.orchestrator.client.account.AccountTransport;
 import dev.keelson.orchestrator.client.https.ServerRing;
+import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.value.IpSyntax;

@@ -1,10 +1,10 @@
 package dev.keelson.agent.program;
 
-import dev.keelson.agent.join.JoinTokens;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.client.https.ServerRing;
+import dev.keelson.orchestrator.client.join.JoinTokens;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.keelson.agent.join;
+package dev.keelson.orchestrator.client.join;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -28,9 +28,6 @@ public final class JoinTokens {
       new ResourceType(RBAC, "v1", "clusterrolebindings", "ClusterRoleBinding");
   private static final ResourceType ROLES = new ResourceType(RBAC, "v1", "roles", "Role");
   private static final ResourceType ROLE_BINDINGS = new ResourceType(RBAC, "v1", "rolebindings", "RoleBinding");
-  private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
-  private static final int ID_LENGTH = 6;
-  private static final int SECRET_LENGTH = 16;
   private static final ObjectKey ROOT = new ObjectKey("kube-system", "kube-root-ca.crt");
 
   private final ApiClient client;
@@ -53,16 +50,9 @@ public final class JoinTokens {
   public String create(List<String> servers, Duration lifetime) throws IOException {
     introduce(servers.getFirst());
     admit();
-    var id = text(ID_LENGTH);
-    var secret = text(SECRET_LENGTH);
-    client.create(ResourceTypes.SECRETS, "kube-system", token(id, secret, lifetime));
-    return id + "." + secret + "@" + String.join(",", servers);
-  }
-
-  private String text(int length) {
-    var text = new StringBuilder();
-    random.ints(length, 0, LETTERS.length()).forEach(i -> text.append(LETTERS.charAt(i)));
-    return text.toString();
+    var token = JoinToken.forNodes(random);
+    client.create(ResourceTypes.SECRETS, "kube-system", token(token.id(), token.secret(), lifetime));
+    return new JoinTicket(token, servers).text();
   }
 
   private ObjectNode token(String id, String secret, Duration lifetime) {

@@ -1,0 +1,250 @@
+package dev.keelson.orchestrator.client.join;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.keelson.api.http.tls.AnyCertificate;
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.pki.DetachedSignature;
+import dev.keelson.orchestrator.pki.NodeCredentials;
+import dev.keelson.orchestrator.value.HumanDuration;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+
+/**
+ * Verifies a ticket against its servers, and finds the cluster's CA. Anybody may read the CA, and an attacker could
+ * answer the request, so it is signed with the token's secret. The secret is only sent to a server that this CA has
+ * certified.
+ */
+public final class ClusterDiscovery {
+  private static final String PATH = "/api/v1/namespaces/kube-public/configmaps/cluster-info";
+  private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  /** A ConfigMap has at most 1 MiB. */
+  private static final int ANSWER_BYTES_MAX = 2 << 20;
+
+  /** Certificates are valid from five minutes before they are issued, so a larger difference breaks TLS. */
+  private static final Duration CLOCK_DIFFERENCE_MAX = Duration.ofMinutes(5);
+
+  private final JoinTicket ticket;
+  private final InstantSource clock;
+
+  /** Why one server did not accept the ticket. */
+  private static final class Failure extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final Kind kind;
+
+    Failure(Kind kind, String message) {
+      super(message);
+      this.kind = kind;
+    }
+  }
+
+  /** In the order of how much they tell the user. */
+  private enum Kind {
+    /** The server did not answer; the message is only the cause. */
+    SILENT,
+    /** May pass, for example while the cluster is starting. */
+    TEMPORARY,
+    PERMANENT
+  }
+
+  private ClusterDiscovery(JoinTicket ticket, InstantSource clock) {
+    this.ticket = ticket;
+    this.clock = clock;
+  }
+
+  /**
+   * Returns the cluster as the first server that accepts the ticket describes it.
+   *
+   * @param patience how long to keep trying while no server answers or the token is not known yet; with zero, each
+   *     server is tried once
+   * @throws UserError if the secret is wrong, the token is unknown or has expired, no server answers, a server's
+   *     certificate is not for its URL, or this machine's clock is far from the server's
+   */
+  public static DiscoveredCluster verify(JoinTicket ticket, InstantSource clock, Duration patience)
+      throws InterruptedException {
+    return new ClusterDiscovery(ticket, clock).verify(patience);
+  }
+
+  private DiscoveredCluster verify(Duration patience) throws InterruptedException {
+    var end = clock.instant().plus(patience);
+    while (true) {
+      var failures = new ArrayList<Failure>();
+      for (var server : ticket.servers()) {
+        try {
+          return verify(server);
+        } catch (Failure failure) {
+          failures.add(failure);
+        }
+      }
+      if (failures.stream().anyMatch(failure -> failure.kind == Kind.PERMANENT) || !clock.instant().isBefore(end)) {
+        throw error(failures);
+      }
+      Thread.sleep(PAUSE);
+    }
+  }
+
+  private DiscoveredCluster verify(String server) throws Failure, InterruptedException {
+    HttpResponse<String> answer;
+    try {
+      answer = send(AnyCertificate.context(), HttpRequest.newBuilder(URI.create(server + PATH)));
+    } catch (IOException failed) {
+      throw silent(server, failed);
+    }
+    checkClock(server, answer);
+    var cluster = new DiscoveredCluster(ticket.token(), server, authorities(server, answer));
+    checkToken(cluster);
+    return cluster;
+  }
+
+  /** Whether an error of {@link #verify} says that no server has answered at all. */
+  public static boolean isUnanswered(UserError error) {
+    return error.getCause() instanceof Failure failure && failure.kind == Kind.SILENT;
+  }
+
+  private static UserError error(List<Failure> failures) {
+    var clearest = failures.stream().reduce((best, next) -> next.kind.compareTo(best.kind) > 0 ? next : best)
+        .orElseThrow();
+    return new UserError(clearest.kind != Kind.SILENT ? String.valueOf(clearest.getMessage())
+        : "no server answers (" + String.join("; ", failures.stream().map(Failure::getMessage).toList())
+            + "): check the address and port, that the server is running, and that no firewall blocks the port",
+        clearest);
+  }
+
+  private void checkClock(String server, HttpResponse<String> answer) throws Failure {
+    Duration ahead;
+    try {
+      var theirs = ZonedDateTime.parse(answer.headers().firstValue("date").orElse(""),
+          DateTimeFormatter.RFC_1123_DATE_TIME);
+      ahead = Duration.between(theirs.toInstant(), clock.instant());
+    } catch (DateTimeParseException absent) {
+      return; // a proxy may remove the header; TLS then checks the certificate's validity
+    }
+    if (ahead.abs().compareTo(CLOCK_DIFFERENCE_MAX) > 0) {
+      throw new Failure(Kind.PERMANENT, "this machine's clock is " + HumanDuration.of(ahead.abs())
+          + (ahead.isNegative() ? " behind" : " ahead of") + " the clock of " + server
+          + ", so certificates would not be valid: set both clocks, for example with \"timedatectl set-ntp true\"");
+    }
+  }
+
+  private List<X509Certificate> authorities(String server, HttpResponse<String> answer) throws Failure {
+    int status = answer.statusCode();
+    if (status == 401) {
+      throw new Failure(Kind.PERMANENT, server + " refuses anonymous requests, which joining needs to verify the"
+          + " cluster: start that server without --anonymous-auth=false");
+    }
+    if (status == 403 || status == 404) {
+      throw unknownToken(server);
+    }
+    if (status != 200) {
+      throw new Failure(Kind.TEMPORARY, server + " answers with HTTP status " + status
+          + ": check that it is the API server's URL, and that \"keelson status\" there reports a healthy cluster");
+    }
+    try {
+      var data = new ObjectMapper().readTree(answer.body()).path("data");
+      var kubeconfig = data.path("kubeconfig").asText("");
+      var signature = data.path("jws-kubeconfig-" + ticket.token().id()).asText("");
+      if (signature.isEmpty()) {
+        throw unknownToken(server);
+      }
+      if (!DetachedSignature.holds(signature, kubeconfig, ticket.token().secret())) {
+        throw new Failure(Kind.PERMANENT, "the secret of the token " + ticket.token().id() + " is wrong, or " + server
+            + " is not the cluster that issued it: copy the whole token again, or run \"" + command()
+            + "\" on a server");
+      }
+      var pem = new YAMLMapper().readTree(kubeconfig).path("clusters").path(0).path("cluster")
+          .path("certificate-authority-data").asText("");
+      return NodeCredentials.chain(Base64.getDecoder().decode(pem), server + PATH);
+    } catch (IOException | IllegalArgumentException unreadable) {
+      throw new Failure(Kind.PERMANENT, server + " does not answer like a Kubernetes API server with a valid"
+          + " cluster-info: check the address and port (default: 6443)");
+    }
+  }
+
+  /** The signature outlives an expired token for a moment, and says nothing about the server's certificate. */
+  private void checkToken(DiscoveredCluster cluster) throws Failure, InterruptedException {
+    var server = cluster.server();
+    var request = HttpRequest.newBuilder(URI.create(server + "/version"))
+        .header("authorization", "Bearer " + ticket.token().bearer());
+    try {
+      if (send(cluster.tls(), request).statusCode() == 401) {
+        throw unknownToken(server);
+      }
+    } catch (SSLException untrusted) {
+      throw new Failure(Kind.PERMANENT, "the certificate of " + server + " is not valid for that URL ("
+          + rootCause(untrusted).getMessage() + "): use the address that \"" + command()
+          + "\" prints, or start the server with --tls-san=" + URI.create(server).getHost());
+    } catch (IOException failed) {
+      throw silent(server, failed);
+    }
+  }
+
+  private Failure unknownToken(String server) {
+    return new Failure(Kind.TEMPORARY, "the token " + ticket.token().id() + " has expired or is unknown to " + server
+        + ": run \"" + command() + "\" on a server for a new one");
+  }
+
+  private String command() {
+    return ticket.token().isForServers() ? "keelson token --as=server" : "keelson token";
+  }
+
+  private static Failure silent(String server, IOException failure) {
+    var root = rootCause(failure);
+    String cause;
+    if (root instanceof UnresolvedAddressException) {
+      cause = "unknown host";
+    } else if (failure instanceof SSLException) {
+      cause = "TLS handshake failed";
+    } else if (failure.getMessage() != null) {
+      cause = failure.getMessage();
+    } else {
+      // The JDK's client drops the message of a failed connection.
+      cause = failure instanceof ConnectException ? "connection refused or no route to host" : "connection closed";
+    }
+    return new Failure(Kind.SILENT, server + ": " + cause);
+  }
+
+  private static Throwable rootCause(Throwable failure) {
+    return failure.getCause() == null ? failure : rootCause(failure.getCause());
+  }
+
+  /** Limits the size and time of the whole response, because the server may be anybody. */
+  private static HttpResponse<String> send(SSLContext tls, HttpRequest.Builder request)
+      throws IOException, InterruptedException {
+    var client = HttpClient.newBuilder().sslContext(tls).version(HttpClient.Version.HTTP_1_1)
+        .connectTimeout(CONNECT_MAX).build();
+    try {
+      return client.sendAsync(request.build(), BodyHandlers.limiting(BodyHandlers.ofString(), ANSWER_BYTES_MAX))
+          .get(ANSWER_MAX.toSeconds(), TimeUnit.SECONDS);
+    } catch (ExecutionException failed) {
+      throw failed.getCause() instanceof IOException cause ? cause : new IOException(failed.getMessage(), failed);
+    } catch (TimeoutException slow) {
+      throw new IOException("no response within " + ANSWER_MAX.toSeconds() + " s", slow);
+    } finally {
+      client.shutdownNow();
+    }
+  }
+}

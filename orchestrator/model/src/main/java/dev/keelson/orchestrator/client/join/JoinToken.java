@@ -1,0 +1,95 @@
+package dev.keelson.orchestrator.client.join;
+
+import dev.keelson.gotext.TextFile;
+import dev.keelson.gotext.Typography;
+import dev.keelson.orchestrator.pki.WholeFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+
+/**
+ * A node token, {@code ID.SECRET}, or a server token, {@code ID.SECRET.KEY}. The first two parts are a bootstrap token
+ * of Kubernetes.
+ *
+ * @param id not secret
+ * @param key authenticates and encrypts the join of a server, and is never sent; empty in a node token
+ */
+public record JoinToken(String id, String secret, Optional<String> key) {
+  /** The file in a server's certificate directory that holds the server token. */
+  public static final String SERVER_FILE = "server-token";
+
+  /** A file in the same directory with a node token, which the server registers at start and then deletes. */
+  public static final String INITIAL_NODE_FILE = "initial-node-token";
+
+  private static final Pattern FORM = Pattern.compile("([a-z0-9]{6})\\.([a-z0-9]{16})(?:\\.([a-z0-9]{32}))?");
+  private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
+  private static final int ID_LENGTH = 6;
+  private static final int SECRET_LENGTH = 16;
+  private static final int KEY_LENGTH = 32;
+
+  /** Empty if the text is not a token. */
+  public static Optional<JoinToken> parse(String text) {
+    var parts = FORM.matcher(Typography.strip(text));
+    return parts.matches()
+        ? Optional.of(new JoinToken(parts.group(1), parts.group(2), Optional.ofNullable(parts.group(3))))
+        : Optional.empty();
+  }
+
+  /** Generates a node token; {@code random} must be cryptographically secure. */
+  public static JoinToken forNodes(RandomGenerator random) {
+    return new JoinToken(letters(random, ID_LENGTH), letters(random, SECRET_LENGTH), Optional.empty());
+  }
+
+  /** Generates a server token; {@code random} must be cryptographically secure. */
+  public static JoinToken forServers(RandomGenerator random) {
+    return new JoinToken(
+        letters(random, ID_LENGTH), letters(random, SECRET_LENGTH), Optional.of(letters(random, KEY_LENGTH)));
+  }
+
+  private static String letters(RandomGenerator random, int length) {
+    var text = new StringBuilder();
+    random.ints(length, 0, LETTERS.length()).forEach(i -> text.append(LETTERS.charAt(i)));
+    return text.toString();
+  }
+
+  /**
+   * Reads a file that holds one token.
+   *
+   * @return empty if the file does not exist
+   * @throws IOException if it cannot be read or holds something else; the message names the file
+   */
+  public static Optional<JoinToken> read(Path file) throws IOException {
+    if (Files.notExists(file)) {
+      return Optional.empty();
+    }
+    return Optional.of(parse(TextFile.read(file).text().strip()).orElseThrow(() -> new IOException(
+        file + " does not contain a token: delete the file, and run \"keelson token\" for a new token")));
+  }
+
+  /** Writes the token atomically, with mode 600. The directory must exist. */
+  public void write(Path file) throws IOException {
+    WholeFile.writeSecret(file, text() + "\n");
+  }
+
+  public boolean isForServers() {
+    return key.isPresent();
+  }
+
+  /** The bootstrap token, without the key of a server token. */
+  public String bearer() {
+    return id + "." + secret;
+  }
+
+  /** The whole token, including its secrets. */
+  public String text() {
+    return bearer() + key.map(part -> "." + part).orElse("");
+  }
+
+  @Override
+  public String toString() {
+    return id + ".*";
+  }
+}
