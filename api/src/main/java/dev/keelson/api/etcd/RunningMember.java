@@ -5,6 +5,7 @@ import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.TcpAddress;
 import dev.keelson.api.etcd.config.UnixSocket;
 import dev.keelson.api.etcd.local.LocalKv;
+import dev.keelson.api.etcd.local.LocalMembers;
 import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.etcd.member.Identity;
@@ -106,6 +107,11 @@ public final class RunningMember implements AutoCloseable {
   /** The store, for other code in this process. */
   public LocalKv kv() {
     return server.kv();
+  }
+
+  /** The list of members, for other code in this process. */
+  public LocalMembers members() {
+    return server.members();
   }
 
   /** Completes when the cluster has a leader and knows this member. */

@@ -25,6 +25,7 @@ import dev.keelson.api.etcd.config.UnixSocket;
 import dev.keelson.api.etcd.gateway.Gateway;
 import dev.keelson.api.etcd.lease.LeaseKeeper;
 import dev.keelson.api.etcd.lease.LeaseSettings;
+import dev.keelson.api.etcd.local.LocalMembers;
 import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.Identity;
 import dev.keelson.api.etcd.member.Publisher;
@@ -170,7 +171,8 @@ final class Wiring {
     parts.add(services).start();
     startCompaction(all.store, all.replica);
     CompletableFuture<Void> ready = publish(all.replica);
-    return new Server(server, services.local(), v2 instanceof V2Api api ? ready.thenRun(api::warnOfOpenKeys) : ready);
+    return new Server(server, services.local(), new LocalMembers(backend, changes),
+        v2 instanceof V2Api api ? ready.thenRun(api::warnOfOpenKeys) : ready);
   }
 
   private WatchHub watchHub(Store store, Readers history) {

@@ -72,6 +72,7 @@ final class ApiProgram {
       var keys = keys();
       var server = parts.add(ApiServer.open(store, settings, keys, SystemTime.CLOCK, new SecureRandom()));
       inside.start(server, keys, parts);
+      server.routes().complete();
       parts.add(new KeyRenewal(KeyRenewal.PERIOD, this::keys, server::show));
       LOG.atInfo().addKeyValue("addresses", server.addresses()).log("Serving securely");
       LOG.info("ready to serve client requests");

@@ -75,7 +75,8 @@ public final class ClusterService {
             .addAllMembers(messages(changed)).build());
   }
 
-  private static Outcome.Changed changed(Outcome outcome) {
+  /** Throws etcd's error unless the change was made. */
+  public static Outcome.Changed changed(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Changed changed -> changed;
       case Outcome.Refused(var refusal) -> throw Errors.of(refusal).exception();

@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.pki.ClusterKeys;
+import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.server.page.VersionPage;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.user.User;
@@ -90,6 +91,11 @@ public final class ApiServer implements AutoCloseable {
   /** Metrics of controllers and scheduler in this process, for the metrics page. */
   public WorkMetrics work() {
     return wiring.work();
+  }
+
+  /** For routes of the program that runs this server. */
+  public ProgramRoutes routes() {
+    return wiring.routes();
   }
 
   public List<InetSocketAddress> addresses() {

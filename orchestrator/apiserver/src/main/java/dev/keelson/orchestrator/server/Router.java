@@ -7,11 +7,12 @@ import dev.keelson.orchestrator.discovery.DiscoveryPages;
 import dev.keelson.orchestrator.endpoint.Endpoints;
 import dev.keelson.orchestrator.measure.ResourceMetrics;
 import dev.keelson.orchestrator.server.page.Pages;
+import dev.keelson.orchestrator.server.page.ProgramRoutes;
 
 /** Finds the handler of a request. */
 record Router(
     Aggregator others, Availability availability, ResourceMetrics metrics, Endpoints endpoints,
-    DiscoveryPages discovery, Pages pages) {
+    DiscoveryPages discovery, ProgramRoutes program, Pages pages) {
   void answer(ApiCall call) {
     if (others.answer(call, availability)) {
       return;
@@ -22,7 +23,7 @@ record Router(
       if (!endpoints.answer(call)) {
         Pages.unknown(call);
       }
-    } else if (!discovery.answer(call)) {
+    } else if (!discovery.answer(call) && !program.answer(call)) {
       pages.answer(call);
     }
   }

@@ -67,6 +67,7 @@ import dev.keelson.orchestrator.server.page.HealthPage.Check;
 import dev.keelson.orchestrator.server.page.OpenApiPages;
 import dev.keelson.orchestrator.server.page.Page;
 import dev.keelson.orchestrator.server.page.Pages;
+import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.server.page.VersionPage;
 import dev.keelson.orchestrator.storage.Compactor;
 import dev.keelson.orchestrator.storage.ObjectStore;
@@ -92,6 +93,7 @@ final class Wiring {
       "get", "head", "list", "watch", "create", "update", "patch", "delete", "deletecollection", "post", "put");
 
   private final WorkMetrics work = new WorkMetrics();
+  private final ProgramRoutes routes = new ProgramRoutes();
   private final ObjectStore store;
   private final ApiSettings settings;
   private final ClusterKeys keys;
@@ -136,6 +138,10 @@ final class Wiring {
     return work;
   }
 
+  ProgramRoutes routes() {
+    return routes;
+  }
+
   ApiHandler handler(Executor threads) {
     StartRetries.run(new RoleBootstrap(catalog, new SystemFields(clock, random))::run);
     var allocator = new ServiceAllocator(
@@ -156,7 +162,7 @@ final class Wiring {
     var traffic = parts.add(new Traffic(this::isServed));
     var router = new Router(aggregator, availability,
         new ResourceMetrics(lookup, new NodeFigures(pipelines::summary, clock)),
-        pipelines.endpoints(catalog, components()), discovery,
+        pipelines.endpoints(catalog, components()), discovery, routes,
         pages(discovery, availability).add("/metrics", metrics(traffic)));
     return new ApiHandler(access.gate(), router, traffic, flows(), threads, clock, random);
   }

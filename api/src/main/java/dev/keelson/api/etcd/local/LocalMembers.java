@@ -1,0 +1,59 @@
+package dev.keelson.api.etcd.local;
+
+import dev.keelson.api.etcd.answer.Errors;
+import dev.keelson.api.etcd.call.Backend;
+import dev.keelson.api.etcd.cluster.ClusterService;
+import dev.keelson.api.etcd.cluster.MemberChanges;
+import dev.keelson.api.etcd.cluster.Outcome;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * In-process access to the list of members, with the checks of etcd's Cluster service. Any thread; never waits.
+ *
+ * <p>Futures fail with exceptions that {@link Errors#status} understands.
+ */
+public final class LocalMembers {
+  private final Backend backend;
+  private final MemberChanges changes;
+
+  public LocalMembers(Backend backend, MemberChanges changes) {
+    this.backend = backend;
+    this.changes = changes;
+  }
+
+  public long selfId() {
+    return backend.headers().memberId();
+  }
+
+  /** The members, linearizably. */
+  public CompletableFuture<List<LocalMember>> list() {
+    return backend.reads().confirmed().thenCompose(_ -> listLocally());
+  }
+
+  /** The members as this one has them; works without a majority. */
+  public CompletableFuture<List<LocalMember>> listLocally() {
+    return changes.list().thenApply(members -> members.stream().map(member ->
+        new LocalMember(member.id(), member.name(), member.peerUrls(), member.clientUrls(), member.learner()))
+        .toList());
+  }
+
+  /** Whether that is this member, or one to which it has a connection. */
+  public boolean isConnected(long id) {
+    return id == selfId() || backend.replica().connectedFor(id).isPresent();
+  }
+
+  /** Gives the new learner's id. {@code peerUrls} are valid and sorted. */
+  public CompletableFuture<Long> addLearner(List<String> peerUrls) {
+    return changes.add(peerUrls, true).thenApply(ClusterService::changed).thenApply(Outcome.Changed::id);
+  }
+
+  /** Fails while the learner has not caught up. */
+  public CompletableFuture<Void> promote(long id) {
+    return changes.promote(id).thenAccept(ClusterService::changed);
+  }
+
+  public CompletableFuture<Void> remove(long id) {
+    return changes.remove(id).thenAccept(ClusterService::changed);
+  }
+}
