@@ -7,6 +7,7 @@ import dev.keelson.agent.program.AgentCommand;
 import dev.keelson.agent.program.HollowCommand;
 import dev.keelson.agent.program.TokenCommand;
 import dev.keelson.discovery.NameCache;
+import dev.keelson.dist.images.ImagesCommand;
 import dev.keelson.orchestrator.program.ApiServerCommand;
 import dev.keelson.orchestrator.program.ControllersCommand;
 import dev.keelson.orchestrator.program.SchedulerCommand;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Spec;
         ControllersCommand.class,
         SchedulerCommand.class,
         HollowCommand.class,
+        ImagesCommand.class,
         HelpCommand.class,
         VersionCommand.class,
     },

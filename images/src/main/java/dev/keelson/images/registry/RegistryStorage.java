@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.Json;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -87,6 +89,26 @@ public record RegistryStorage(Path directory) {
     return Optional.of(blob.get().as(document.path("mediaType").asText(usual)));
   }
 
+  /** Empty also for an image with several platforms. */
+  public Optional<Image> image(String repository, String tag) throws IOException {
+    var manifest = manifest(repository, tag);
+    var document = manifest.isPresent() ? Json.read(manifest.get().file()) : Json.object();
+    if (manifest.isEmpty() || !document.has("config")) {
+      return Optional.empty();
+    }
+    var layers = new ArrayList<Blob>();
+    for (var layer : document.path("layers")) {
+      layers.add(described(layer));
+    }
+    return Optional.of(new Image(manifest.get(), described(document.path("config")), layers));
+  }
+
+  private Blob described(JsonNode descriptor) throws IOException {
+    var digest = descriptor.path("digest").asText();
+    return blob(digest).orElseThrow(() -> new IOException(directory + " lacks the blob " + digest
+        + ": load or push its image again")).as(descriptor.path("mediaType").asText());
+  }
+
   public Optional<Blob> blob(String digest) throws IOException {
     var match = DIGEST.matcher(digest);
     if (!match.matches() || !Files.exists(blobFile(match.group(1)))) {
@@ -94,6 +116,20 @@ public record RegistryStorage(Path directory) {
     }
     var file = blobFile(match.group(1));
     return Optional.of(new Blob("application/octet-stream", match.group(1), Files.size(file), file));
+  }
+
+  /** Removes a tag, and the blobs that only it has used. */
+  public void remove(String repository, String tag) throws IOException {
+    var manifest = manifest(repository, tag);
+    var place = repositories().resolve(repository + "/_manifests/tags/" + tag);
+    if (Files.isDirectory(place)) {
+      try (var files = Files.walk(place)) {
+        for (var file : files.toList().reversed()) {
+          Files.delete(file);
+        }
+      }
+    }
+    prune(manifest.stream().toList());
   }
 
   /** Deletes those blobs of replaced images that no tagged image uses. */

@@ -2,8 +2,11 @@ package dev.keelson.images.sample;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.keelson.gotext.UserError;
 import dev.keelson.images.build.Layer;
 import dev.keelson.images.build.Machine;
+import dev.keelson.images.oci.Image;
+import dev.keelson.images.oci.ImageName;
 import dev.keelson.images.oci.Scratch;
 import dev.keelson.images.oci.WholeFile;
 import dev.keelson.images.registry.RegistryStorage;
@@ -11,11 +14,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Builds the sample images whose programs this machine has, in the storage of a registry. */
 public final class SampleImages {
@@ -36,9 +42,8 @@ public final class SampleImages {
    * @return the Debian packages that the remaining images need
    */
   public static List<String> make(Path storage) throws IOException {
-    var samples = ofThisMachine();
-    samples.update(new RegistryStorage(storage));
-    return samples.missingPackages();
+    ofThisMachine().update(new RegistryStorage(storage));
+    return missingPackages();
   }
 
   /** Whether {@link #make} has nothing to do. */
@@ -46,15 +51,32 @@ public final class SampleImages {
     return ofThisMachine().isCurrent(new RegistryStorage(storage));
   }
 
+  /** The images that this machine can build. */
+  public static List<ImageName> names() {
+    return ofThisMachine().available().stream().flatMap(sample -> sample.names().stream()).toList();
+  }
+
+  /** The Debian packages that the other images need. */
+  public static List<String> missingPackages() {
+    return ofThisMachine().packagesLacking(Catalogue.PACKAGES.keySet());
+  }
+
+  /** Builds one image. It is empty if no sample has this name. */
+  public static Optional<Image> build(ImageName name, Scratch scratch) throws IOException {
+    return ofThisMachine().image(name, scratch);
+  }
+
+  /** Writes those samples again that images with these names had replaced. */
+  public static void restore(Path directory, Collection<ImageName> removed) throws IOException {
+    var storage = new RegistryStorage(directory);
+    storage.change(scratch -> ofThisMachine().put(storage, scratch, sample -> removed.stream()
+        .anyMatch(name -> name.repository().equals(sample.repository()) && name.tag().equals(sample.tag()))));
+  }
+
   static SampleImages ofThisMachine() {
     var programs = new HashMap<String, Path>();
     Catalogue.PACKAGES.keySet().forEach(name -> Machine.program(name).ifPresent(path -> programs.put(name, path)));
     return new SampleImages(programs, Files.exists(Path.of("/proc/net/if_inet6")));
-  }
-
-  List<String> missingPackages() {
-    return Catalogue.PACKAGES.entrySet().stream().filter(entry -> !programs.containsKey(entry.getKey()))
-        .map(Map.Entry::getValue).sorted().toList();
   }
 
   void update(RegistryStorage storage) throws IOException {
@@ -66,32 +88,65 @@ public final class SampleImages {
         var fingerprint = fingerprint();
         var made = storage.directory().resolve(MADE);
         Files.deleteIfExists(made);
-        build(storage, scratch);
+        put(storage, scratch, _ -> true);
         WholeFile.write(made, out -> out.write(fingerprint.getBytes(UTF_8)));
       }
     });
   }
 
-  private void build(RegistryStorage storage, Scratch scratch) throws IOException {
+  private void put(RegistryStorage storage, Scratch scratch, Predicate<ImageName> wanted) throws IOException {
     var built = new HashMap<Catalogue.Part, Layer>();
-    for (var sample : new Catalogue(programs, hasIpv6).samples()) {
-      if (!sample.parts().stream().allMatch(part -> programs.keySet().containsAll(part.programs()))) {
-        continue;
-      }
-      var layers = new ArrayList<Layer>();
-      for (var part : sample.parts()) {
-        var layer = built.get(part);
-        if (layer == null) {
-          layer = part.files().collect().toLayer(scratch);
-          built.put(part, layer);
+    for (var sample : available()) {
+      var names = sample.names().stream().filter(wanted).toList();
+      if (!names.isEmpty()) {
+        var image = image(sample, built, scratch);
+        for (var name : names) {
+          storage.put(name.repository(), name.tag(), image);
         }
-        layers.add(layer);
-      }
-      var image = sample.settings().build(layers, scratch);
-      for (var name : sample.names()) {
-        storage.put(name.repository(), name.tag(), image);
       }
     }
+  }
+
+  Optional<Image> image(ImageName name, Scratch scratch) throws IOException {
+    for (var sample : new Catalogue(programs, hasIpv6).samples()) {
+      if (sample.names().contains(name)) {
+        if (!missingPackages(sample).isEmpty()) {
+          throw new UserError("the sample image " + name.familiar() + " is made of programs that this machine lacks: "
+              + "run \"sudo apt-get install " + String.join(" ", missingPackages(sample)) + "\"");
+        }
+        return Optional.of(image(sample, new HashMap<>(), scratch));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Image image(Catalogue.Sample sample, Map<Catalogue.Part, Layer> built, Scratch scratch)
+      throws IOException {
+    var layers = new ArrayList<Layer>();
+    for (var part : sample.parts()) {
+      var layer = built.get(part);
+      if (layer == null) {
+        layer = part.files().collect().toLayer(scratch);
+        built.put(part, layer);
+      }
+      layers.add(layer);
+    }
+    return sample.settings().build(layers, scratch);
+  }
+
+  private List<Catalogue.Sample> available() {
+    return new Catalogue(programs, hasIpv6).samples().stream().filter(sample -> missingPackages(sample).isEmpty())
+        .toList();
+  }
+
+  private List<String> missingPackages(Catalogue.Sample sample) {
+    return packagesLacking(sample.parts().stream().flatMap(part -> part.programs().stream()).toList());
+  }
+
+  List<String> packagesLacking(Collection<String> needed) {
+    return Catalogue.PACKAGES.entrySet().stream()
+        .filter(entry -> needed.contains(entry.getKey()) && !programs.containsKey(entry.getKey()))
+        .map(Map.Entry::getValue).sorted().toList();
   }
 
   private boolean isCurrent(RegistryStorage storage) throws IOException {

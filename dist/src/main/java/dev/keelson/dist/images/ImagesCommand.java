@@ -1,0 +1,134 @@
+package dev.keelson.dist.images;
+
+import dev.keelson.gotext.UserError;
+import dev.keelson.images.archive.ArchiveWriter;
+import dev.keelson.images.oci.ImageName;
+import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.registry.RegistryStorage;
+import dev.keelson.images.sample.SampleImages;
+import dev.keelson.localcluster.DirectoryOption;
+import dev.keelson.localcluster.images.ImageList;
+import dev.keelson.localcluster.images.ImageLoader;
+import dev.keelson.localcluster.images.ImageSaver;
+import dev.keelson.localcluster.images.ImageTarget;
+import java.io.BufferedOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code keelson images} and its subcommands. */
+@Command(
+    name = "images",
+    mixinStandardHelpOptions = true,
+    description = "Lists and loads images, so that pods can use them without a registry.",
+    footer = {
+        "",
+        "It works on the local cluster, or on the node of a machine that was set up by init or join.",
+        "",
+        "Example: docker save myapp:dev | sudo keelson images load -"
+    })
+public final class ImagesCommand implements Callable<Integer> {
+  @Mixin
+  private DirectoryOption directory = new DirectoryOption();
+
+  /** For {@code ./dev images}, which needs no cluster. */
+  @Option(names = "--storage", paramLabel = "DIRECTORY", hidden = true,
+      description = "Build the sample images in this storage of a docker-registry, and list its images.")
+  private @Nullable Path storage;
+
+  @Override
+  public Integer call() throws IOException {
+    if (storage == null) {
+      list(directory);
+    } else {
+      noteMissing(SampleImages.make(storage));
+      ImageList.of(new RegistryStorage(storage)).forEach(System.out::println);
+    }
+    return 0;
+  }
+
+  @Command(name = "list", aliases = "ls", mixinStandardHelpOptions = true,
+      description = "Lists the images that nodes get without a network (the default).")
+  void list(@Mixin DirectoryOption own) throws IOException {
+    var target = Targets.find(chosen(own));
+    if (target.isEmpty()) {
+      System.err.println("note: there are no nodes yet; \"sudo keelson up\" will offer these sample images");
+    }
+    (target.isPresent() ? ImageList.of(target.get()) : ImageList.ofSamples()).forEach(System.out::println);
+    if (target.isEmpty() || target.get().mirror() != ImageTarget.Mirror.NONE) {
+      noteMissing(SampleImages.missingPackages());
+    }
+  }
+
+  @Command(name = "load", mixinStandardHelpOptions = true,
+      description = "Loads images from archives into every node. An image replaces the one with its name and tag.")
+  void load(@Mixin DirectoryOption own,
+      @Parameters(paramLabel = "FILE", arity = "1..*",
+          description = "Archive of \"docker save\" or OCI archive, also compressed; - for standard input.")
+      List<String> files) throws IOException, InterruptedException {
+    loader(own).load(files, System.in);
+  }
+
+  @Command(name = "remove", aliases = "rm", mixinStandardHelpOptions = true,
+      description = "Removes loaded images. Running pods are not affected.")
+  void remove(@Mixin DirectoryOption own,
+      @Parameters(paramLabel = "NAME", arity = "1..*", description = "Name and tag of a loaded image.")
+      List<String> names) throws IOException {
+    loader(own).remove(parse(names));
+  }
+
+  @Command(name = "save", mixinStandardHelpOptions = true,
+      customSynopsis = "keelson images save [--dir=DIRECTORY] NAME... FILE",
+      description = "Writes loaded or sample images to an archive, for machines without a network.")
+  void save(@Mixin DirectoryOption own,
+      @Parameters(paramLabel = "NAME... FILE", arity = "1..*", hideParamSyntax = true,
+          description = "Names of the images, then a file that ends in .tar, or - for standard output.")
+      List<String> words) throws IOException {
+    var file = words.getLast();
+    if (words.size() < 2 || !(file.endsWith(".tar") || file.equals("-"))) {
+      throw new UserError("expected the names of images and then a file that ends in .tar, as in \"keelson images save"
+          + " nginx busybox images.tar\"");
+    }
+    if (!Files.isDirectory(Path.of(file).toAbsolutePath().resolveSibling("."))) {
+      throw new UserError("the directory of " + file + " does not exist: create it, or correct the path");
+    }
+    var names = parse(words.subList(0, words.size() - 1));
+    try (var scratch = Scratch.temporary()) {
+      var images = ImageSaver.collect(names, Targets.find(chosen(own)), scratch, System.err::println);
+      if (file.equals("-")) {
+        ArchiveWriter.write(images, new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
+      } else {
+        ArchiveWriter.write(images, Path.of(file));
+      }
+    }
+  }
+
+  private ImageLoader loader(DirectoryOption own) {
+    return new ImageLoader(Targets.require(chosen(own)), System.out::println, System.err::println);
+  }
+
+  /** --dir may come before or after the subcommand. */
+  private DirectoryOption chosen(DirectoryOption own) {
+    return own.given().isPresent() ? own : directory;
+  }
+
+  private static List<ImageName> parse(List<String> names) {
+    return names.stream().map(name -> ImageName.parse(name).orElseThrow(() -> new UserError(
+        "\"" + name + "\" is not the name of an image: give a lowercase name and a tag, such as nginx:1.27"))).toList();
+  }
+
+  private static void noteMissing(List<String> packages) {
+    if (!packages.isEmpty()) {
+      System.err.println("note: more sample images need \"sudo apt-get install " + String.join(" ", packages) + "\"");
+    }
+  }
+}

@@ -1,0 +1,10 @@
+/**
+ * Lists, loads, removes and saves the images of a local cluster, or of the node on this machine. Agents import the
+ * archives that are written into their directories. Changes hold the lock of a registry storage.
+ *
+ * <p>Must not know: how nodes are started, and their container runtime.
+ */
+@NullMarked
+package dev.keelson.localcluster.images;
+
+import org.jspecify.annotations.NullMarked;
