@@ -2,12 +2,16 @@ package dev.keelson.orchestrator.client.https;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
@@ -24,11 +28,14 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ServerRingTest {
   private static final ObjectKey DEFAULT = ObjectKey.of("default");
+  private static final Duration PATIENT = Duration.ofMinutes(1);
 
   @TempDir
   private Path directory;
@@ -40,7 +47,7 @@ class ServerRingTest {
             kubeconfig(api, "there", api.address().getPort()), kubeconfig(api, "spare", spare.getLocalPort())),
             "tester")) {
       var client = new RestClient(ring);
-      assertThrows(Unreachable.class, () -> client.get(ResourceTypes.NAMESPACES, DEFAULT));
+      retried(() -> client.get(ResourceTypes.NAMESPACES, DEFAULT));
       for (int i = 0; i < 3; i++) {
         assertEquals("default", Metadata.name(client.get(ResourceTypes.NAMESPACES, DEFAULT)));
       }
@@ -59,6 +66,57 @@ class ServerRingTest {
         assertThrows(Unreachable.class, () -> {
           while (changes.next().isPresent()) { }
         });
+      }
+    }
+  }
+
+  @Test
+  void a_write_that_was_never_sent_goes_to_a_learned_server() throws Exception {
+    var learned = new LearnedServers();
+    try (var api = LiveApi.start(directory); var gone = silent(); var ring = ServerRing.start(
+        List.of(Kubeconfig.read(kubeconfig(api, "gone", gone.getLocalPort()))), learned, "tester", PATIENT)) {
+      var client = new RestClient(ring);
+      var failure = assertThrows(Unreachable.class, () -> client.create(ResourceTypes.NAMESPACES, "", shop()));
+      assertEquals("https://127.0.0.1:" + gone.getLocalPort() + ": connection refused", failure.getMessage());
+      learned.set(List.of("https://127.0.0.1:" + api.address().getPort()));
+      assertEquals("shop", Metadata.name(client.create(ResourceTypes.NAMESPACES, "", shop())));
+    }
+  }
+
+  @Test
+  void watches_leave_a_server_that_drops_packets() throws Exception {
+    var learned = new LearnedServers();
+    try (var api = LiveApi.start(directory); var wire = new Wire(api.address().getPort()); var ring = ServerRing.start(
+        List.of(Kubeconfig.read(kubeconfig(api, "wired", wire.port()))), learned, "tester", Duration.ofMillis(300))) {
+      var client = new RestClient(ring);
+      var version = client.list(ResourceTypes.NAMESPACES, Selection.ALL).resourceVersion();
+      var other = "https://127.0.0.1:" + api.address().getPort();
+      try (var changes = client.watch(ResourceTypes.NAMESPACES, Selection.ALL, version)) {
+        wire.cut();
+        learned.set(List.of(other));
+        assertThrows(Unreachable.class, () -> {
+          while (changes.next().isPresent()) { }
+        });
+      }
+      assertEquals("default", Metadata.name(retried(() -> client.get(ResourceTypes.NAMESPACES, DEFAULT))));
+      assertEquals(Optional.of(other), learned.preferred());
+    }
+  }
+
+  private static ObjectNode shop() {
+    var namespace = JsonNodeFactory.instance.objectNode();
+    namespace.putObject("metadata").put("name", "shop");
+    return namespace;
+  }
+
+  /** On a slow machine, the first check of the other servers may time out. */
+  private static ObjectNode retried(Supplier<ObjectNode> request) {
+    var patience = new Patience();
+    while (true) {
+      try {
+        return request.get();
+      } catch (Unreachable failed) {
+        assertTrue(patience.lasts(), failed::toString);
       }
     }
   }

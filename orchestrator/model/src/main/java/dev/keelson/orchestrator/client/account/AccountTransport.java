@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.https.LearnedServers;
 import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -41,6 +42,7 @@ public final class AccountTransport implements Transport, AutoCloseable {
   private static final int UNAUTHORIZED = 401;
 
   private final List<Path> kubeconfigs;
+  private final LearnedServers learned;
   private final Transport own;
   private final ApiClient program;
   private final Account account;
@@ -54,7 +56,14 @@ public final class AccountTransport implements Transport, AutoCloseable {
 
   /** @param own the program's own access, which gets the tokens */
   public AccountTransport(List<Path> kubeconfigs, Transport own, Account account, InstantSource clock) {
+    this(kubeconfigs, new LearnedServers(), own, account, clock);
+  }
+
+  /** The same with further servers. */
+  public AccountTransport(
+      List<Path> kubeconfigs, LearnedServers learned, Transport own, Account account, InstantSource clock) {
     this.kubeconfigs = List.copyOf(kubeconfigs);
+    this.learned = learned;
     this.own = own;
     this.program = new RestClient(own);
     this.account = account;
@@ -146,7 +155,8 @@ public final class AccountTransport implements Transport, AutoCloseable {
     // Not until when it lasts: this machine's clock may be days ahead, and each request would ask for another token.
     var lifetime = Duration.ofSeconds(answer.path("spec").path("expirationSeconds").asLong(TOKEN_SECONDS));
     try {
-      var ring = ServerRing.read(kubeconfigs, account.program(), answer.path("status").path("token").asText());
+      var ring = ServerRing.read(
+          kubeconfigs, learned, account.program(), answer.path("status").path("token").asText());
       return new Credentials(ring, ring::close, now.plus(lifetime.multipliedBy(4).dividedBy(5)), now.plus(lifetime));
     } catch (IOException unreadable) {
       throw new Unreachable(String.valueOf(unreadable.getMessage()), unreadable);

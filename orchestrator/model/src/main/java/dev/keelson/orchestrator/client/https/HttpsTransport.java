@@ -14,8 +14,10 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -96,6 +98,23 @@ public final class HttpsTransport implements Transport, AutoCloseable {
     } catch (IOException silent) {
       return false;
     }
+  }
+
+  String url() {
+    return config.server();
+  }
+
+  /** Whether a request waits for its response, or a watch is open. */
+  boolean isBusy() {
+    return pending.get() > 0;
+  }
+
+  /** Whether the server reaches its store in time. A refusal of the credentials does not count against the server. */
+  CompletableFuture<Boolean> isReady(Duration limit) {
+    var probe = request(new Request("GET", "/readyz", "", new byte[0])).timeout(limit).build();
+    return client.sendAsync(probe, BodyHandlers.discarding())
+        .handle((response, failure) -> failure == null && response.statusCode() < 500)
+        .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   @Override

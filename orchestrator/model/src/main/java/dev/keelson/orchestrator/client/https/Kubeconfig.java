@@ -31,6 +31,10 @@ import javax.net.ssl.TrustManager;
 public record Kubeconfig(String server, SSLContext tls, Optional<String> token) {
   private static final String INVALID_TOKEN = "a token must be one line of printable ASCII";
 
+  /** The same credentials for another server of the cluster. */
+  public Kubeconfig withServer(String url) {
+    return new Kubeconfig(url, tls, token);
+  }
 
   /**
    * Reads a file.

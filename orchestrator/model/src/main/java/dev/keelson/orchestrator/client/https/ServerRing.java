@@ -3,24 +3,65 @@ package dev.keelson.orchestrator.client.https;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Sends requests to one of several servers of a cluster. When it does not respond, later requests go to the next one. A
- * failed request is not repeated here, because it may have been executed; the caller decides.
+ * Sends requests to one of several servers of a cluster.
+ *
+ * <p>When a request fails, hangs or gets a server error, or when watches have been silent for a while, the server's
+ * {@code /readyz} is checked. If it is not ready and another server is, the ring switches to that one and closes the
+ * old connection, so that watches move too. This covers a killed process, a machine that drops packets, and a server
+ * that has lost its quorum, and it causes no switching while the whole cluster is slow or down.
+ *
+ * <p>A failed write is repeated on the new server only if it was never sent; otherwise the caller decides.
  */
 public final class ServerRing implements Transport, AutoCloseable {
-  private final List<HttpsTransport> servers;
+  private static final Logger LOG = LoggerFactory.getLogger(ServerRing.class);
 
-  /** Only increases; the index of the server is the remainder. */
-  private final AtomicInteger current = new AtomicInteger();
+  /** The interval of the monitor, and the time that a server gets before others are tried. Above a Raft election. */
+  private static final Duration PERIOD = Duration.ofSeconds(2);
 
-  private ServerRing(List<HttpsTransport> servers) {
-    this.servers = List.copyOf(servers);
+  /** Periods without a response after which a connection that only has watches is checked. */
+  private static final int QUIET_PERIODS_MAX = 3;
+
+  private final List<Kubeconfig> given;
+  private final LearnedServers learned;
+  private final String program;
+  private final Duration period;
+  private final Thread monitor = Thread.ofVirtual().name("server-monitor").unstarted(this::monitor);
+
+  private final AtomicInteger waiting = new AtomicInteger();
+  private final AtomicBoolean answered = new AtomicBoolean();
+  private final AtomicBoolean serverError = new AtomicBoolean();
+
+  private final ReentrantLock checking = new ReentrantLock();
+  private final AtomicInteger checks = new AtomicInteger();
+  private volatile HttpsTransport current;
+  private volatile boolean closed;
+
+  private ServerRing(List<Kubeconfig> given, LearnedServers learned, String program, Duration period) {
+    this.given = List.copyOf(given);
+    this.learned = learned;
+    this.program = program;
+    this.period = period;
+    var preferred = servers().stream().filter(each -> learned.preferred().equals(Optional.of(each.server())));
+    this.current = new HttpsTransport(preferred.findFirst().orElse(given.getFirst()), program);
   }
 
   /**
@@ -30,49 +71,149 @@ public final class ServerRing implements Transport, AutoCloseable {
    * @throws IOException that names the file and the problem
    */
   public static ServerRing read(List<Path> kubeconfigs, String program) throws IOException {
+    return read(kubeconfigs, new LearnedServers(), program);
+  }
+
+  /** The same with further servers, which may change at any time. */
+  public static ServerRing read(List<Path> kubeconfigs, LearnedServers learned, String program) throws IOException {
     var configs = new ArrayList<Kubeconfig>();
     for (var file : kubeconfigs) {
       configs.add(Kubeconfig.read(file));
     }
-    return of(configs, program);
+    return start(configs, learned, program, PERIOD);
   }
 
   /** The same servers, with the user of the token. */
-  public static ServerRing read(List<Path> kubeconfigs, String program, String token) throws IOException {
+  public static ServerRing read(List<Path> kubeconfigs, LearnedServers learned, String program, String token)
+      throws IOException {
     var configs = new ArrayList<Kubeconfig>();
     for (var file : kubeconfigs) {
       configs.add(Kubeconfig.read(file, token));
     }
-    return of(configs, program);
+    return start(configs, learned, program, PERIOD);
   }
 
-  private static ServerRing of(List<Kubeconfig> configs, String program) {
-    return new ServerRing(configs.stream().map(config -> new HttpsTransport(config, program)).toList());
+  static ServerRing start(List<Kubeconfig> given, LearnedServers learned, String program, Duration period) {
+    var ring = new ServerRing(given, learned, program, period);
+    ring.monitor.start();
+    return ring;
+  }
+
+  private List<Kubeconfig> servers() {
+    var byUrl = new LinkedHashMap<String, Kubeconfig>();
+    given.forEach(config -> byUrl.putIfAbsent(config.server(), config));
+    learned.urls().forEach(url -> byUrl.putIfAbsent(url, given.getFirst().withServer(url)));
+    return List.copyOf(byUrl.values());
   }
 
   @Override
   public Answer send(Request request) {
-    return ask(server -> server.send(request));
+    return ask(request, server -> server.send(request), Answer::status);
   }
 
   @Override
   public Flow open(Request request) {
-    return ask(server -> server.open(request));
+    return ask(request, server -> server.open(request), Flow::status);
   }
 
-  private <T> T ask(Function<HttpsTransport, T> question) {
-    int asked = current.get();
+  private <T> T ask(Request request, Function<HttpsTransport, T> exchange, ToIntFunction<T> status) {
+    var server = current;
+    waiting.incrementAndGet();
     try {
-      return question.apply(servers.get(Math.floorMod(asked, servers.size())));
-    } catch (Unreachable silent) {
-      // Other requests that failed on the same server must not skip the next one.
-      current.compareAndSet(asked, asked + 1);
-      throw silent;
+      T response;
+      try {
+        response = exchange.apply(server);
+      } catch (Unreachable failed) {
+        boolean switched = !Thread.currentThread().isInterrupted() && leaveIfDown(server);
+        if (!switched || !(request.method().equals("GET") || wasNeverSent(failed))) {
+          throw failed;
+        }
+        response = exchange.apply(current);
+      }
+      (status.applyAsInt(response) < 500 ? answered : serverError).set(true);
+      return response;
+    } finally {
+      waiting.decrementAndGet();
+    }
+  }
+
+  private static boolean wasNeverSent(Unreachable failure) {
+    return failure.getCause() instanceof ConnectException || failure.getCause() instanceof HttpConnectTimeoutException;
+  }
+
+  private void monitor() {
+    try {
+      int quietPeriods = 0;
+      while (true) {
+        Thread.sleep(period);
+        quietPeriods = answered.getAndSet(false) || !current.isBusy() ? 0 : quietPeriods + 1;
+        if (serverError.getAndSet(false) || quietPeriods >= (waiting.get() > 0 ? 1 : QUIET_PERIODS_MAX)) {
+          leaveIfDown(current);
+          quietPeriods = 0;
+        }
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns whether another server is the current one now. Threads that fail together share one check. */
+  private boolean leaveIfDown(HttpsTransport server) {
+    int checksBefore = checks.get();
+    checking.lock();
+    try {
+      if (server.equals(current) && checks.get() == checksBefore && !closed) {
+        replacement(server).ifPresent(this::switchTo);
+        checks.incrementAndGet();
+      }
+      return !server.equals(current);
+    } finally {
+      checking.unlock();
+    }
+  }
+
+  /** The first of the other servers that is ready, unless this one is. */
+  private Optional<HttpsTransport> replacement(HttpsTransport server) {
+    var configs = servers().stream().filter(config -> !config.server().equals(server.url())).toList();
+    if (configs.isEmpty()) {
+      return Optional.empty();
+    }
+    var own = server.isReady(period.multipliedBy(3));
+    if (own.copy().completeOnTimeout(false, period.toMillis(), TimeUnit.MILLISECONDS).join()) {
+      return Optional.empty();
+    }
+    var others = configs.stream().map(config -> new HttpsTransport(config, program)).toList();
+    var first = new CompletableFuture<Optional<HttpsTransport>>();
+    var _ = own.thenAccept(ready -> completeIf(ready, first, Optional.empty())); // it was only slow
+    var _ = CompletableFuture.allOf(others.stream().map(other -> other.isReady(period.multipliedBy(2))
+            .thenAccept(ready -> completeIf(ready, first, Optional.of(other)))).toArray(CompletableFuture<?>[]::new))
+        .whenComplete((_, _) -> first.complete(Optional.empty()));
+    var chosen = first.join();
+    others.stream().filter(other -> !chosen.equals(Optional.of(other))).forEach(HttpsTransport::close);
+    return chosen;
+  }
+
+  private static <T> void completeIf(boolean condition, CompletableFuture<T> future, T value) {
+    if (condition) {
+      future.complete(value);
+    }
+  }
+
+  private void switchTo(HttpsTransport next) {
+    var old = current;
+    LOG.warn("API server {} is not available; switching to {}", old.url(), next.url());
+    current = next;
+    learned.prefer(next.url());
+    old.close();
+    if (closed) { // during the check
+      next.close();
     }
   }
 
   @Override
   public void close() {
-    servers.forEach(HttpsTransport::close);
+    closed = true;
+    monitor.interrupt();
+    current.close();
   }
 }
