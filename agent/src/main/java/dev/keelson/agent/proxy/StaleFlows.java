@@ -27,12 +27,12 @@ final class StaleFlows {
 
   private StaleFlows() {}
 
-  /** The arguments of {@code conntrack} for each kind of flow. Connections are not touched: they end by themselves. */
+  /** The arguments of {@code conntrack} for each kind of flow. Of TCP, only connections to API servers are touched. */
   static List<List<String>> between(Collection<PortPlan> before, Collection<PortPlan> after) {
     Map<Key, PortPlan> now = new HashMap<>();
-    after.stream().filter(StaleFlows::isDatagrams).forEach(plan -> now.put(Key.of(plan), plan));
+    after.stream().filter(StaleFlows::isMoved).forEach(plan -> now.put(Key.of(plan), plan));
     Map<Key, PortPlan> then = new HashMap<>();
-    before.stream().filter(StaleFlows::isDatagrams).forEach(plan -> then.put(Key.of(plan), plan));
+    before.stream().filter(StaleFlows::isMoved).forEach(plan -> then.put(Key.of(plan), plan));
     var stale = new ArrayList<List<String>>();
     then.forEach((key, plan) -> {
       var left = now.containsKey(key) ? endpoints(now.get(key)) : Set.<Endpoint>of();
@@ -42,7 +42,7 @@ final class StaleFlows {
     // A flow that started before there was an endpoint, or at a port that did not exist yet, has no destination and
     // keeps that.
     now.forEach((key, plan) -> {
-      if (!Objects.equals(plan, then.get(key))) {
+      if (isDatagrams(plan) && !Objects.equals(plan, then.get(key))) {
         var known = then.containsKey(key) ? led(then.get(key)) : Set.<List<String>>of();
         led(plan).stream().filter(flow -> !known.contains(flow)).forEach(stale::add);
       }
@@ -53,6 +53,15 @@ final class StaleFlows {
   /** All flows that come to some endpoint. */
   private static Set<List<String>> led(PortPlan plan) {
     return endpoints(plan).isEmpty() ? Set.of() : new LinkedHashSet<>(flows(plan, List.of()));
+  }
+
+  /**
+   * A machine without power does not close its connections. Without its conntrack entry, the next packet of such a
+   * connection reaches a live API server, which resets it, and the client connects again.
+   */
+  private static boolean isMoved(PortPlan plan) {
+    return isDatagrams(plan)
+        || (plan.name().namespace().equals("default") && plan.name().service().equals("kubernetes"));
   }
 
   static boolean isDatagrams(PortPlan plan) {
@@ -79,8 +88,8 @@ final class StaleFlows {
   }
 
   private static List<String> flow(PortPlan plan, int port, List<String> destination, List<String> further) {
-    var words = new ArrayList<>(List.of("-D", "-f", plan.family() == Family.IPV4 ? "ipv4" : "ipv6", "-p", "udp",
-        "--orig-port-dst", Integer.toString(port)));
+    var words = new ArrayList<>(List.of("-D", "-f", plan.family() == Family.IPV4 ? "ipv4" : "ipv6",
+        "-p", plan.name().protocol(), "--orig-port-dst", Integer.toString(port)));
     words.addAll(destination);
     words.addAll(further);
     return words;

@@ -48,6 +48,14 @@ class StaleFlowsTest {
   }
 
   @Test
+  void connections_to_an_api_server_that_is_gone_are_forgotten() {
+    var spec = "{clusterIP: '10.96.0.1', ports: [{port: 443}]}";
+    assertEquals(List.of("-D -f ipv4 -p tcp --orig-port-dst 443 --orig-dst 10.96.0.1 --dst-nat 10.0.0.1"), between(
+        new SampleCluster().service("kubernetes", spec).endpoints(6443, "10.0.0.1", "10.0.0.2"),
+        new SampleCluster().service("kubernetes", spec).endpoints(6443, "10.0.0.2", "10.0.0.3")));
+  }
+
+  @Test
   void connections_are_left_alone() {
     var before = new SampleCluster().service("web", "{clusterIP: '10.96.1.1', ports: [{port: 80}]}")
         .endpoints(8080, "10.244.1.2");

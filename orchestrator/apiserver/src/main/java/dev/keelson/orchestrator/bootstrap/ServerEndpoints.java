@@ -12,11 +12,11 @@ import java.util.function.UnaryOperator;
  * lease reconciler). All servers write the same, so it does not matter which one does.
  */
 public final class ServerEndpoints {
-  /** How often a server announces itself; kube-apiserver's reconciliation. */
-  public static final Duration ROUND = Duration.ofSeconds(10);
+  /** How often a server announces itself. kube-apiserver's 10 s would send pods to a dead server for up to 25 s. */
+  public static final Duration ROUND = Duration.ofSeconds(4);
 
-  /** A server that missed a round and a half is gone; kube-apiserver's master lease. */
-  private static final Duration LIFE = Duration.ofSeconds(15);
+  /** A server that has missed two rounds is gone. */
+  private static final Duration LIFE = Duration.ofSeconds(9);
 
   /** Servers write the same, so losing to another means that it is done; and the next round is near. */
   private static final int ATTEMPTS_MAX = 3;

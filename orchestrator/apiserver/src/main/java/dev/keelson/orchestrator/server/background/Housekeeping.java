@@ -12,12 +12,14 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Regular background tasks of a server. One thread. */
+/** Regular background tasks of a server. The endpoints have their own thread, so that a long repair delays none. */
 public final class Housekeeping implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
 
   /** As kube-apiserver repairs its ranges. */
   private static final Duration REPAIR_INTERVAL = Duration.ofMinutes(3);
+
+  private static final Duration SERVICES_INTERVAL = Duration.ofSeconds(10);
 
   private final FirstObjects first;
   private final ServerEndpoints endpoints;
@@ -27,6 +29,7 @@ public final class Housekeeping implements AutoCloseable {
   private final CatalogLookup lookup;
   private final InstantSource clock;
   private final Thread thread;
+  private final Thread announcer;
   private Instant nextRepair = Instant.EPOCH;
 
   public Housekeeping(
@@ -40,13 +43,24 @@ public final class Housekeeping implements AutoCloseable {
     this.lookup = lookup;
     this.clock = clock;
     this.thread = Thread.ofVirtual().name("housekeeping").start(this::run);
+    this.announcer = Thread.ofVirtual().name("server endpoints").start(this::announce);
+  }
+
+  private void announce() {
+    try {
+      while (true) {
+        attempt("the endpoints of the service kubernetes", endpoints::reconcile);
+        Thread.sleep(ServerEndpoints.ROUND);
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private void run() {
     try {
       while (true) {
         attempt("the service kubernetes", first::ensureService);
-        attempt("the endpoints of the service kubernetes", endpoints::reconcile);
         attempt("the APIServices of this server", services::ensure);
         if (!clock.instant().isBefore(nextRepair)) {
           // People delete all accounts of a namespace, and without theirs no agent connects pods any longer.
@@ -55,7 +69,7 @@ public final class Housekeeping implements AutoCloseable {
           attempt("the service kube-dns", () -> dnsAddress.ifPresent(first::ensureDns));
           nextRepair = clock.instant().plus(REPAIR_INTERVAL);
         }
-        Thread.sleep(ServerEndpoints.ROUND);
+        Thread.sleep(SERVICES_INTERVAL);
       }
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
@@ -80,6 +94,7 @@ public final class Housekeeping implements AutoCloseable {
   @Override
   public void close() {
     thread.interrupt();
+    announcer.interrupt();
     attempt("the endpoints of the service kubernetes", endpoints::leave);
   }
 }
