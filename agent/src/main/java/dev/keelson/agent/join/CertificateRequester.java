@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.queue.Backoff;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.NodeCredentials;
 import java.io.IOException;
@@ -16,22 +17,14 @@ import java.util.Base64;
 
 /** Requests a certificate from a cluster, and waits until it is approved and signed. */
 final class CertificateRequester {
-  private static final Duration PAUSE = Duration.ofMillis(200);
+  /** The controllers usually answer within a few hundredths of a second. */
+  private static final Backoff PAUSES = new Backoff(Duration.ofMillis(10), Duration.ofMillis(200));
 
   /** Two controllers have to act; an administrator who approves manually needs longer. */
   private static final Duration WAIT_MAX = Duration.ofMinutes(10);
 
   private final ApiClient client;
   private final InstantSource clock;
-
-  /** The cluster has denied the request or failed to sign it; its other servers would do the same. */
-  static final class RefusedException extends IOException {
-    private static final long serialVersionUID = 1;
-
-    RefusedException(String message) {
-      super(message);
-    }
-  }
 
   CertificateRequester(ApiClient client, InstantSource clock) {
     this.client = client;
@@ -43,7 +36,9 @@ final class CertificateRequester {
     var application = NodeCredentials.apply(nodeName);
     var created = client.create(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS, "", request(application.pem()));
     var key = ObjectKey.of(created);
-    for (var end = clock.instant().plus(WAIT_MAX); clock.instant().isBefore(end); Thread.sleep(PAUSE)) {
+    var end = clock.instant().plus(WAIT_MAX);
+    for (int attempt = 1; clock.instant().isBefore(end); attempt++) {
+      Thread.sleep(PAUSES.after(attempt));
       var status = client.get(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS, key).path("status");
       var certificate = status.path("certificate").asText("");
       if (!certificate.isEmpty()) {
@@ -59,7 +54,7 @@ final class CertificateRequester {
     for (var condition : status.path("conditions")) {
       var type = condition.path("type").asText();
       if (type.equals("Denied") || type.equals("Failed")) {
-        throw new RefusedException("the certificate request " + key.name() + " was refused: "
+        throw new IOException("the certificate request " + key.name() + " was refused: "
             + condition.path("message").asText(condition.path("reason").asText()));
       }
     }

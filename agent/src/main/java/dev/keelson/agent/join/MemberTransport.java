@@ -3,6 +3,7 @@ package dev.keelson.agent.join;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.https.LearnedServers;
 import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
@@ -22,21 +23,26 @@ public final class MemberTransport implements Transport, AutoCloseable {
   /** The longest sleep: clocks are set, and machines sleep too. */
   private static final Duration LOOK_PERIOD = Duration.ofHours(1);
 
+  private static final Duration OUTAGE_PAUSE = Duration.ofSeconds(10);
+
   private final Membership membership;
+  private final LearnedServers learned;
   private final InstantSource clock;
   private final Thread keeper;
   private volatile ServerRing servers;
 
-  private MemberTransport(Membership membership, InstantSource clock, ServerRing servers) {
+  private MemberTransport(Membership membership, LearnedServers learned, InstantSource clock) throws IOException {
     this.membership = membership;
+    this.learned = learned;
     this.clock = clock;
-    this.servers = servers;
+    this.servers = ServerRing.read(membership.kubeconfigs(), learned, "kubelet");
     this.keeper = Thread.ofVirtual().name("papers").unstarted(this::keep);
   }
 
   /** Of a node that has joined. */
-  public static MemberTransport open(Membership membership, InstantSource clock) throws IOException {
-    var transport = new MemberTransport(membership, clock, ServerRing.read(membership.kubeconfigs(), "kubelet"));
+  public static MemberTransport open(Membership membership, LearnedServers learned, InstantSource clock)
+      throws IOException {
+    var transport = new MemberTransport(membership, learned, clock);
     transport.keeper.start();
     return transport;
   }
@@ -60,13 +66,14 @@ public final class MemberTransport implements Transport, AutoCloseable {
       }
       membership.renew(new RestClient(this));
       var old = servers;
-      servers = ServerRing.read(membership.kubeconfigs(), "kubelet");
+      servers = ServerRing.read(membership.kubeconfigs(), learned, "kubelet");
       old.close();
       LOG.info("this node has new credentials");
       return until(membership.renewalDue());
     } catch (IOException | Refusal | Unreachable failed) {
       LOG.warn("this node's credentials are not renewed yet: {}", failed.getMessage());
-      return LOOK_PERIOD;
+      boolean outage = failed instanceof Unreachable || (failed instanceof Refusal refusal && refusal.code() >= 500);
+      return outage ? OUTAGE_PAUSE : LOOK_PERIOD;
     }
   }
 

@@ -1,18 +1,12 @@
 package dev.keelson.agent.join;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
-import dev.keelson.orchestrator.client.https.ServerRing;
-import dev.keelson.orchestrator.client.join.ClusterDiscovery;
-import dev.keelson.orchestrator.client.join.JoinTicket;
-import dev.keelson.orchestrator.pki.Certificates;
+import dev.keelson.orchestrator.client.join.DiscoveredCluster;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.Kubeconfig;
 import dev.keelson.orchestrator.pki.WholeFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -21,19 +15,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The credentials of a node: one kubeconfig for each server of its cluster, in a directory that only its owner can
- * read.
+ * The credentials of a node: one kubeconfig for each address given with {@code --join}, in a directory that only its
+ * owner can read.
  */
 public final class Membership {
   private static final String SUFFIX = ".kubeconfig";
-
-  /** A controller signs a new token a moment after it is created. */
-  private static final Duration DISCOVERY_PATIENCE = Duration.ofSeconds(5);
 
   private final Path directory;
   private final String nodeName;
@@ -55,35 +46,65 @@ public final class Membership {
     }
   }
 
+  Path directory() {
+    return directory;
+  }
+
+  /** The URLs that were given with {@code --join}. */
+  List<String> givenServers() throws IOException {
+    return credentials().stream().map(Kubeconfig::server).toList();
+  }
+
+  /** The URLs of all servers that the node knows: the given ones, then those that it has learned. */
+  public List<String> servers() throws IOException {
+    var given = givenServers();
+    var known = KnownServers.open(directory.toAbsolutePath().resolveSibling(""), kubeconfigs(), List.of());
+    return Stream.concat(given.stream(), known.learned().urls().stream()).distinct().toList();
+  }
+
   /** Whether the node has valid credentials. */
   public boolean isMember() throws IOException {
-    return !kubeconfigs().isEmpty()
-        && clock.instant().isBefore(credentials().getFirst().identity().certificate().getNotAfter().toInstant());
+    return problem().isEmpty();
   }
 
-  /** Becomes a member of the ticket's cluster. The first server that answers is enough; all are remembered. */
-  public void join(JoinTicket ticket) throws IOException, InterruptedException {
+  /** Why the node has to join; empty if it has valid credentials. */
+  Optional<String> problem() throws IOException {
+    if (kubeconfigs().isEmpty()) {
+      return Optional.of("this machine is not a node yet");
+    }
+    var credentials = credentials().getFirst();
+    var end = credentials.identity().certificate().getNotAfter().toInstant();
+    if (!clock.instant().isBefore(end)) {
+      return Optional.of("this node's certificate expired at " + end);
+    }
+    return credentials.user().equals(user()) ? Optional.empty()
+        : Optional.of("this node's certificate is for " + credentials.user() + ", but its name is now " + nodeName);
+  }
+
+  private String user() {
+    return "system:node:" + nodeName;
+  }
+
+  /** Gets a certificate from the cluster, for use at these servers. */
+  void join(List<String> servers, DiscoveredCluster cluster) throws IOException, InterruptedException {
     Files.createDirectories(
         directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    var cluster = ClusterDiscovery.verify(ticket, clock, DISCOVERY_PATIENCE);
-    keep(ticket.servers(), cluster.authorities(), apply(ticket, cluster.server(), cluster.authorities()));
+    try (var transport = cluster.connect()) {
+      var identity = new CertificateRequester(new RestClient(transport), clock).identity(nodeName);
+      keep(servers, cluster.authorities(), identity);
+    }
   }
 
-  private Identity apply(JoinTicket ticket, String server, List<X509Certificate> authorities)
-      throws IOException, InterruptedException {
-    var introduction = directory.resolve("bootstrap" + SUFFIX);
-    WholeFile.writeSecret(introduction, introduction(ticket, server, authorities));
-    try (var ring = ServerRing.read(List.of(introduction), "kubelet")) {
-      return new CertificateRequester(new RestClient(ring), clock).identity(nodeName);
-    } finally {
-      Files.deleteIfExists(introduction);
-    }
+  /** Replaces the given addresses with others of the same cluster. */
+  void useServers(List<String> servers) throws IOException {
+    var old = credentials().getFirst();
+    keep(servers, old.authorities(), old.identity());
   }
 
   private void keep(List<String> servers, List<X509Certificate> authorities, Identity identity) throws IOException {
     for (int i = 0; i < servers.size(); i++) {
       WholeFile.writeSecret(directory.resolve("server-" + i + SUFFIX),
-          new Kubeconfig(servers.get(i), authorities, "system:node:" + nodeName, identity).yaml());
+          new Kubeconfig(servers.get(i), authorities, user(), identity).yaml());
     }
     // The cluster had more servers earlier: without this, the one that responded would be used forever.
     for (int i = servers.size(); Files.deleteIfExists(directory.resolve("server-" + i + SUFFIX)); i++) { }
@@ -121,20 +142,5 @@ public final class Membership {
       throw new IOException(unreadable.getMessage() + ": remove " + file + ", and join again with --join=TOKEN@SERVER",
           unreadable);
     }
-  }
-
-  private static String introduction(JoinTicket ticket, String server, List<X509Certificate> authorities)
-      throws IOException {
-    var file = JsonNodeFactory.instance.objectNode().put("current-context", "join");
-    file.putArray("clusters").addObject().put("name", "join").putObject("cluster").put("server", server)
-        .put("certificate-authority-data", Base64.getEncoder().encodeToString(pem(authorities)));
-    file.putArray("users").addObject().put("name", "join").putObject("user").put("token", ticket.token().bearer());
-    file.putArray("contexts").addObject().put("name", "join").putObject("context").put("cluster", "join")
-        .put("user", "join");
-    return new YAMLMapper().writeValueAsString(file);
-  }
-
-  private static byte[] pem(List<X509Certificate> certificates) {
-    return Certificates.pem(certificates).getBytes(StandardCharsets.US_ASCII);
   }
 }

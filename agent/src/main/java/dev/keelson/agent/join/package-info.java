@@ -1,8 +1,8 @@
 /**
  * Joining a cluster: exchanges a bootstrap token for a certificate, and renews the certificate.
  *
- * <p>Enter at {@link dev.keelson.agent.join.Membership}. The state is in the files of its directory, kubeconfigs that
- * kubectl can use too.
+ * <p>Enter at {@link dev.keelson.agent.join.Joining}. The state is in files: kubeconfigs that kubectl can use too,
+ * and the servers that {@link dev.keelson.agent.join.KnownServers} has learned.
  *
  * <p>Must not know: what the node does.
  */

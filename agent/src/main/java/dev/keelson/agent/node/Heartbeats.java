@@ -115,7 +115,7 @@ public final class Heartbeats implements AutoCloseable {
         registered.countDown();
       }
     } catch (Refusal | Unreachable failed) {
-      LOG.atWarn().addKeyValue("node", name).log("Failed to update the node's status or lease: {}", failed.getMessage());
+      LOG.atWarn().addKeyValue("node", name).log("Failed to update node status: {}", failed.getMessage());
       due.addAfterFailure(name);
     } catch (RuntimeException broken) {
       LOG.atError().addKeyValue("node", name).setCause(broken).log("Failed to update the node; will retry");

@@ -1,12 +1,15 @@
 package dev.keelson.agent.program;
 
 import dev.keelson.agent.eviction.Threshold;
+import dev.keelson.agent.join.Joining;
+import dev.keelson.agent.join.KnownServers;
 import dev.keelson.agent.join.MemberTransport;
 import dev.keelson.agent.join.Membership;
 import dev.keelson.agent.proxy.ProxySettings;
 import dev.keelson.agent.proxy.iptables.Layout;
 import dev.keelson.api.http.HostAddress;
 import dev.keelson.api.lifecycle.Closer;
+import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.ClientProgram;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
@@ -15,7 +18,6 @@ import dev.keelson.orchestrator.client.account.Account;
 import dev.keelson.orchestrator.client.account.AccountTransport;
 import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.client.join.JoinTicket;
-import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -53,8 +56,8 @@ public final class AgentCommand implements Callable<Integer> {
       new Account(new ObjectKey(Names.NODE_AGENTS.namespace(), Names.NODE_AGENTS.name()), "kubelet", false);
 
   @Option(names = "--join", paramLabel = "TOKEN@SERVER", defaultValue = "${env:KEELSON_JOIN}",
-      description = "The cluster to join; further servers of it may follow after commas. Needed once. Also read from"
-          + " the variable KEELSON_JOIN, which no list of processes shows.")
+      description = "Token and URL of the cluster to join; further URLs may follow after commas. Needed once: the"
+          + " agent learns all servers from the cluster. Also read from KEELSON_JOIN, which process lists do not show.")
   private @Nullable String join;
 
   @Option(names = "--kubeconfig", paramLabel = "FILE", split = ",",
@@ -167,25 +170,26 @@ public final class AgentCommand implements Callable<Integer> {
     if (!Files.isDirectory(images) && !images.equals(data.resolve("images").toAbsolutePath().normalize())) {
       throw new IOException("--image-dir: " + images + " is not a directory; create it or correct the path");
     }
+    var ticket = ticket();
     var nodeName = name == null ? InetAddress.getLocalHost().getHostName().toLowerCase(Locale.ROOT) : name;
     Files.createDirectories(data);
     parts.add(lock(data));
     var membership = new Membership(data.resolve("pki"), nodeName, SystemTime.CLOCK);
-    if (kubeconfigs.isEmpty() && !membership.isMember()) {
-      join(membership);
-    }
+    var unverified = kubeconfigs.isEmpty()
+        ? new Joining(membership, SystemTime.CLOCK).ensureMember(ticket) : List.<String>of();
     var credentials = kubeconfigs.isEmpty() ? membership.kubeconfigs() : kubeconfigs;
+    var servers = KnownServers.open(data, credentials, unverified);
     Transport transport = kubeconfigs.isEmpty()
-        ? parts.add(MemberTransport.open(membership, SystemTime.CLOCK))
-        : parts.add(ServerRing.read(kubeconfigs, "kubelet"));
+        ? parts.add(MemberTransport.open(membership, servers.learned(), SystemTime.CLOCK))
+        : parts.add(ServerRing.read(kubeconfigs, servers.learned(), "kubelet"));
     Transport everywhere = kubeconfigs.isEmpty()
-        ? parts.add(new AccountTransport(credentials, transport, NETWORK_READER, SystemTime.CLOCK))
+        ? parts.add(new AccountTransport(credentials, servers.learned(), transport, NETWORK_READER, SystemTime.CLOCK))
         : transport;
     var settings = new AgentSettings(data.toAbsolutePath(), nodeName,
         addresses.isEmpty() ? List.of(HostAddress.advertised("0.0.0.0")) : addresses, port,
         Optional.ofNullable(runtime).map(socket -> Path.of(socket.replaceFirst("^unix://", ""))),
         new AgentSettings.Containers(pauseImage, ociRuntime, Optional.ofNullable(mirror)), images,
-        new AgentSettings.Cluster(credentials, dns, domain, proxyMode, chains()),
+        new AgentSettings.Cluster(credentials, servers, dns, domain, proxyMode, chains()),
         Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels,
         Limits.of(podsMax, podPidsMax, reserved, thresholds, sysctls));
     var broken = new NodeAgent(settings, new RestClient(transport), new RestClient(everywhere), parts).run();
@@ -210,17 +214,18 @@ public final class AgentCommand implements Callable<Integer> {
     return file;
   }
 
-  private void join(Membership membership) throws IOException, InterruptedException {
+  private Optional<JoinTicket> ticket() {
     if (join == null || join.isEmpty()) {
-      throw new IOException("this machine is no node yet, or its credentials have ended: say which cluster it is to"
-          + " join, with --join=TOKEN@SERVER (\"keelson token\" on a server prints that)");
+      return Optional.empty();
+    }
+    if (!kubeconfigs.isEmpty()) {
+      LoggerFactory.getLogger(AgentCommand.class).warn("--join and KEELSON_JOIN are not used with --kubeconfig");
+      return Optional.empty();
     }
     try {
-      membership.join(JoinTicket.parse(join));
+      return Optional.of(JoinTicket.parse(join));
     } catch (IllegalArgumentException unreadable) {
-      throw new IOException("--join: " + unreadable.getMessage(), unreadable);
-    } catch (Refusal refused) {
-      throw new IOException("the cluster does not take this node: " + refused.getMessage(), refused);
+      throw new UserError("--join: " + unreadable.getMessage(), unreadable);
     }
   }
 }

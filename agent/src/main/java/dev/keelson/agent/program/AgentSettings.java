@@ -1,5 +1,6 @@
 package dev.keelson.agent.program;
 
+import dev.keelson.agent.join.KnownServers;
 import dev.keelson.agent.proxy.ProxySettings;
 import dev.keelson.agent.proxy.iptables.Layout;
 import java.nio.file.Path;
@@ -39,6 +40,6 @@ record AgentSettings(
    * @param proxyMode which kind of rules the proxy writes
    * @param chains their layout in the mode iptables
    */
-  record Cluster(List<Path> kubeconfigs, String dns, String domain, ProxySettings.Mode proxyMode,
-      Layout chains) {}
+  record Cluster(List<Path> kubeconfigs, KnownServers servers, String dns, String domain,
+      ProxySettings.Mode proxyMode, Layout chains) {}
 }

@@ -14,6 +14,7 @@ import dev.keelson.agent.proxy.HealthPorts;
 import dev.keelson.agent.proxy.ProxyPorts;
 import dev.keelson.agent.proxy.ProxySettings;
 import dev.keelson.agent.proxy.ServiceProxy;
+import dev.keelson.agent.proxy.plan.ClusterAddresses;
 import dev.keelson.agent.readiness.Readiness;
 import dev.keelson.agent.service.ServiceBook;
 import dev.keelson.agent.tool.Tools;
@@ -69,6 +70,11 @@ final class Connections {
         SystemTime.CLOCK, reporter("pod network")));
     var services = parts.add(ServiceBook.start(client, random));
     var cluster = settings.cluster();
+    var _ = services.listen(key -> { // ends with the book
+      if (key.equals(ClusterAddresses.SERVERS)) {
+        cluster.servers().update(services.slices(key));
+      }
+    });
     var dns = cluster.dns().isEmpty()
         ? Optional.<DnsSettings>empty() : Optional.of(DnsSettings.of(cluster.dns(), cluster.domain(), RESOLVERS));
     var proxy = parts.add(ServiceProxy.start(new ProxySettings(settings.name(), cluster.proxyMode(), cluster.chains(),
