@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.program;
 
+import dev.keelson.gotext.Product;
 import dev.keelson.orchestrator.server.ApiServer;
 import picocli.CommandLine.IVersionProvider;
 
@@ -7,6 +8,6 @@ import picocli.CommandLine.IVersionProvider;
 public final class Versions implements IVersionProvider {
   @Override
   public String[] getVersion() {
-    return new String[] {"keelson 0.1.0, Kubernetes API " + ApiServer.VERSION};
+    return new String[] {"keelson " + Product.version() + ", Kubernetes API " + ApiServer.VERSION};
   }
 }

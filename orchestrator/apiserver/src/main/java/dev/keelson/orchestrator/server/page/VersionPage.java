@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.server.page;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.Product;
 import dev.keelson.orchestrator.call.ApiCall;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,7 +23,7 @@ public final class VersionPage implements Page {
       .put("buildDate", "1970-01-01T00:00:00Z")
       .put("goVersion", "java" + Runtime.version().feature())
       .put("compiler", "javac")
-      .put("platform", "linux/amd64");
+      .put("platform", "linux/" + Product.architecture());
 
   /** Of the source that this was built from, as the build has noted it; empty where there was no repository. */
   private static String commit() {

@@ -1,0 +1,35 @@
+package dev.keelson.gotext;
+
+import java.util.regex.Pattern;
+
+/** The version and the architecture of this build of Keelson. */
+public final class Product {
+  /** Maven names each jar after the property {@code revision} of the root pom.xml, as the packages are named. */
+  private static final Pattern JAR = Pattern.compile("/keelson-gotext-([^/]+?)(-SNAPSHOT)?\\.jar$");
+
+  private Product() {}
+
+  /** Such as {@code 1.2.3}; {@code unknown} for classes that are not packed into jars yet. */
+  public static String version() {
+    var source = Product.class.getProtectionDomain().getCodeSource();
+    return versionOf(source == null ? "" : String.valueOf(source.getLocation()));
+  }
+
+  static String versionOf(String location) {
+    var jar = JAR.matcher(location);
+    return jar.find() ? jar.group(1) : "unknown";
+  }
+
+  /** As Go, Kubernetes and OCI images name it: {@code amd64}, {@code arm64}. */
+  public static String architecture() {
+    return architectureOf(System.getProperty("os.arch", ""));
+  }
+
+  static String architectureOf(String javaName) {
+    return switch (javaName) {
+      case "x86_64" -> "amd64";
+      case "aarch64" -> "arm64";
+      default -> javaName;
+    };
+  }
+}
