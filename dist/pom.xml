@@ -282,7 +282,7 @@
               <executable>bash</executable>
               <arguments>
                 <argument>-c</argument>
-                <argument>scripts/train.sh "$0" >target/training.log 2>&amp;1 || echo "no start caches: see dist/target/training.log"</argument>
+                <argument>"$0/lib/train.sh" >target/training.log 2>&amp;1 || echo "no start caches: see dist/target/training.log"</argument>
                 <argument>${keelson.home}</argument>
               </arguments>
             </configuration>

@@ -13,6 +13,17 @@
     <fileSet>
       <directory>src/main/lib</directory>
       <outputDirectory>lib</outputDirectory>
+      <excludes>
+        <exclude>train.sh</exclude>
+      </excludes>
+    </fileSet>
+    <fileSet>
+      <directory>src/main/lib</directory>
+      <outputDirectory>lib</outputDirectory>
+      <includes>
+        <include>train.sh</include>
+      </includes>
+      <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
       <directory>..</directory>

@@ -1,4 +1,4 @@
-# Finds Java, for the programs in bin/. Read by sh, in which each step is one that the shell does by itself where it can: a
+# Finds Java and the AOT caches, for the programs in bin/, which set $home first. Uses shell builtins where it can: a
 # process that is not started saves two milliseconds.
 
 # With less inlining and fewer passes over loops, Java's thorough compiler is done in half the time
@@ -19,7 +19,7 @@ is_java_25() {
 
 # find_java PROGRAM: sets java_home, or ends PROGRAM with a sentence.
 find_java() {
-  for candidate in "${KEELSON_JAVA_HOME:-}" "${JAVA_HOME:-}" \
+  for candidate in "${KEELSON_JAVA_HOME:-}" "$home/runtime" "${JAVA_HOME:-}" \
     /usr/lib/jvm/*25* /usr/local/lib/jvm/*25* /opt/java/* /opt/*jdk*25*; do
     if [ -n "$candidate" ] && is_java_25 "$candidate"; then
       java_home=$candidate
@@ -36,4 +36,48 @@ find_java() {
     "(${JAVA_HOME:-not set}), PATH, /usr/lib/jvm, /usr/local/lib/jvm or /opt: install a JRE or JDK 25 (for example" \
     "temurin-25-jre, or openjdk-25-jre-headless) or set KEELSON_JAVA_HOME to one." >&2
   exit 1
+}
+
+# Without these, a cache holds machine code for the processor that it was trained on, and Java crashes on an older one.
+portable_aot='-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching'
+
+# identify JARS: sets identity to the checksums of the Java release and of the jars. JARS are patterns in lib/.
+identify() {
+  # shellcheck disable=SC2046,SC2086 # patterns; and one line of words
+  set -- $(cd "$home/lib" && cksum - $1 <"$java_home/release")
+  identity="$*"
+}
+
+# cache_matches NAME JARS: whether lib/NAME.aot was trained with this Java and these jars. Java itself does not notice
+# that a jar has changed, and would run old classes among new ones. Timestamps cannot tell: a copy has new ones.
+cache_matches() {
+  [ -r "$home/lib/$1.aot" ] && [ -r "$home/lib/$1.aot.id" ] && read -r trained <"$home/lib/$1.aot.id" &&
+    identify "$2" && [ "$trained" = "$identity" ]
+}
+
+# choose_cache NAME JARS: sets class_path; aot, the option for the cache, if any; and aot_state, which servers log.
+choose_cache() {
+  class_path=
+  set -f
+  for pattern in $2; do
+    set +f
+    for jar in "$home"/lib/$pattern; do
+      class_path=$class_path${class_path:+:}$jar
+    done
+  done
+  aot=
+  if [ -n "${KEELSON_AOT_TRAINING:-}" ]; then
+    identify "$2"
+    echo "$identity" >"$KEELSON_AOT_TRAINING.id"
+    aot=-XX:AOTCacheOutput=$KEELSON_AOT_TRAINING
+    aot_state=training
+  elif cache_matches "$1" "$2"; then
+    aot=-XX:AOTCache=$home/lib/$1.aot
+    aot_state=current
+  elif [ -e "$home/lib/$1.aot" ]; then
+    aot_state=outdated
+  else
+    aot_state=missing
+  fi
+  aot_state=$aot_state:$home/lib/$1.aot
 }

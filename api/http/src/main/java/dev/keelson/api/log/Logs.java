@@ -32,6 +32,7 @@ public final class Logs {
     for (String library : QUIET) {
       context.getLogger(library).setLevel(root.getLevel().isGreaterOrEqual(Level.WARN) ? null : Level.WARN);
     }
+    AotNotice.logOnce();
   }
 
   private static OutputStreamAppender<ILoggingEvent> appender(LoggerContext context, String output, boolean json) {

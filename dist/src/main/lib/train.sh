@@ -1,0 +1,225 @@
+#!/usr/bin/env bash
+# Creates the AOT caches, the *.aot files beside this script, which halve the start time of Keelson's programs.
+#
+#   train.sh               train now
+#   train.sh --background  train only if a cache is missing or outdated, at the lowest priority and with less memory
+#   train.sh --stop        stop a training that runs
+#
+# A training runs an etcd member, and a control plane with a hollow node, on temporary data. Java writes each cache as its
+# process exits, and the cache is then renamed into place. So a training may be killed at any time, and a cluster may run
+# on the same machine.
+set -euo pipefail
+
+script=$(readlink -f "$0")
+home=${script%/lib/*}
+work=$home/lib/training.tmp
+mode=${1:-}
+readonly limit_seconds=3600 memory_needed_mb=900
+
+die() {
+  echo "train.sh: $*" >&2
+  exit 1
+}
+
+# A port that nobody listens on, below the range that the kernel gives to outgoing connections. Each port of a training
+# has its own range, because a port that was found stays free until the program listens on it.
+free_port() {
+  local port
+  while port=$(($1 + RANDOM % 2000)); do
+    (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null || break
+  done
+  echo "$port"
+}
+
+# start CACHE FIRST_PORT PROGRAM [ARGUMENT...]: starts a member and waits until it is ready. Sets pid and client.
+start() {
+  local cache=$1 log=$work/run/$1.log peer
+  client=http://127.0.0.1:$(free_port "$2")
+  peer=http://127.0.0.1:$(free_port $(($2 + 2000)))
+  shift 2
+  : >"$log"
+  KEELSON_AOT_TRAINING=$work/run/$cache.aot "$@" --name training --data-dir "$work/run/$cache" \
+    --listen-client-urls "$client" --advertise-client-urls "$client" \
+    --listen-peer-urls "$peer" --initial-advertise-peer-urls "$peer" --initial-cluster "training=$peer" >"$log" 2>&1 &
+  pid=$!
+  local deadline=$((SECONDS + ready_seconds))
+  until grep -q "$ready" "$log"; do
+    kill -0 $pid 2>/dev/null || die "$1 exited before it was ready: $(tail -n 20 "$log")"
+    ((SECONDS < deadline)) || die "$1 was not ready after $ready_seconds s"
+    sleep 0.1
+  done
+}
+
+stop() {
+  kill "$1"
+  wait "$1" || true # Java answers SIGTERM with status 143
+}
+
+# The launchers use a cache only with a matching .id file, so that goes first and comes last.
+publish() {
+  local cache
+  for cache; do
+    chmod 644 "$work/run/$cache".aot{,.id}
+    sync "$work/run/$cache.aot"
+    rm -f "$home/lib/$cache.aot.id"
+    mv -f "$work/run/$cache".aot{,.id} "$home/lib"
+  done
+}
+
+# learn CACHE COMMAND-LINE...: runs our own etcdctl. Its caches have no profiles for the compiler, because a command is over
+# before they pay for being read.
+learn() {
+  local cache=$1
+  shift
+  KEELSON_JAVA_OPTS="${KEELSON_JAVA_OPTS:-} -XX:-AOTRecordTraining" KEELSON_AOT_TRAINING=$work/run/$cache.aot \
+    "$home/bin/etcdctl" "$@"
+}
+
+# get URL PATH: a request over HTTP/1.
+get() (
+  exec 3<>"/dev/tcp/127.0.0.1/${1##*:}"
+  printf 'GET %s HTTP/1.1\r\nHost: training\r\nConnection: close\r\n\r\n' "$2" >&3
+  cat <&3 >/dev/null
+)
+
+train_member() {
+  ready='ready to serve client requests'
+  start etcd 20000 "$home/bin/etcd"
+  export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=$client
+
+  learn etcdctl-keys "put a 1" "get a" "get --prefix a" "del b"
+  learn etcdctl "put a 1" "put a 2 --prev-kv" "get a" "get --prefix a -w json" "get a -w fields" "del b" "get" \
+    "get a --rev=99" "version" "get --help" "lease grant 60" "lease list" "member list -w table" "endpoint status" \
+    "endpoint health" "user add a:b" \
+    "ETCDCTL_API=2 --endpoints $client set /a 1" \
+    "ETCDCTL_API=2 --endpoints $client -o json get /a" \
+    "ETCDCTL_API=2 --endpoints $client ls -r /" \
+    "ETCDCTL_API=2 --endpoints $client get /none" \
+    "ETCDCTL_API=2 --endpoints $client member list" "ETCDCTL_API=2 --help"
+  publish etcdctl-keys etcdctl
+
+  # etcd's own client, if the machine has it, exercises more of HTTP/2. A request that times out only trains less.
+  local etcdctl lease path
+  etcdctl=$(command -v etcdctl || echo "$home/bin/etcdctl")
+  lease=$("$etcdctl" lease grant 60 | cut -d' ' -f2) || true
+  "$etcdctl" put a 1 --lease="$lease" || true
+  printf 'value("a") = "1"\n\nput a 2\n\nget a\n\n' | "$etcdctl" txn || true
+  timeout 2 "$etcdctl" watch a --rev=1 || true
+  for path in /health /metrics /version; do get "$client" $path || true; done
+
+  # Ten thousand puts, from which Java learns which code is hot and what it usually does. A later start compiles that first.
+  "$home/bin/etcdctl" check datascale --load=s &>/dev/null || true
+
+  stop $pid
+  publish etcd
+}
+
+train_cluster() {
+  local secure hollow
+  echo 'bind-address: 127.0.0.1' >"$work/run/config.yaml"
+  printf '%s,admin,1,"system:masters"\n' "$(</proc/sys/kernel/random/uuid)" >"$work/run/users"
+  secure=$(free_port 28000)
+  ready='Serving securely'
+  start keelson 24000 "$home/bin/keelson" server --config "$work/run/config.yaml" --secure-port "$secure" \
+    --token-auth-file "$work/run/users" --cert-dir "$work/run/pki" --write-kubeconfig "$work/run/kubeconfig"
+
+  # A node's agent does what hollow nodes do, and more, which that program loads when it is trained. An agent has to be small,
+  # so it takes from its cache what it needs when it needs it, and not all at its start.
+  KEELSON_JAVA_OPTS="${KEELSON_JAVA_OPTS:-} -XX:-AOTClassLinking" KEELSON_AOT_TRAINING=$work/run/agent.aot \
+    "$home/bin/keelson" hollow --nodes=1 --kubeconfig "$work/run/kubeconfig" >"$work/run/hollow.log" 2>&1 &
+  hollow=$!
+  "$java_home/bin/java" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
+    -cp "$(echo "$home"/lib/keelson-dist-*.jar)" dev.keelson.dist.training.ApiRequests \
+    "https://127.0.0.1:$secure" "$work/run/pki/ca.crt" "$work/run/users"
+  stop $hollow
+  publish agent
+  stop $pid
+  publish keelson
+}
+
+# Each part has a process group of its own, so that one signal ends all that it has started.
+parts=()
+begin() {
+  set -m
+  (
+    set +m
+    "$1"
+  ) </dev/null &
+  set +m
+  parts+=($!)
+}
+
+finish() {
+  local part
+  for part in "${parts[@]}"; do kill -KILL -- "-$part" 2>/dev/null || true; done
+  wait 2>/dev/null
+  rm -rf "$work"
+}
+
+stop_training() {
+  [[ -f $work/lock ]] || return 0
+  exec 9<"$work/lock"
+  if ! flock -n 9; then
+    kill "$(<"$work/lock")" 2>/dev/null || true
+    flock -w 30 9 || true
+  fi
+  rm -rf "$work"
+}
+
+# The first run of this script decides whether to train, and runs it again with limits and, if it can, without a network.
+isolate() {
+  local wrap=() available
+  if [[ $mode == --background ]]; then
+    if cache_matches keelson '*.jar' && cache_matches agent '*.jar' && cache_matches etcd '*.jar'; then
+      exit 0
+    fi
+    available=$(awk '/^MemAvailable:/ { print int($2 / 1024) }' /proc/meminfo)
+    ((available >= memory_needed_mb)) ||
+      die "not training, because $available MB of memory are available and $memory_needed_mb MB are needed"
+    echo 1000 2>/dev/null >/proc/self/oom_score_adj || true
+    wrap=(nice -n 19)
+    ! chrt --idle 0 true 2>/dev/null || wrap+=(chrt --idle 0)
+    ! ionice -c 3 true 2>/dev/null || wrap+=(ionice -c 3)
+  fi
+  if unshare --net ip link set lo up 2>/dev/null; then
+    # shellcheck disable=SC2016 # for the inner shell
+    wrap+=(unshare --net sh -c 'ip link set lo up && exec "$@"' sh)
+  fi
+  # Variables such as ETCD_DATA_DIR and KEELSON_JOIN would lead the training to a real cluster.
+  exec env -i PATH="$PATH" KEELSON_JAVA_HOME="$java_home" KEELSON_JAVA_OPTS="${KEELSON_JAVA_OPTS:-}" isolated=yes \
+    timeout --foreground $limit_seconds "${wrap[@]}" bash "$script" ${mode:+"$mode"}
+}
+
+case $mode in
+  '') ready_seconds=180 ;;
+  --background)
+    ready_seconds=1200
+    unset KEELSON_JAVA_HOME KEELSON_JAVA_OPTS # the services will not have the installer's
+    ;;
+  --stop)
+    stop_training
+    exit
+    ;;
+  *) die "unknown argument $mode; usage: train.sh [--background | --stop]" ;;
+esac
+
+# shellcheck source=dist/src/main/lib/java.sh
+source "$home/lib/java.sh"
+find_java train.sh
+[[ -w $home/lib ]] || die "$home/lib is not writable; run this as its owner"
+[[ -n ${isolated:-} ]] || isolate
+
+umask 077
+mkdir -p "$work"
+exec 9>>"$work/lock"
+flock -n 9 || die "another training is running; $script --stop stops it"
+echo $$ >"$work/lock"
+trap finish EXIT
+rm -rf "$work/run"
+mkdir "$work/run"
+cd "$work/run"
+
+begin train_cluster
+[[ $mode != --background ]] || wait $!
+begin train_member
+for part in "${parts[@]}"; do wait "$part"; done
