@@ -72,7 +72,7 @@ public final class Main implements Callable<Integer> {
     System.exit(commandLine().execute(args));
   }
 
-  static CommandLine commandLine() {
+  public static CommandLine commandLine() {
     var keelson = new CommandLine(new Main()).setParameterExceptionHandler(UsageMistakes::report)
         .setExecutionExceptionHandler(Failures::report);
     keelson.getSubcommands().values().forEach(command -> command.getCommandSpec().versionProvider(new Versions()));

@@ -1,0 +1,161 @@
+#!/usr/bin/env bash
+# package.sh PRODUCT DIRECTORY: writes the .deb, the .tar.gz and the etcd image of a built product, and prints their paths.
+# Needs a JDK 25 (KEELSON_JAVA_HOME), dpkg-deb, a C compiler and a static busybox; not root. The same product and tools
+# give the same bytes.
+set -euo pipefail
+shopt -s inherit_errexit
+export LC_ALL=C.UTF-8 TZ=UTC
+umask 022
+
+die() {
+  echo "package.sh: $*" >&2
+  exit 1
+}
+
+(($# == 2)) || die "usage: package.sh PRODUCT DIRECTORY"
+[[ -x $1/bin/keelson ]] || die "$1 is not a built product; run ./dev build"
+home=$(readlink -f "$1")
+mkdir -p "$2"
+output=$(readlink -f "$2")
+cd "$(dirname "$(readlink -f "$0")")/../.."
+readonly sources=dist/src/main/package
+
+# shellcheck source=dist/src/main/lib/java.sh
+source dist/src/main/lib/java.sh
+find_java package.sh
+[[ -x $java_home/bin/jlink ]] || die "$java_home has no jlink; set KEELSON_JAVA_HOME to a JDK 25"
+command -v dpkg-deb >/dev/null || die "dpkg-deb is missing; install the package dpkg"
+
+case $(uname -m) in
+  x86_64) architecture=amd64 foreign=(librocksdbjni-linux-aarch64.so) ;;
+  aarch64) architecture=arm64 foreign=(librocksdbjni-linux64.so) ;;
+  *) die "there are packages for x86_64 and aarch64, not for $(uname -m)" ;;
+esac
+
+# The date of all files is that of the files in the jars.
+: "${SOURCE_DATE_EPOCH:=$(date -d "$(sed -n 's,.*<project.build.outputTimestamp>\(.*\)<.*,\1,p' pom.xml)" +%s)}"
+export SOURCE_DATE_EPOCH
+
+work=$(mktemp -d "$output/.work.XXXXXX")
+trap 'wait; rm -rf "$work"' EXIT
+tree=$work/keelson
+
+run_class() {
+  "$tree/runtime/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -cp "$tree/lib/*" "$@"
+}
+
+# A program of the tree, with the tree's runtime.
+run_program() {
+  env -i PATH="$PATH" "$tree/bin/$1" "${@:2}"
+}
+
+# AOT caches stay behind: they are trained on the machine that uses them.
+copy_programs() {
+  mkdir -p "$tree"/{bin,lib/native,share/{systemd,doc}}
+  install -m 644 "$home/LICENSE" "$tree"
+  install -m 755 "$home"/bin/* "$tree/bin"
+  install -m 644 "$home"/lib/*.jar "$home/lib/java.sh" "$tree/lib"
+  install -m 755 "$home/lib/train.sh" $sources/system.sh "$tree/lib"
+  cp "$home"/lib/native/* "$tree/lib/native"
+  chmod 644 "$tree"/lib/native/*.so
+  (cd "$tree/lib/native" && rm -f "${foreign[@]}")
+  install -m 644 dist/src/main/systemd/* $sources/keelson-etcd.default "$tree/share/systemd"
+}
+
+# help_page PROGRAM SUMMARY: etcd's programs are not picocli commands, so their man pages are their help texts.
+help_page() {
+  printf '.TH KEELSON-%s 1 %s "Keelson %s" "Keelson Manual"\n' "${1^^}" "$date" "$version"
+  printf '.SH NAME\nkeelson-%s \\- %s\n.SH DESCRIPTION\n.nf\n' "$1" "$2"
+  run_program "$1" --help 2>&1 | expand | sed "s/\\\\/\\\\e/g; s/-/\\\\-/g; s/^[.']/\\\\\&&/"
+  printf '.fi\n.SH SEE ALSO\n.BR keelson (1)\n'
+}
+
+write_manual() {
+  local pages=$tree/share/man/man1
+  run_class dev.keelson.dist.manual.Manual "$tree/share" "$date"
+  help_page etcd "key-value store that speaks etcd's APIs" >"$pages/keelson-etcd.1"
+  help_page etcdctl "command-line client for etcd's APIs" >"$pages/keelson-etcdctl.1"
+  help_page etcdutl "work on snapshots and on the data of stopped members" >"$pages/keelson-etcdutl.1"
+  gzip -9n "$pages"/*.1
+}
+
+set_dates() {
+  find "$1" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
+}
+
+write_tar() {
+  local root=$work/tar/$name
+  mkdir "$work/tar"
+  cp -a "$tree" "$root"
+  install -m 755 $sources/install.sh "$root"
+  install -m 644 $sources/purge.sh "$root/lib"
+  tar -C "$work/tar" --create --format=gnu --sort=name --owner=0 --group=0 --numeric-owner \
+    --mtime="@$SOURCE_DATE_EPOCH" "$name" | gzip -n >"$work/$name.tar.gz"
+}
+
+# lay_out_deb ROOT: what the system looks for moves from the tree to its usual places.
+lay_out_deb() {
+  local usr=$1/usr share=$1/usr/lib/keelson/share program
+  mkdir -p "$usr"/{bin,lib/systemd/system/multi-user.target.wants,share/{doc/keelson,zsh}} "$1/etc/default"
+  cp -a "$tree" "$usr/lib/keelson"
+  ln -s ../lib/keelson/bin/keelson "$usr/bin/keelson"
+  for program in etcd etcdctl etcdutl; do ln -s ../lib/keelson/bin/$program "$usr/bin/keelson-$program"; done
+  mv "$share"/{man,bash-completion} "$usr/share"
+  mv "$share/zsh/site-functions" "$usr/share/zsh/vendor-completions"
+  mv "$share"/systemd/*.service "$usr/lib/systemd/system"
+  ln -s ../keelson-aot.service "$usr/lib/systemd/system/multi-user.target.wants"
+  mv "$share/systemd/keelson-etcd.default" "$1/etc/default/keelson-etcd"
+  rmdir "$share"/{zsh,systemd}
+  install -m 644 "$share"/doc/* $sources/debian/copyright "$usr/share/doc/keelson"
+  printf 'keelson (%s) unstable; urgency=medium\n\n  * Keelson %s.\n\n -- %s  %s\n' "$version" "$version" \
+    "$(sed -n 's/^Maintainer: //p' $sources/debian/control)" "$(date -R -d "@$SOURCE_DATE_EPOCH")" |
+    gzip -9n >"$usr/share/doc/keelson/changelog.gz"
+}
+
+write_deb() {
+  local root=$work/deb control=$work/control script libraries=''
+  lay_out_deb "$root"
+  mkdir "$control"
+  # Some JDKs bring their own zlib, others use the system's.
+  ! grep -q 'libz\.so\.1' "$tree/runtime/lib/libzip.so" || libraries=', zlib1g'
+  sed "s/@VERSION@/$version/; s/@ARCHITECTURE@/$architecture/; s/@RUNTIME_DEPENDS@/$libraries/
+    s/@SIZE@/$(find "$root" -type f -printf '%s\n' | awk '{ kb += int(($1 + 1023) / 1024) } END { print kb }')/" \
+    $sources/debian/control >"$control/control"
+  for script in postinst prerm postrm; do
+    sed -e "/^# shellcheck source=/d; /^\. .*purge.sh$/ { r $sources/purge.sh" -e 'd }' $sources/debian/$script.sh \
+      >"$control/$script"
+    chmod 755 "$control/$script"
+  done
+  echo /etc/default/keelson-etcd >"$control/conffiles"
+  (cd "$root" && find usr -type f -print0 | sort -z | xargs -0 md5sum) >"$control/md5sums"
+  mv "$control" "$root/DEBIAN"
+  chmod -R g-s "$root"
+  set_dates "$root"
+  # Most of the size is jars, which xz takes minutes to shrink by a few percent.
+  dpkg-deb --root-owner-group -Zgzip -z6 --build "$root" "$work/$name.deb" >/dev/null
+}
+
+copy_programs
+dist/scripts/runtime.sh "$java_home" "$tree/runtime"
+version=$(run_program keelson --version | sed -n 's/^keelson \([0-9][^ ,]*\).*/\1/p')
+[[ -n $version ]] || die "keelson --version prints no version"
+name=keelson_${version}_$architecture
+image=keelson-etcd_${version}_$architecture.oci.tar
+date=$(date -d "@$SOURCE_DATE_EPOCH" +%F)
+
+write_manual &
+manual=$!
+run_class dev.keelson.dist.manual.Notices "$tree" $sources >"$tree/share/doc/THIRD-PARTY-NOTICES"
+run_class dev.keelson.images.product.ProductImages "$tree" "$version" images/src/main/c/pause.c "$work/$image" >&2
+wait $manual
+
+write_tar &
+tar=$!
+write_deb
+wait $tar
+
+rm -f "$output"/keelson_*.{deb,tar.gz} "$output"/keelson-etcd_*.oci.tar
+for file in "$name.deb" "$name.tar.gz" "$image"; do
+  mv "$work/$file" "$output"
+  echo "$output/$file"
+done

@@ -1,0 +1,87 @@
+package dev.keelson.acceptance.install;
+
+import dev.keelson.acceptance.cluster.OutOfTime;
+import dev.keelson.acceptance.cluster.Program;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The packages of the product under test, in dist/target/packages. All test JVMs share one build of them. */
+public final class Packages {
+  private static final int LIMIT_MINUTES = 10;
+  private static final Path PRODUCT = Program.keelson().toAbsolutePath().resolve("../..").normalize();
+  private static final Path DIRECTORY = PRODUCT.resolveSibling("packages");
+  private static final Path DIST = PRODUCT.resolve("../..").normalize();
+
+  private Packages() {}
+
+  public static Path deb() {
+    return file(".deb");
+  }
+
+  /** Has one directory, named as the file without {@code .tar.gz}, with {@code install.sh} in it. */
+  public static Path tar() {
+    return file(".tar.gz");
+  }
+
+  public static Path etcdImage() {
+    return file(".oci.tar");
+  }
+
+  private static synchronized Path file(String ending) {
+    try (var lock = FileChannel.open(PRODUCT.resolveSibling("packages.lock"), StandardOpenOption.CREATE,
+        StandardOpenOption.WRITE); var _ = lock.lock()) {
+      var built = PRODUCT.resolveSibling("packages.inputs");
+      var inputs = inputs();
+      if (!Files.exists(built) || !Files.readString(built).equals(inputs) || find(ending).isEmpty()) {
+        build();
+        Files.writeString(built, inputs);
+      }
+      return find(ending).getFirst();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    } catch (InterruptedException hurried) {
+      throw new IllegalStateException("interrupted while building the packages", hurried);
+    }
+  }
+
+  /** Changes whenever a file that goes into the packages does. */
+  private static String inputs() throws IOException {
+    var text = new StringBuilder();
+    for (var directory : List.of(PRODUCT, DIST.resolve("scripts"), DIST.resolve("src/main"))) {
+      try (var files = Files.walk(directory)) {
+        for (var file : files.filter(Files::isRegularFile).sorted().toList()) {
+          text.append(file).append(' ').append(Files.size(file)).append(' ').append(Files.getLastModifiedTime(file))
+              .append('\n');
+        }
+      }
+    }
+    return text.toString();
+  }
+
+  private static List<Path> find(String ending) throws IOException {
+    try (var files = Files.list(Files.createDirectories(DIRECTORY))) {
+      return files.filter(file -> file.toString().endsWith(ending)).toList();
+    }
+  }
+
+  private static void build() throws IOException, InterruptedException {
+    var log = PRODUCT.resolveSibling("packages.log");
+    var builder = new ProcessBuilder(DIST.resolve("scripts/package.sh").toString(), PRODUCT.toString(),
+        DIRECTORY.toString()).redirectErrorStream(true).redirectOutput(log.toFile());
+    builder.environment().put("KEELSON_JAVA_HOME", System.getProperty("java.home"));
+    var process = builder.start();
+    if (!process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)) {
+      process.destroy();
+      throw new OutOfTime("the packages are not built after " + LIMIT_MINUTES + " minutes:\n" + Files.readString(log));
+    }
+    if (process.exitValue() != 0) {
+      throw new IllegalStateException("building the packages failed:\n" + Files.readString(log));
+    }
+  }
+}
