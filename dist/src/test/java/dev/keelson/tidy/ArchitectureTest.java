@@ -205,7 +205,8 @@ final class ArchitectureTest {
    */
   @ArchTest
   static final ArchRule only_clients_of_the_kubernetes_api_use_javas_http_client =
-      onlyIn("java.net.http..", "dev.keelson.orchestrator.client.https..", "dev.keelson.orchestrator.client.join..");
+      onlyIn("java.net.http..", "dev.keelson.dist.training..",
+          "dev.keelson.orchestrator.client.https..", "dev.keelson.orchestrator.client.join..");
 
   @ArchTest
   static final ArchRule etcdctl_shares_only_messages_texts_and_discovery_with_the_server = noClasses()

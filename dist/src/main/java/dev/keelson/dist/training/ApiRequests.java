@@ -19,6 +19,7 @@ import javax.net.ssl.TrustManagerFactory;
 public final class ApiRequests {
   /** A training run has the lowest priority, so on a busy machine a request may wait for long. */
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration POLL = Duration.ofMillis(200);
   private static final String PODS = "/api/v1/namespaces/default/pods";
   private static final String JSON = "application/json";
   private static final String POD = """
@@ -65,12 +66,11 @@ public final class ApiRequests {
   }
 
   private void awaitRunningPod() throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    while (!get(PODS + "?fieldSelector=status.phase=Running", JSON).contains("Running")) {
-      if (System.nanoTime() - deadline > 0) {
+    for (int polls = 0; !get(PODS + "?fieldSelector=status.phase=Running", JSON).contains("Running"); polls++) {
+      if (polls > TIMEOUT.dividedBy(POLL)) {
         throw new IOException("no pod runs after " + TIMEOUT.toMinutes() + " minutes");
       }
-      Thread.sleep(200);
+      Thread.sleep(POLL);
     }
   }
 
