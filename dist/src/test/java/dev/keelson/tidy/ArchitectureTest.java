@@ -93,7 +93,7 @@ final class ArchitectureTest {
   static final ArchRule agents_are_clients = noClasses()
       .that(resideInAPackage("dev.keelson.agent..").and(not(resideInAnyPackage(
           "dev.keelson.agent.program..", "dev.keelson.agent.server..", "dev.keelson.agent.join..",
-          "dev.keelson.agent.manifest.."))))
+          "dev.keelson.agent.manifest..", "dev.keelson.agent.registry..", "dev.keelson.agent.containerd.."))))
       .should().dependOnClassesThat(resideInAPackage("dev.keelson..").and(not(resideInAnyPackage(
           "dev.keelson.agent..", "dev.keelson.api.accept..", "dev.keelson.api.http.tls..",
           "dev.keelson.api.proto.health..", "dev.keelson.gotext..",

@@ -2,6 +2,8 @@ package dev.keelson.agent.containerd;
 
 import dev.keelson.agent.linux.OomScore;
 import dev.keelson.agent.readiness.Worker;
+import dev.keelson.gotext.TextFile;
+import dev.keelson.orchestrator.pki.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,10 +49,15 @@ public final class Containerd implements AutoCloseable {
     Files.createDirectories(config.root());
     Files.createDirectories(config.state());
     Files.createDirectories(config.networks());
-    Files.writeString(configuration(config), config.toml(mayFavour()));
-    var hosts = Files.createDirectories(config.registries().resolve("_default")).resolve("hosts.toml");
-    Files.writeString(hosts, config.mirror().map(config::hosts).orElse(""));
+    config.hosts().write(config.registries());
+    var toml = config.toml(mayFavour());
     var running = running(config);
+    if (running.isPresent() && !toml.equals(TextFile.textIfExists(configuration(config)))) {
+      LOG.info("Restarting containerd, because its configuration has changed");
+      stop(running.get());
+      running = Optional.empty();
+    }
+    WholeFile.writeSecret(configuration(config), toml); // it may contain passwords
     // One that is launched here inherits the agent's score.
     running.ifPresent(found -> OomScore.protect(Path.of("/proc", Long.toString(found.pid())), "containerd"));
     var containerd = new Containerd(
@@ -148,6 +155,10 @@ public final class Containerd implements AutoCloseable {
   @Override
   public void close() {
     keeper.interrupt();
+    stop(process);
+  }
+
+  private static void stop(ProcessHandle process) {
     process.destroy();
     try {
       process.onExit().get(STOP_MAX.toSeconds(), TimeUnit.SECONDS);

@@ -3,7 +3,7 @@ package dev.keelson.agent.containerd;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The configuration of containerd.
@@ -13,10 +13,10 @@ import java.util.Optional;
  * @param networks where it finds the configuration of pods' networks
  * @param pauseImage of the process that holds a pod's namespaces
  * @param ociRuntime the program that makes containers, such as runc
- * @param mirror a registry that is asked first, whatever registry an image names
+ * @param hosts how it reaches registries
  */
 public record ContainerdConfig(
-    Path root, Path state, Path networks, String pauseImage, String ociRuntime, Optional<String> mirror) {
+    Path root, Path state, Path networks, String pauseImage, String ociRuntime, RegistryHosts hosts) {
   /** Where distributions put the network plugins. */
   private static final List<Path> PLUGINS = List.of(Path.of("/usr/lib/cni"), Path.of("/opt/cni/bin"));
 
@@ -56,26 +56,35 @@ public record ContainerdConfig(
           SystemdCgroup = false
           BinaryName = %s
         """.formatted(quoted(root), quoted(state), quoted(socket()), quoted(pauseImage), !mayFavour,
-        quoted(registries()), quoted(plugins()), quoted(networks), quoted(ociRuntime));
+        quoted(registries()), quoted(plugins()), quoted(networks), quoted(ociRuntime)) + logins();
   }
 
   private static Path plugins() {
     return PLUGINS.stream().filter(Files::isDirectory).findFirst().orElse(PLUGINS.getLast());
   }
 
-  /**
-   * The hosts file that directs every registry to the mirror; containerd asks the real registry when the mirror does
-   * not have an image.
-   */
-  String hosts(String url) {
-    return """
-        [host.%s]
-          capabilities = ["pull", "resolve"]
-        """.formatted(quoted(url));
+  /** containerd sends each to its own host only, also for the pause image, unless a pull brings credentials. */
+  private String logins() {
+    var text = new StringBuilder();
+    new TreeMap<>(hosts.registries().logins()).forEach((host, login) -> {
+      if (login.bearerToken().isEmpty()) {
+        text.append("""
+            [plugins."io.containerd.grpc.v1.cri".registry.configs.%s.auth]
+              username = %s
+              password = %s
+              identitytoken = %s
+            """.formatted(quoted(host), quoted(login.username()), quoted(login.password()),
+            quoted(login.identityToken())));
+      }
+    });
+    return text.toString();
   }
 
-  /** TOML's strings are written like JSON's. */
-  private static String quoted(Object text) {
-    return "\"" + text.toString().replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
+  /** A string of TOML. */
+  static String quoted(Object text) {
+    var quoted = new StringBuilder("\"");
+    text.toString().chars().forEach(each -> quoted.append(each == '"' || each == '\\' ? "\\" + (char) each
+        : Character.isISOControl(each) ? "\\u%04x".formatted(each) : String.valueOf((char) each)));
+    return quoted.append('"').toString();
   }
 }

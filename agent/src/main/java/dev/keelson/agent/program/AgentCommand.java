@@ -1,5 +1,6 @@
 package dev.keelson.agent.program;
 
+import dev.keelson.agent.containerd.RegistryHosts;
 import dev.keelson.agent.eviction.Threshold;
 import dev.keelson.agent.join.Joining;
 import dev.keelson.agent.join.KnownServers;
@@ -7,6 +8,7 @@ import dev.keelson.agent.join.MemberTransport;
 import dev.keelson.agent.join.Membership;
 import dev.keelson.agent.proxy.ProxySettings;
 import dev.keelson.agent.proxy.iptables.Layout;
+import dev.keelson.agent.registry.Registries;
 import dev.keelson.api.http.HostAddress;
 import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.gotext.UserError;
@@ -24,6 +26,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -98,6 +101,11 @@ public final class AgentCommand implements Callable<Integer> {
       description = "A registry that is asked first for every image.")
   private @Nullable String mirror;
 
+  @Option(names = "--registries", paramLabel = "FILE",
+      description = "Mirrors, logins and certificate authorities of image registries, in the format of k3s (default:"
+          + " /etc/keelson/registries.yaml, if it exists).")
+  private @Nullable Path registriesFile;
+
   @Option(names = "--image-dir", paramLabel = "DIRECTORY",
       description = "Directory of image archives to import: .tar, .tar.gz or .tar.zst, in docker-save or OCI format"
           + " (default: DATA-DIR/images).")
@@ -170,6 +178,7 @@ public final class AgentCommand implements Callable<Integer> {
     if (!Files.isDirectory(images) && !images.equals(data.resolve("images").toAbsolutePath().normalize())) {
       throw new IOException("--image-dir: " + images + " is not a directory; create it or correct the path");
     }
+    var registries = new RegistryHosts(Optional.ofNullable(mirror), registries());
     var ticket = ticket();
     var nodeName = name == null ? InetAddress.getLocalHost().getHostName().toLowerCase(Locale.ROOT) : name;
     Files.createDirectories(data);
@@ -188,12 +197,25 @@ public final class AgentCommand implements Callable<Integer> {
     var settings = new AgentSettings(data.toAbsolutePath(), nodeName,
         addresses.isEmpty() ? List.of(HostAddress.advertised("0.0.0.0")) : addresses, port,
         Optional.ofNullable(runtime).map(socket -> Path.of(socket.replaceFirst("^unix://", ""))),
-        new AgentSettings.Containers(pauseImage, ociRuntime, Optional.ofNullable(mirror)), images,
+        new AgentSettings.Containers(pauseImage, ociRuntime, registries), images,
         new AgentSettings.Cluster(credentials, servers, dns, domain, proxyMode, chains()),
         Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels,
         Limits.of(podsMax, podPidsMax, reserved, thresholds, sysctls));
     var broken = new NodeAgent(settings, new RestClient(transport), new RestClient(everywhere), parts).run();
     throw new IOException("the agent cannot go on: " + broken, broken);
+  }
+
+  private Registries registries() {
+    if (registriesFile == null && !Files.exists(Registries.DEFAULT_FILE, LinkOption.NOFOLLOW_LINKS)) {
+      return Registries.NONE;
+    }
+    var file = registriesFile == null ? Registries.DEFAULT_FILE : registriesFile;
+    var registries = Registries.read(file);
+    if (runtime != null && !registries.equals(Registries.NONE)) {
+      throw new UserError(file + " configures the agent's own containerd and would have no effect with"
+          + " --runtime-endpoint: move its settings to that runtime's configuration, or remove the flag");
+    }
+    return registries;
   }
 
   private Layout chains() throws IOException {

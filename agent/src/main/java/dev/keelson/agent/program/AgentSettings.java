@@ -1,5 +1,6 @@
 package dev.keelson.agent.program;
 
+import dev.keelson.agent.containerd.RegistryHosts;
 import dev.keelson.agent.join.KnownServers;
 import dev.keelson.agent.proxy.ProxySettings;
 import dev.keelson.agent.proxy.iptables.Layout;
@@ -30,7 +31,7 @@ record AgentSettings(
   }
 
   /** For a containerd of our own. */
-  record Containers(String pauseImage, String ociRuntime, Optional<String> mirror) {}
+  record Containers(String pauseImage, String ociRuntime, RegistryHosts registries) {}
 
   /**
    * What the node needs to know of its cluster.

@@ -225,7 +225,7 @@ final class NodeAgent {
     }
     var root = settings.data().resolve("containerd");
     var config = new ContainerdConfig(root, Path.of("/run/keelson/containerd"), Connections.NETWORKS,
-        settings.containers().pauseImage(), settings.containers().ociRuntime(), settings.containers().mirror());
+        settings.containers().pauseImage(), settings.containers().ociRuntime(), settings.containers().registries());
     Tools.HERE.run(config.ociRuntime(), "--version"); // containerd would only say with each pod that it is missing
     parts.add(Containerd.start(config, settings.data().resolve("containerd.log")));
     return config.socket();

@@ -1,15 +1,17 @@
 package dev.keelson.agent.containerd;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.agent.registry.Registries;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ContainerdConfigTest {
   private static final ContainerdConfig CONFIG = new ContainerdConfig(Path.of("/data/a \"b\""), Path.of("/run/x"),
-      Path.of("/etc/cni/net.d"), "registry.k8s.io/pause:3.10", "crun", Optional.empty());
+      Path.of("/etc/cni/net.d"), "registry.k8s.io/pause:3.10", "crun",
+      new RegistryHosts(Optional.empty(), Registries.NONE));
 
   @Test
   void paths_stay_what_they_are() {
@@ -28,8 +30,11 @@ final class ContainerdConfigTest {
   }
 
   @Test
-  void a_mirror_is_asked_first() {
-    assertEquals("[host.\"http://10.0.0.1:5000\"]\n  capabilities = [\"pull\", \"resolve\"]\n",
-        CONFIG.hosts("http://10.0.0.1:5000"));
+  void a_login_is_for_its_host_whatever_characters_it_has() {
+    var logins = Map.of("r.test:5000", new Registries.Login("ann", "a\"\n[b]", "", ""));
+    var toml = new ContainerdConfig(CONFIG.root(), CONFIG.state(), CONFIG.networks(), "pause", "crun",
+        new RegistryHosts(Optional.empty(), new Registries(Map.of(), logins, Map.of()))).toml(true);
+    assertTrue(toml.contains(
+        ".registry.configs.\"r.test:5000\".auth]\n  username = \"ann\"\n  password = \"a\\\"\\u000a[b]\"\n"), toml);
   }
 }
