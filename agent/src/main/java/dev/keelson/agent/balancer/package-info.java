@@ -5,6 +5,9 @@
  * services and nodes ({@link dev.keelson.agent.balancer.Shares}), which every node computes by itself. The state is in
  * the kernel: the addresses of a device that is used for nothing else.
  *
+ * <p>{@link dev.keelson.agent.balancer.ApiAddress} announces the API's virtual address in the same way, in the process
+ * of a server.
+ *
  * <p>Must not know: who allocated the addresses, where the packets go.
  */
 @NullMarked

@@ -34,6 +34,7 @@ public final class Election implements AutoCloseable {
   private final ElectionTimes terms;
   private final InstantSource clock;
   private final Supplier<AutoCloseable> work;
+  private final Runnable afterRenewal;
   private final Thread thread;
   private Optional<AutoCloseable> leading = Optional.empty();
   private Instant renewed = Instant.MIN;
@@ -42,7 +43,8 @@ public final class Election implements AutoCloseable {
   private Optional<ObjectNode> own = Optional.empty(); // the lease as this candidate has written it last
 
   private Election(ApiClient client, ObjectKey key, String identity, ElectionTimes terms, InstantSource clock,
-      Supplier<AutoCloseable> work) {
+      Supplier<AutoCloseable> work, Runnable afterRenewal) {
+    this.afterRenewal = afterRenewal;
     this.client = client;
     this.key = key;
     this.identity = identity;
@@ -61,7 +63,13 @@ public final class Election implements AutoCloseable {
    */
   public static Election start(ApiClient client, ObjectKey key, String identity, ElectionTimes terms,
       InstantSource clock, Supplier<AutoCloseable> work) {
-    var election = new Election(client, key, identity, terms, clock, work);
+    return start(client, key, identity, terms, clock, work, () -> { });
+  }
+
+  /** The same with a task that runs each time the lease is acquired or renewed. */
+  public static Election start(ApiClient client, ObjectKey key, String identity, ElectionTimes terms,
+      InstantSource clock, Supplier<AutoCloseable> work, Runnable afterRenewal) {
+    var election = new Election(client, key, identity, terms, clock, work, afterRenewal);
     election.thread.start();
     return election;
   }
@@ -109,6 +117,7 @@ public final class Election implements AutoCloseable {
         LOG.info("{} leads: {}", identity, key);
         leading = Optional.of(work.get());
       }
+      afterRenewal.run();
     } else if (leading.isPresent() && isOver(renewed, terms.renewDeadline())) {
       stepBack("the lease could not be renewed");
     }
