@@ -6,6 +6,7 @@ import dev.keelson.api.etcd.config.TcpAddress;
 import dev.keelson.api.etcd.config.UnixSocket;
 import dev.keelson.api.etcd.local.LocalKv;
 import dev.keelson.api.etcd.local.LocalMembers;
+import dev.keelson.api.etcd.local.MemberReports;
 import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.etcd.member.Identity;
@@ -112,6 +113,11 @@ public final class RunningMember implements AutoCloseable {
   /** The list of members, for other code in this process. */
   public LocalMembers members() {
     return server.members();
+  }
+
+  /** The state of this member and the others. */
+  public MemberReports reports() {
+    return server.reports();
   }
 
   /** Completes when the cluster has a leader and knows this member. */

@@ -2,6 +2,7 @@ package dev.keelson.api.etcd;
 
 import dev.keelson.api.etcd.local.LocalKv;
 import dev.keelson.api.etcd.local.LocalMembers;
+import dev.keelson.api.etcd.local.MemberReports;
 import dev.keelson.api.http.server.HttpServer;
 import dev.keelson.api.http.server.ListenAddress;
 import java.net.InetSocketAddress;
@@ -13,7 +14,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param ready completes when it has published itself to the cluster
  */
-record Server(HttpServer server, LocalKv kv, LocalMembers members, CompletableFuture<Void> ready) {
+record Server(
+    HttpServer server, LocalKv kv, LocalMembers members, MemberReports reports, CompletableFuture<Void> ready) {
   List<ListenAddress> clientListeners() {
     return server.listenAddresses();
   }

@@ -26,6 +26,7 @@ import dev.keelson.api.etcd.gateway.Gateway;
 import dev.keelson.api.etcd.lease.LeaseKeeper;
 import dev.keelson.api.etcd.lease.LeaseSettings;
 import dev.keelson.api.etcd.local.LocalMembers;
+import dev.keelson.api.etcd.local.MemberReports;
 import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.Identity;
 import dev.keelson.api.etcd.member.Publisher;
@@ -48,6 +49,7 @@ import dev.keelson.api.http.HttpHandler;
 import dev.keelson.api.http.server.HttpServer;
 import dev.keelson.api.http.server.SocketFile;
 import dev.keelson.api.lifecycle.Closer;
+import dev.keelson.raft.PeerPages;
 import dev.keelson.raft.Replica;
 import dev.keelson.raft.ReplicaDependencies;
 import dev.keelson.raft.ReplicaSettings;
@@ -88,6 +90,7 @@ final class Wiring {
   private final ExitCauses exitCauses;
   private final Closer parts;
   private final Reservation reservation;
+  private final MemberReports reports;
   private final SystemTime time = new SystemTime();
   private final WorkMetrics work = new WorkMetrics();
   private final long startedUnix = time.unixNanos();
@@ -104,6 +107,7 @@ final class Wiring {
     this.exitCauses = exitCauses;
     this.parts = parts;
     this.reservation = reservation;
+    this.reports = new MemberReports(secure.peers().map(tls -> tls));
   }
 
   Server start() throws IOException {
@@ -151,6 +155,7 @@ final class Wiring {
     all.members.start();
     takeOver(all.store, all.replica);
     all.keeper.start();
+    reports.start(all.store, all.replica, new Quota(settings.client().quotaBytes()).effectiveBytes());
   }
 
   private Server serve(Replicated all, Readers readers) throws IOException {
@@ -171,7 +176,7 @@ final class Wiring {
     parts.add(services).start();
     startCompaction(all.store, all.replica);
     CompletableFuture<Void> ready = publish(all.replica);
-    return new Server(server, services.local(), new LocalMembers(backend, changes),
+    return new Server(server, services.local(), new LocalMembers(backend, changes), reports,
         v2 instanceof V2Api api ? ready.thenRun(api::warnOfOpenKeys) : ready);
   }
 
@@ -233,8 +238,9 @@ final class Wiring {
     return new V2Api(backend, changes, tree, stats.pages(), authTree, auth);
   }
 
-  private MembersForPeers peerPages(Store store, Readers readers) {
-    return new MembersForPeers(store, readers, Long.toHexString(identity.clusterId()), ServerVersion.PAGE);
+  private PeerPages peerPages(Store store, Readers readers) {
+    return reports.pages(
+        new MembersForPeers(store, readers, Long.toHexString(identity.clusterId()), ServerVersion.PAGE), readers);
   }
 
   private Loop loop(String name) {

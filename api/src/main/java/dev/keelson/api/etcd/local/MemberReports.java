@@ -1,0 +1,91 @@
+package dev.keelson.api.etcd.local;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.raft.PeerPages;
+import dev.keelson.raft.PeerTls;
+import dev.keelson.raft.Replica;
+import dev.keelson.raft.wire.PageClient;
+import dev.keelson.store.Store;
+import dev.keelson.store.model.Bytes;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of each member, for {@code keelson status}. Members get each other's from a page of the peer port, so one
+ * server can report on all, also without a leader. Any thread.
+ */
+public final class MemberReports {
+  private static final String PAGE = "/keelson/status";
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Optional<PeerTls> tls;
+  private volatile @Nullable Source source;
+  private volatile Consumer<ObjectNode> program = _ -> { };
+
+  private record Source(Store store, Replica replica, long quotaBytes) {}
+
+  public MemberReports(Optional<PeerTls> tls) {
+    this.tls = tls;
+  }
+
+  /** Begins to report. The replica needs {@link #pages} first. */
+  public void start(Store store, Replica replica, long quotaBytes) {
+    source = new Source(store, replica, quotaBytes);
+  }
+
+  /** Lets the program around the member add fields to its report. That runs on a reader thread, and must be short. */
+  public void extend(Consumer<ObjectNode> fields) {
+    program = fields;
+  }
+
+  /** The other pages of the peer port, and that of the report. */
+  public PeerPages pages(PeerPages others, Executor readers) {
+    return (method, path) -> !method.equals("GET") || !path.equals(PAGE) ? others.page(method, path)
+        : CompletableFuture.supplyAsync(() -> new PeerPages.Page(
+            "200 OK", Map.of("Content-Type", "application/json"), Bytes.utf8(own().toString())), readers);
+  }
+
+  /** This member's report. Ids are hexadecimal; a leader adds the last log index of each other member. */
+  public ObjectNode own() {
+    var report = JSON.createObjectNode();
+    var known = source;
+    if (known == null) {
+      return report;
+    }
+    var raft = known.replica.status();
+    report.put("leader", raft.leaderId() == 0 ? "" : Long.toHexString(raft.leaderId())).put("term", raft.term())
+        .put("commitIndex", raft.commitIndex()).put("appliedIndex", raft.appliedIndex())
+        .put("dbSizeBytes", known.store.sizeBytes()).put("dbSizeInUseBytes", known.store.sizeInUseBytes())
+        .put("quotaBytes", known.quotaBytes);
+    var matched = report.putObject("matchIndexes");
+    var alarms = report.putArray("alarms");
+    try (var view = known.store.view()) {
+      view.members().forEach(member -> known.replica.matchIndex(member.id())
+          .ifPresent(index -> matched.put(Long.toHexString(member.id()), index)));
+      view.alarms().forEach(alarm ->
+          alarms.addObject().put("member", Long.toHexString(alarm.memberId())).put("type", alarm.kind().name()));
+    }
+    program.accept(report);
+    return report;
+  }
+
+  /** Another member's report; it has no fields if that member is starting, or is of an earlier release. Blocks. */
+  public ObjectNode of(LocalMember member, Duration timeout) throws IOException {
+    if (member.peerUrls().isEmpty()) {
+      throw new IOException("it has no peer URL");
+    }
+    var response = PageClient.get(member.peerUrls().getFirst(), PAGE, tls, timeout).split("\r\n\r\n", 2);
+    if (response.length < 2) {
+      throw new IOException("the connection was closed");
+    }
+    return response[0].matches("(?s)HTTP/1\\.. 200 .*") && JSON.readTree(response[1]) instanceof ObjectNode report
+        ? report : JSON.createObjectNode();
+  }
+}
