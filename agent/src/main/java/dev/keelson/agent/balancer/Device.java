@@ -87,6 +87,12 @@ final class Device {
     tools.run("ip", "addr", "del", address + "/128", "dev", NAME);
   }
 
+  void delete() throws IOException, InterruptedException {
+    if (JSON.readTree(tools.run("ip", "-j", "link", "show")).findValuesAsText("ifname").contains(NAME)) {
+      tools.run("ip", "link", "del", NAME);
+    }
+  }
+
   /** That with the node's own address. */
   Optional<Card> card(String nodeAddress) throws IOException, InterruptedException {
     return stream(JSON.readTree(tools.run("ip", "-j", "addr", "show")))

@@ -57,7 +57,7 @@ final class ControlFiles {
     return names;
   }
 
-  private static List<Path> groups(Path directory) throws IOException {
+  static List<Path> groups(Path directory) throws IOException {
     var groups = new ArrayList<Path>();
     try (var entries = Files.newDirectoryStream(directory, Files::isDirectory)) {
       entries.forEach(groups::add);

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 /** Finds where control groups are mounted, from the kernel's list of mounts. */
 final class Mounts {
   /** Whose tree is not this program's own; what it sees there begins above its own top. */
-  private static final Path FOREIGN = Path.of("/..");
+  static final Path FOREIGN = Path.of("/..");
 
-  private static final Path USUAL = Path.of("/sys/fs/cgroup");
+  static final Path USUAL = Path.of("/sys/fs/cgroup");
   private static final Set<String> CONTROLLERS =
       Set.of("cpu", "cpuacct", "cpuset", "memory", "pids", "blkio", "devices", "freezer", "hugetlb", "net_cls",
           "net_prio", "perf_event", "rdma", "misc", "name=systemd");

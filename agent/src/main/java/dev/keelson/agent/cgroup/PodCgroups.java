@@ -18,8 +18,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * {@code kubepods/besteffort/pod<uid>} for the others. Any thread; one lock guards the CPU shares of the QoS classes.
  */
 public final class PodCgroups {
-  private static final String TOP = "kubepods";
-  private static final String POD = "pod";
+  static final String TOP = "kubepods";
+  static final String POD = "pod";
 
   private final GroupTree tree;
   private final long podPidsMax;

@@ -15,6 +15,11 @@ public interface Linux {
   /** Takes away what was mounted there last, and at once also when it is still in use. */
   void unmount(Path target) throws IOException;
 
+  /** The same with all mounts below it. Their originals stay mounted, even if mounts are shared with them. */
+  default void unmountTree(Path target) throws IOException {
+    unmount(target);
+  }
+
   /** Everything that is mounted, as the process sees it; what was mounted later comes later. */
   List<Mount> mounts() throws IOException;
 

@@ -13,6 +13,8 @@ public final class NativeLinux implements Linux {
 
   // Numbers of the kernel's that are the same on all machines with 64 bits that Java runs on.
   private static final long MS_BIND = 4096;
+  private static final long MS_REC = 1 << 14;
+  private static final long MS_PRIVATE = 1 << 18;
   private static final int MNT_DETACH = 2;
   private static final int UMOUNT_NOFOLLOW = 8;
   private static final long OPENAT2 = 437;
@@ -57,6 +59,12 @@ public final class NativeLinux implements Linux {
   @Override
   public void unmount(Path target) throws IOException {
     Calls.check(Calls.LIBC.umount2(bytes(target), MNT_DETACH | UMOUNT_NOFOLLOW), "unmount", target);
+  }
+
+  @Override
+  public void unmountTree(Path target) throws IOException {
+    Calls.check(Calls.LIBC.mount(bytes(target), bytes(target), "", MS_REC | MS_PRIVATE, ""), "unshare", target);
+    unmount(target);
   }
 
   @Override

@@ -10,7 +10,8 @@ final class CniConfiguration {
   static final String FILE = "10-keelson.conflist";
 
   /** Where tutorials look for it. */
-  private static final String BRIDGE = "cni0";
+  static final String BRIDGE = "cni0";
+  static final String NETWORK = "keelson";
 
   private CniConfiguration() {}
 
@@ -21,7 +22,7 @@ final class CniConfiguration {
    */
   static ObjectNode of(List<String> podNetworks, Optional<Integer> mtu) {
     // Containerd's plugins of Debian 12 speak 1.0.0; older ones stop at this.
-    var list = JsonNodeFactory.instance.objectNode().put("cniVersion", "0.4.0").put("name", "keelson");
+    var list = JsonNodeFactory.instance.objectNode().put("cniVersion", "0.4.0").put("name", NETWORK);
     var plugins = list.putArray("plugins");
     // Packets for a service may come back to the pod that sent them (hairpin). Masquerade hides all pods at once.
     var bridge = plugins.addObject().put("type", "bridge").put("bridge", BRIDGE).put("isGateway", true)

@@ -1,5 +1,6 @@
 package dev.keelson.agent.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.readiness.Worker;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -39,8 +40,9 @@ public final class Heartbeats implements AutoCloseable {
   private final CountDownLatch registered;
   private final RandomGenerator random;
 
-  private Heartbeats(ApiClient client, List<LiveNode> nodes, InstantSource clock, RandomGenerator random) {
-    nodes.forEach(node -> keepers.put(node.info().name(), new NodeKeeper(client, node, clock)));
+  private Heartbeats(ApiClient client, List<LiveNode> nodes, Registration registration, InstantSource clock,
+      RandomGenerator random) {
+    nodes.forEach(node -> keepers.put(node.info().name(), new NodeKeeper(client, node, registration, clock)));
     this.due = new WorkQueue<>(clock, BACKOFF);
     this.registered = new CountDownLatch(nodes.size());
     this.random = random;
@@ -53,17 +55,19 @@ public final class Heartbeats implements AutoCloseable {
    */
   public static Heartbeats start(ApiClient client, List<NodeInfo> nodes, int inFlightMax, InstantSource clock,
       RandomGenerator random) {
-    return startAll(client, nodes.stream().map(LiveNode::hollow).toList(), inFlightMax, clock, random);
+    return startAll(client, nodes.stream().map(LiveNode::hollow).toList(), Registration.ALWAYS, inFlightMax, clock,
+        random);
   }
 
   /** Begins, for the node that this program runs on. */
-  public static Heartbeats start(ApiClient client, LiveNode node, InstantSource clock, RandomGenerator random) {
-    return startAll(client, List.of(node), 1, clock, random);
+  public static Heartbeats start(ApiClient client, LiveNode node, Registration registration, InstantSource clock,
+      RandomGenerator random) {
+    return startAll(client, List.of(node), registration, 1, clock, random);
   }
 
-  private static Heartbeats startAll(ApiClient client, List<LiveNode> nodes, int inFlightMax, InstantSource clock,
-      RandomGenerator random) {
-    var heartbeats = new Heartbeats(client, nodes, clock, random);
+  private static Heartbeats startAll(ApiClient client, List<LiveNode> nodes, Registration registration,
+      int inFlightMax, InstantSource clock, RandomGenerator random) {
+    var heartbeats = new Heartbeats(client, nodes, registration, clock, random);
     nodes.forEach(node -> heartbeats.due.add(node.info().name()));
     for (int i = 0; i < Math.min(inFlightMax, nodes.size()); i++) {
       heartbeats.workers.add(Worker.thread("heartbeats-" + i, heartbeats::work));
@@ -82,12 +86,14 @@ public final class Heartbeats implements AutoCloseable {
     keepers.keySet().forEach(due::add);
   }
 
-  /** For an informer of nodes: reports at once when somebody has changed the capacity of one of these. */
+  /** For an informer of nodes: reports at once when somebody has created, deleted or resized one of these. */
   public void nodeChanged(Optional<ObjectNode> before, Optional<ObjectNode> after) {
-    if (before.isPresent() && after.isPresent() && keepers.containsKey(ObjectKey.of(after.get()).name())
-        && !before.get().path("status").path("capacity").equals(after.get().path("status").path("capacity"))) {
-      due.add(ObjectKey.of(after.get()).name());
-    }
+    after.or(() -> before).map(node -> ObjectKey.of(node).name()).filter(keepers::containsKey)
+        .filter(_ -> !before.map(Heartbeats::capacity).equals(after.map(Heartbeats::capacity))).ifPresent(due::add);
+  }
+
+  private static JsonNode capacity(ObjectNode node) {
+    return node.path("status").path("capacity");
   }
 
   private void work() {

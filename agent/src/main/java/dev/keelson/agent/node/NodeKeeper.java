@@ -36,6 +36,7 @@ final class NodeKeeper {
   private final InstantSource clock;
   private final ConditionTimes times = new ConditionTimes();
   private final NodeEvents events;
+  private final Registration registration;
   private Optional<ObjectNode> lease = Optional.empty();
   private String uid = "";
   private boolean registered;
@@ -45,6 +46,11 @@ final class NodeKeeper {
   private Optional<NodeReading> newest = Optional.empty();
 
   NodeKeeper(ApiClient client, LiveNode live, InstantSource clock) {
+    this(client, live, Registration.ALWAYS, clock);
+  }
+
+  NodeKeeper(ApiClient client, LiveNode live, Registration registration, InstantSource clock) {
+    this.registration = registration;
     this.client = client;
     this.live = live;
     this.clock = clock;
@@ -59,6 +65,9 @@ final class NodeKeeper {
   /** Whatever is due: registration, the lease, the status. */
   void reportDue() {
     if (uid.isEmpty()) {
+      if (registration.isRemoved()) {
+        return;
+      }
       register();
     }
     try {
@@ -94,6 +103,7 @@ final class NodeKeeper {
       node = takeOver(nodeReading.conditions());
     }
     uid = node.path("metadata").path("uid").asText();
+    registration.registered(uid);
   }
 
   private ObjectNode takeOver(List<Condition> conditions) {
@@ -134,11 +144,19 @@ final class NodeKeeper {
   private Optional<ObjectNode> find() {
     var name = live.info().name();
     var node = client.find(ResourceTypes.NODES, ObjectKey.of(name));
+    var found = node.map(object -> object.path("metadata").path("uid").asText());
+    if (!found.equals(Optional.of(uid)) && registration.isRemoved()) {
+      node.ifPresent(_ -> registration.replaced());
+      return Optional.empty();
+    }
     if (node.isEmpty() && !deleted) {
       LOG.warn("Node {} was deleted from the cluster; restart its agent to register it again", name);
     }
     deleted = node.isEmpty();
-    node.ifPresent(found -> uid = found.path("metadata").path("uid").asText());
+    if (found.isPresent() && !found.get().equals(uid)) {
+      uid = found.get();
+      registration.registered(uid);
+    }
     return node;
   }
 

@@ -40,7 +40,7 @@ final class Connections {
   static final Path NETWORKS = Path.of("/etc/cni/net.d");
 
   private static final Path RESOLVERS = Path.of("/etc/resolv.conf");
-  private static final Path DNS_HANDOVER = Path.of("/run/keelson/dns.sock");
+  static final Path DNS_HANDOVER = Path.of("/run/keelson/dns.sock");
   /** How long the first pods of a node wait for its DNS. */
   private static final Duration DNS_PATIENCE = Duration.ofSeconds(15);
 

@@ -32,6 +32,8 @@ import dev.keelson.agent.node.LiveNode;
 import dev.keelson.agent.node.NodeEvents;
 import dev.keelson.agent.node.NodeInfo;
 import dev.keelson.agent.node.Pressure;
+import dev.keelson.agent.node.RemovedNodes;
+import dev.keelson.agent.node.StoredRegistration;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.probe.Prober;
 import dev.keelson.agent.readiness.Readiness;
@@ -84,7 +86,8 @@ final class NodeAgent {
   /** The version of Kubernetes whose kubelet this is as good as. */
   private static final String KUBELET_VERSION = "v1.32.0";
 
-  private static final Path LOGS = Path.of("/var/log/pods");
+  static final Path LOGS = Path.of("/var/log/pods");
+  static final Path CONTAINERD_STATE = Path.of("/run/keelson/containerd");
 
   private static final Duration RUNTIME_PAUSE = Duration.ofMillis(100);
   private static final int REPORTS_IN_FLIGHT = 8;
@@ -127,6 +130,7 @@ final class NodeAgent {
 
   private void start() throws IOException, InterruptedException, CriFailure {
     OomScore.protect(Path.of("/proc/self"), "the agent");
+    NodeBaseline.record(settings);
     var socket = socket();
     var cri = parts.add(Cri.open(socket));
     var runtime = await(cri);
@@ -144,7 +148,9 @@ final class NodeAgent {
     var info = new NodeInfo(settings.name(), settings.addresses(), machine.capacity(podsMax),
         settings.labels(), machine.machine(nameAndVersion(runtime), KUBELET_VERSION));
     var heartbeats = parts.add(Heartbeats.start(client,
-        new LiveNode(info, allocatable, machine.ids(), settings.port(), vitals, events), SystemTime.CLOCK, random));
+        new LiveNode(info, allocatable, machine.ids(), settings.port(), vitals, events),
+        new StoredRegistration(settings.data(), new RemovedNodes(client), fault::completeExceptionally),
+        SystemTime.CLOCK, random));
     vitals.start(heartbeats::reportNow);
     var nodes = parts.add(Informer.start(cluster, ResourceTypes.NODES, Selection.ALL, random));
     var _ = nodes.listen(heartbeats::nodeChanged); // ends with the informer
@@ -224,7 +230,7 @@ final class NodeAgent {
       return settings.runtime().get();
     }
     var root = settings.data().resolve("containerd");
-    var config = new ContainerdConfig(root, Path.of("/run/keelson/containerd"), Connections.NETWORKS,
+    var config = new ContainerdConfig(root, CONTAINERD_STATE, Connections.NETWORKS,
         settings.containers().pauseImage(), settings.containers().ociRuntime(), settings.containers().registries());
     Tools.HERE.run(config.ociRuntime(), "--version"); // containerd would only say with each pod that it is missing
     parts.add(Containerd.start(config, settings.data().resolve("containerd.log")));

@@ -26,7 +26,7 @@ public final class IptablesBackend implements Backend {
   private static final Logger LOG = LoggerFactory.getLogger(IptablesBackend.class);
 
   /** Chains of one service or endpoint, also in kube-proxy's later layouts. */
-  private static final Pattern OF_SERVICES = Pattern.compile("KUBE-(EXT|FW|SEP|SVC|SVL|XLB)-[A-Z2-7]+");
+  static final Pattern OF_SERVICES = Pattern.compile("KUBE-(EXT|FW|SEP|SVC|SVL|XLB)-[A-Z2-7]+");
 
   /** Where the kernel's own chains lead to ours: table, chain, condition, comment, target. */
   private static final List<List<String>> JUMPS = List.of(

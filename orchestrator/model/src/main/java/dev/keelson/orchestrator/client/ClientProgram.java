@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.client;
 import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.api.log.Logs;
 import dev.keelson.gotext.Causes;
+import dev.keelson.gotext.UserError;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -31,7 +32,7 @@ public final class ClientProgram {
     try {
       start.start(parts);
       LOG.info("started");
-    } catch (IOException refused) {
+    } catch (IOException | UserError refused) {
       LOG.error("{}", Causes.of(refused));
       return 1;
     }

@@ -1,0 +1,103 @@
+package dev.keelson.agent.linux;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Finds and terminates processes of this machine. Nodes of a local cluster run the same programs with the same paths,
+ * so a process counts only if it shares the caller's process and network namespaces.
+ */
+public final class MachineProcesses {
+  private static final Path PROC = Path.of("/proc");
+  private static final Duration POLL = Duration.ofMillis(20);
+  /** A killed process exits at once, unless it waits for a disk. */
+  private static final Duration KILL_MAX = Duration.ofSeconds(30);
+
+  private MachineProcesses() {}
+
+  /** Those whose command line is accepted. */
+  public static List<ProcessHandle> find(Predicate<List<String>> command) {
+    return ProcessHandle.allProcesses().filter(process -> !process.equals(ProcessHandle.current())
+        && command.test(command(process)) && shares(process, "pid") && shares(process, "net")).toList();
+  }
+
+  /** Empty for a process that has exited. */
+  public static List<String> command(ProcessHandle process) {
+    try {
+      var text = new String(Files.readAllBytes(directory(process).resolve("cmdline")), StandardCharsets.UTF_8);
+      return text.isEmpty() ? List.of() : List.of(text.split("\0", -1));
+    } catch (IOException gone) {
+      return List.of();
+    }
+  }
+
+  /** Whether the process has this file open. */
+  public static boolean hasOpen(ProcessHandle process, Path file) {
+    try (var descriptors = Files.list(directory(process).resolve("fd"))) {
+      return descriptors.anyMatch(descriptor -> leadsTo(descriptor, file));
+    } catch (IOException | UncheckedIOException gone) {
+      return false;
+    }
+  }
+
+  /** The names are compared first: a look at a file on a network disk that hangs would hang too. */
+  private static boolean leadsTo(Path descriptor, Path file) {
+    try {
+      return Files.readSymbolicLink(descriptor).endsWith(file.getFileName()) && Files.isSameFile(descriptor, file);
+    } catch (IOException closed) {
+      return false;
+    }
+  }
+
+  /** Sends SIGTERM, and SIGKILL to those that are left after the grace period. Returns when all have exited. */
+  public static void terminate(Collection<ProcessHandle> processes, Duration grace)
+      throws IOException, InterruptedException {
+    processes.forEach(ProcessHandle::destroy);
+    await(processes, grace).forEach(ProcessHandle::destroyForcibly);
+    var stuck = await(processes, KILL_MAX);
+    if (!stuck.isEmpty()) {
+      throw new IOException("process " + stuck.getFirst().pid() + " does not exit after SIGKILL, probably because it"
+          + " waits for a disk");
+    }
+  }
+
+  private static List<ProcessHandle> await(Collection<ProcessHandle> processes, Duration limit)
+      throws InterruptedException {
+    var running = processes.stream().filter(MachineProcesses::runs).toList();
+    for (long i = 0; !running.isEmpty() && i < limit.dividedBy(POLL); i++) {
+      Thread.sleep(POLL);
+      running = running.stream().filter(MachineProcesses::runs).toList();
+    }
+    return running;
+  }
+
+  /** Java counts a zombie as alive. It holds nothing once its other threads have exited too. */
+  private static boolean runs(ProcessHandle process) {
+    try {
+      var status = Files.readAllLines(directory(process).resolve("status"), StandardCharsets.ISO_8859_1);
+      return process.isAlive() && !(status.contains("State:\tZ (zombie)") && status.contains("Threads:\t1"));
+    } catch (IOException gone) {
+      return false;
+    }
+  }
+
+  private static boolean shares(ProcessHandle process, String namespace) {
+    try {
+      return Files.readSymbolicLink(directory(process).resolve("ns").resolve(namespace))
+          .equals(Files.readSymbolicLink(PROC.resolve("self/ns").resolve(namespace)));
+    } catch (IOException gone) {
+      return false;
+    }
+  }
+
+  private static Path directory(ProcessHandle process) {
+    return PROC.resolve(Long.toString(process.pid()));
+  }
+}

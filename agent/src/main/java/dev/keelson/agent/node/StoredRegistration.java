@@ -1,0 +1,69 @@
+package dev.keelson.agent.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the UID of a machine's Node in its data directory, and looks for it among the {@link RemovedNodes}. */
+public final class StoredRegistration implements Registration {
+  public static final String UID_FILE = "node-uid";
+  /** Exists once the agent has noticed its removal, for commands that run on the machine. */
+  public static final String REMOVED_FILE = "removed";
+  public static final String REMOVED = "this machine was removed from its cluster with \"keelson remove\"; run"
+      + " \"keelson reset\" on it, after which it can join again";
+  private static final Logger LOG = LoggerFactory.getLogger(StoredRegistration.class);
+
+  private final Path data;
+  private final RemovedNodes removedNodes;
+  private final Consumer<IOException> exit;
+  private String uid;
+  private boolean removed;
+
+  /** {@code exit} stops the agent, which would otherwise run the pods of the machine that has its name now. */
+  public StoredRegistration(Path data, RemovedNodes removedNodes, Consumer<IOException> exit) throws IOException {
+    this.data = data;
+    this.removedNodes = removedNodes;
+    this.exit = exit;
+    this.uid = Files.exists(data.resolve(UID_FILE)) ? Files.readString(data.resolve(UID_FILE)).strip() : "";
+  }
+
+  @Override
+  public boolean isRemoved() {
+    if (!removed && !uid.isEmpty() && removedNodes.hasId(uid)) {
+      removed = true;
+      LOG.error("Not registering the node: {}", REMOVED);
+      write(REMOVED_FILE, REMOVED);
+    }
+    return removed;
+  }
+
+  @Override
+  public void registered(String current) {
+    if (!current.equals(uid)) {
+      uid = current;
+      write(UID_FILE, current);
+    }
+    try {
+      Files.deleteIfExists(data.resolve(REMOVED_FILE)); // the store was restored to a time before the removal
+    } catch (IOException failed) {
+      LOG.warn("Failed to delete {}: {}", data.resolve(REMOVED_FILE), failed.toString());
+    }
+  }
+
+  @Override
+  public void replaced() {
+    exit.accept(new IOException(REMOVED));
+  }
+
+  /** A full disk must not keep a node from reporting that. */
+  private void write(String file, String line) {
+    try {
+      Files.writeString(data.resolve(file), line + "\n");
+    } catch (IOException failed) {
+      LOG.warn("Failed to write {}: {}", data.resolve(file), failed.toString());
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package dev.keelson.agent.program;
+
+import dev.keelson.agent.baseline.Baseline;
+import dev.keelson.agent.baseline.Baseline.Scope;
+import dev.keelson.agent.collect.LogLinks;
+import dev.keelson.agent.containerd.ContainerdRemoval;
+import dev.keelson.agent.firewall.TableRemoval;
+import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.agent.network.KernelDefaults;
+import dev.keelson.agent.network.NetworkRemoval;
+import dev.keelson.agent.network.PodNetwork;
+import dev.keelson.agent.proxy.IptablesRemoval;
+import dev.keelson.agent.tool.ToolFailure;
+import dev.keelson.agent.tool.Tools;
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** What an agent records at its start for {@link NodeReset}. */
+record NodeBaseline(Baseline stored) {
+  static final Path RUN = Path.of("/run/keelson");
+  /** A link to the data directory of the last agent, which may have been started without a configuration file. */
+  static final Path DATA_LINK = RUN.resolve("agent-data");
+  static final List<Path> LOG_DIRECTORIES = List.of(NodeAgent.LOGS, LogLinks.of(NodeAgent.LOGS).directory());
+  /** Paths that a node creates unless another program has, children first. */
+  static final List<Path> SHARED = Stream.of(LOG_DIRECTORIES, NetworkRemoval.SHARED_DIRECTORIES,
+      ContainerdRemoval.SHARED_DIRECTORIES, List.of(Connections.NETWORKS, Path.of("/etc/cni"), IptablesRemoval.LOCK))
+      .flatMap(List::stream).toList();
+  private static final String PATHS = "paths";
+  private static final String KERNEL = "kernelSettings";
+  private static final String RULES = "rules";
+  private static final String DNS = "dnsAddresses";
+  private static final String RUNTIMES = "otherRuntimes";
+
+  static NodeBaseline read(Path data) throws IOException {
+    return new NodeBaseline(Baseline.read(data, Files.readAllLines(Path.of("/proc/sys/kernel/random/boot_id"))
+        .getFirst()));
+  }
+
+  /** Must run before the agent changes anything. What is recorded already is kept. */
+  static void record(AgentSettings settings) throws IOException, InterruptedException {
+    var baseline = read(settings.data());
+    var stored = baseline.stored;
+    if (!stored.has(Scope.DISK)) {
+      stored.put(Scope.DISK, PATHS, paths(false));
+    }
+    if (!stored.has(Scope.BOOT)) {
+      stored.put(Scope.BOOT, PATHS, paths(true));
+      stored.put(Scope.BOOT, KERNEL, KernelDefaults.HERE.read());
+      stored.put(Scope.BOOT, RULES, rules());
+    }
+    IpSyntax.parse(settings.cluster().dns()).ifPresent(address -> baseline.add(DNS, address.getHostAddress()));
+    settings.runtime().ifPresent(socket -> baseline.add(RUNTIMES, socket.toString()));
+    stored.write(settings.data());
+    Files.createDirectories(RUN);
+    Files.deleteIfExists(DATA_LINK);
+    Files.createSymbolicLink(DATA_LINK, settings.data());
+  }
+
+  private void add(String name, String value) {
+    var values = new TreeSet<>(stored.list(Scope.DISK, name));
+    values.add(value);
+    stored.put(Scope.DISK, name, values);
+  }
+
+  private static List<String> paths(boolean ofBoot) throws IOException {
+    var paths = new ArrayList<>(SHARED);
+    for (var directory : PodNetwork.isConfigured(Connections.NETWORKS) ? List.<Path>of() : LOG_DIRECTORIES) {
+      paths.addAll(OwnedFiles.entries(directory)); // otherwise they are from an agent of an earlier release
+    }
+    return paths.stream().filter(path -> scope(path).equals(Scope.BOOT) == ofBoot)
+        .filter(path -> Files.exists(path, LinkOption.NOFOLLOW_LINKS)).map(Path::toString).toList();
+  }
+
+  private static Scope scope(Path path) {
+    return path.startsWith("/run") ? Scope.BOOT : Scope.DISK;
+  }
+
+  private static List<String> rules() throws IOException, InterruptedException {
+    if (Files.exists(Connections.DNS_HANDOVER) || Files.exists(NodeAgent.CONTAINERD_STATE)) {
+      return List.of(); // they are from an agent of an earlier release
+    }
+    try {
+      return TableRemoval.present(Tools.HERE);
+    } catch (ToolFailure unusable) {
+      return List.of(); // the parts that need nft report it
+    }
+  }
+
+  boolean exists() {
+    return stored.has(Scope.DISK);
+  }
+
+  boolean isRecorded(Path path) {
+    return stored.has(scope(path));
+  }
+
+  /** Whether the path existed before the node. */
+  boolean had(Path path) {
+    return stored.list(scope(path), PATHS).contains(path.toString());
+  }
+
+  /** Whether an agent has run since the machine booted. */
+  boolean isOfThisBoot() {
+    return stored.has(Scope.BOOT);
+  }
+
+  Map<String, String> kernelSettings() {
+    return stored.map(Scope.BOOT, KERNEL);
+  }
+
+  List<String> formerRules() {
+    return stored.list(Scope.BOOT, RULES);
+  }
+
+  List<String> dnsAddresses() {
+    return stored.list(Scope.DISK, DNS);
+  }
+
+  List<Path> otherRuntimes() {
+    return stored.list(Scope.DISK, RUNTIMES).stream().map(Path::of).toList();
+  }
+}

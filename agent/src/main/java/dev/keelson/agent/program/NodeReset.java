@@ -1,0 +1,179 @@
+package dev.keelson.agent.program;
+
+import dev.keelson.agent.balancer.BalancerRemoval;
+import dev.keelson.agent.baseline.Baseline;
+import dev.keelson.agent.cgroup.CgroupRemoval;
+import dev.keelson.agent.containerd.ContainerdRemoval;
+import dev.keelson.agent.cri.Cri;
+import dev.keelson.agent.cri.CriFailure;
+import dev.keelson.agent.dns.DnsRemoval;
+import dev.keelson.agent.firewall.TableRemoval;
+import dev.keelson.agent.linux.Linux;
+import dev.keelson.agent.linux.MachineProcesses;
+import dev.keelson.agent.linux.NativeLinux;
+import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.agent.network.KernelDefaults;
+import dev.keelson.agent.network.NetworkRemoval;
+import dev.keelson.agent.network.PodNetwork;
+import dev.keelson.agent.node.StoredRegistration;
+import dev.keelson.agent.proxy.IptablesRemoval;
+import dev.keelson.agent.tool.Tools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Removes from this machine what an agent has created outside its data directory. The agent must have exited. Each
+ * step can be repeated, and the files that say what is to be removed are deleted last.
+ */
+public final class NodeReset {
+  /** The entries of a data directory, in the order in which they may be deleted. */
+  public static final List<String> DATA_ENTRIES = List.of("containerd", "containerd.log", "containerd.log.1", "pods",
+      "volumes", "reports", "reserve", "images", "imported-images.json", "servers.json", "pki",
+      StoredRegistration.UID_FILE, StoredRegistration.REMOVED_FILE, Baseline.FILE + ".new", Baseline.FILE, "lock");
+  /** Lets a database in a hostPath volume close its files. */
+  private static final Duration POD_GRACE = Duration.ofSeconds(2);
+  /** Of agents that recorded none. */
+  private static final List<String> USUAL_DNS = List.of("10.96.0.10");
+
+  private final Linux linux = new NativeLinux();
+  private final OwnedFiles files = new OwnedFiles(linux);
+  private final List<Path> dataDirectories;
+  private final NodeBaseline baseline;
+  private final ContainerdRemoval containerd;
+  private final Consumer<String> notices;
+
+  /**
+   * Changes nothing yet.
+   *
+   * @param dataDirectories at least one; they need not exist
+   * @param notices gets a sentence for each thing that is left in place
+   */
+  public NodeReset(List<Path> dataDirectories, Consumer<String> notices) throws IOException {
+    this.dataDirectories = dataDirectories;
+    this.baseline = NodeBaseline.read(dataDirectories.stream()
+        .filter(data -> Files.exists(data.resolve(Baseline.FILE))).findFirst().orElse(dataDirectories.getFirst()));
+    this.containerd = new ContainerdRemoval(
+        NodeAgent.CONTAINERD_STATE, dataDirectories.stream().map(data -> data.resolve("containerd")).toList());
+    this.notices = notices;
+  }
+
+  /** The data directory of the agent that was started last since the machine booted. */
+  public static Optional<Path> lastDataDirectory() throws IOException {
+    return Files.isSymbolicLink(NodeBaseline.DATA_LINK)
+        ? Optional.of(Files.readSymbolicLink(NodeBaseline.DATA_LINK)) : Optional.empty();
+  }
+
+  /** If not, the bridge, chains and logs with Kubernetes' usual names belong to another distribution. */
+  public boolean isNode() {
+    return baseline.exists() || PodNetwork.isConfigured(Connections.NETWORKS)
+        || Files.exists(NodeAgent.CONTAINERD_STATE) || Files.exists(Connections.DNS_HANDOVER);
+  }
+
+  /** Removes the processes, mounts and control groups of pods, containerd and the DNS server. */
+  public void removePods() throws IOException, InterruptedException {
+    var pods = podUids();
+    for (var socket : baseline.otherRuntimes()) {
+      removeSandboxes(socket, pods);
+    }
+    DnsRemoval.stop(DnsMain.class, Connections.DNS_HANDOVER);
+    containerd.stopDaemon();
+    var groups = CgroupRemoval.of(linux.mounts());
+    // A process may start others until it is killed.
+    for (var grace = POD_GRACE; ; grace = Duration.ZERO) {
+      var processes = Stream.concat(containerd.containerProcesses().stream(), groups.processes(pods).stream())
+          .filter(process -> !MachineProcesses.command(process).isEmpty()).distinct().toList();
+      if (processes.isEmpty()) {
+        break;
+      }
+      MachineProcesses.terminate(processes, grace);
+    }
+    containerd.removeShims(linux);
+    if (!groups.remove()) {
+      notices.accept("Kept the cgroup kubepods: it has processes that are not from pods of this node.");
+    }
+    files.unmountBelow(NodeAgent.CONTAINERD_STATE);
+    for (var data : dataDirectories) {
+      if (Files.exists(data.resolve("lock"))) {
+        files.unmountBelow(data.resolve("pods"));
+        files.unmountBelow(data.resolve("containerd/tmpmounts"));
+        files.unmountBelow(data.resolve("containerd/io.containerd.grpc.v1.cri"));
+      }
+    }
+  }
+
+  private Set<String> podUids() throws IOException {
+    var uids = new HashSet<String>();
+    for (var data : dataDirectories) {
+      OwnedFiles.entries(data.resolve("pods")).forEach(pod -> uids.add(pod.getFileName().toString()));
+    }
+    return uids;
+  }
+
+  /** The runtime of {@code --runtime-endpoint} keeps running, with its images and its other containers. */
+  private void removeSandboxes(Path socket, Set<String> pods) {
+    try (var cri = Cri.open(socket)) {
+      for (var sandbox : cri.sandboxes().list()) {
+        if (pods.contains(sandbox.getMetadata().getUid())) {
+          cri.sandboxes().stop(sandbox.getId());
+          cri.sandboxes().remove(sandbox.getId());
+        }
+      }
+    } catch (CriFailure failed) {
+      notices.accept("Could not remove the pods from the container runtime at " + socket + " (" + failed.text()
+          + "); their processes are killed, and \"crictl rmp --all\" removes the rest.");
+    }
+  }
+
+  /** Removes devices, addresses, routes and rules, and restores the kernel's settings. */
+  public void removeNetwork() throws IOException, InterruptedException {
+    BalancerRemoval.remove(Tools.HERE);
+    DnsRemoval.release(Tools.HERE, baseline.exists() ? baseline.dnsAddresses() : USUAL_DNS);
+    if (baseline.exists() && !baseline.isOfThisBoot()) {
+      return; // the reboot has removed the node's, so any with such names belong to others
+    }
+    NetworkRemoval.removeDevices(Tools.HERE);
+    IptablesRemoval.remove(Tools.HERE, baseline.formerRules());
+    TableRemoval.remove(Tools.HERE, baseline.formerRules());
+    var devices = KernelDefaults.HERE.restore(baseline.kernelSettings());
+    if (!devices.isEmpty()) {
+      notices.accept("Left IP forwarding on, because " + String.join(", ", devices) + " appeared after the node and"
+          + " may need it; \"sysctl net.ipv4.ip_forward=0\" turns it off.");
+    }
+  }
+
+  /** Removes logs, the files of CNI and containerd's state, and the directories that were created for them. */
+  public void removeFiles() throws IOException {
+    for (var directory : NodeBaseline.LOG_DIRECTORIES) {
+      for (var log : OwnedFiles.entries(directory)) {
+        if (!baseline.had(log)) {
+          files.delete(log);
+        }
+      }
+    }
+    NetworkRemoval.removeFiles(files, Connections.NETWORKS, containerd.resources());
+    for (var path : NodeBaseline.SHARED) {
+      if (baseline.isRecorded(path) && !baseline.had(path)) {
+        if (Files.isRegularFile(path)) {
+          files.delete(path);
+        } else {
+          files.deleteIfEmpty(path);
+        }
+      }
+    }
+    files.delete(NodeAgent.CONTAINERD_STATE);
+  }
+
+  /** The last step, after the data directories are deleted. */
+  public void forget() throws IOException {
+    Files.deleteIfExists(NodeBaseline.DATA_LINK);
+    files.deleteIfEmpty(NodeBaseline.RUN);
+  }
+}
