@@ -14,6 +14,8 @@ import dev.keelson.orchestrator.program.SchedulerCommand;
 import dev.keelson.orchestrator.program.ServerCommand;
 import dev.keelson.orchestrator.program.Versions;
 import dev.keelson.setup.config.ConfigOption;
+import dev.keelson.setup.remove.RemoveCommand;
+import dev.keelson.setup.reset.ResetCommand;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -40,6 +42,9 @@ import picocli.CommandLine.Spec;
         SchedulerCommand.class,
         HollowCommand.class,
         ImagesCommand.class,
+        AnyClusterStatus.class,
+        RemoveCommand.class,
+        ResetCommand.class,
         HelpCommand.class,
         VersionCommand.class,
     },

@@ -1,0 +1,134 @@
+package dev.keelson.setup.remove;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.Deletion;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Cordons a node, evicts its pods, and waits until they have stopped. */
+final class Drain {
+  static final String LEASES = "kube-node-lease";
+  private static final Duration POLL = Duration.ofMillis(500);
+  /** An agent renews its lease every ten seconds. The node controller takes much longer to notice that it is dead. */
+  private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
+
+  private final ApiClient client;
+  private final String node;
+  private final InstantSource clock;
+  private final Consumer<String> progress;
+  /** Why the eviction of a pod was refused. */
+  private final Map<ObjectKey, String> refused = new LinkedHashMap<>();
+  private String lastRenewal = "";
+  private Instant lastChange;
+
+  Drain(ApiClient client, String node, InstantSource clock, Consumer<String> progress) {
+    this.client = client;
+    this.node = node;
+    this.clock = clock;
+    this.progress = progress;
+    this.lastChange = clock.instant();
+  }
+
+  /**
+   * Returns when the pods are gone, or when the node turns out to be dead: it cannot confirm that they have stopped.
+   *
+   * @param force whether to ignore disruption budgets, and to go on after the timeout
+   * @param serverIsSilent whether the member on that machine does not respond
+   */
+  void run(Duration timeout, boolean force, boolean serverIsSilent) throws InterruptedException {
+    var cordon = JsonNodeFactory.instance.objectNode();
+    cordon.putObject("spec").put("unschedulable", true);
+    client.patch(ResourceTypes.NODES, ObjectKey.of(node), Patch.merge(cordon));
+    progress.accept("Cordoned node " + node);
+    var end = clock.instant().plus(timeout);
+    for (var pods = movable(); !pods.isEmpty(); pods = movable()) {
+      if (isDead(serverIsSilent)) {
+        progress.accept("Node " + node + " does not respond; not waiting for its pods to stop");
+        return;
+      }
+      pods.stream().filter(pod -> !pod.path("metadata").has("deletionTimestamp")).forEach(pod -> evict(pod, force));
+      if (!clock.instant().isBefore(end)) {
+        if (force) {
+          return;
+        }
+        throw overdue(pods, timeout);
+      }
+      Thread.sleep(POLL);
+    }
+  }
+
+  /** The pods of DaemonSets and static pods would come back at once; they are deleted with the node. */
+  private List<ObjectNode> movable() {
+    return podsOn(client, node).stream()
+        .filter(pod -> !pod.at("/metadata/annotations").has("kubernetes.io/config.mirror")
+            && !pod.at("/metadata/ownerReferences").findValuesAsText("kind").contains("DaemonSet")).toList();
+  }
+
+  static List<ObjectNode> podsOn(ApiClient client, String node) {
+    return client.list(ResourceTypes.PODS, Selection.ofFields("spec.nodeName=" + node)).items();
+  }
+
+  /** The age of the lease alone proves nothing, because it is measured with the clocks of two machines. */
+  private boolean isDead(boolean serverIsSilent) {
+    var now = clock.instant();
+    var renewal = client.find(ResourceTypes.LEASES, new ObjectKey(LEASES, node))
+        .map(lease -> lease.at("/spec/renewTime").asText()).orElse("");
+    if (!renewal.equals(lastRenewal)) {
+      lastRenewal = renewal;
+      lastChange = now;
+    }
+    boolean unknown = client.find(ResourceTypes.NODES, ObjectKey.of(node)).stream()
+        .flatMap(object -> object.at("/status/conditions").valueStream()).noneMatch(condition ->
+            condition.path("type").asText().equals("Ready") && !condition.path("status").asText().equals("Unknown"));
+    return unknown || now.isAfter(lastChange.plus(SILENCE_MAX))
+        || (serverIsSilent && !renewal.isEmpty() && now.isAfter(Instant.parse(renewal).plus(SILENCE_MAX)));
+  }
+
+  private void evict(ObjectNode pod, boolean force) {
+    var key = ObjectKey.of(pod);
+    var eviction = JsonNodeFactory.instance.objectNode().put("apiVersion", "policy/v1").put("kind", "Eviction");
+    eviction.putObject("metadata").put("name", key.name()).put("namespace", key.namespace());
+    // A StatefulSet may have created a pod of this name on another node meanwhile.
+    eviction.putObject("deleteOptions").putObject("preconditions").put("uid", Machine.uid(pod));
+    try {
+      client.post(ResourceTypes.PODS, key, "eviction", eviction);
+      refused.remove(key);
+      progress.accept("Evicted pod " + key
+          + (pod.at("/metadata/ownerReferences").isEmpty() ? ", which no controller will replace" : ""));
+    } catch (Refusal refusal) {
+      if (refusal.reason() == Reason.NOT_FOUND || refusal.reason() == Reason.CONFLICT) {
+        return;
+      }
+      var reason = refusal.text().replaceFirst("\\.$", "");
+      if (force) {
+        client.deleteIfThere(ResourceTypes.PODS, key, Deletion.usual().ifUid(Machine.uid(pod)));
+        progress.accept("Deleted pod " + key + " because of --force: " + reason);
+      } else if (refused.put(key, reason) == null) {
+        progress.accept("Waiting to evict pod " + key + ": " + reason);
+      }
+    }
+  }
+
+  private UserError overdue(List<ObjectNode> pods, Duration timeout) {
+    var keys = pods.stream().map(ObjectKey::of).toList();
+    var first = keys.stream().filter(refused::containsKey).findFirst().orElse(keys.getFirst());
+    return new UserError("after " + timeout.toSeconds() + " s, node " + node + " still has pod " + first + " ("
+        + refused.getOrDefault(first, "it is terminating") + ")"
+        + (keys.size() > 1 ? " and " + (keys.size() - 1) + " more" : "") + "; run the command again with a longer"
+        + " --timeout or with --force, or keep the node with \"kubectl uncordon " + node + "\"");
+  }
+}

@@ -1,0 +1,72 @@
+package dev.keelson.setup.remove;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.setup.status.ClusterMember;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The Node and the member of one machine. It may have either, or neither. */
+record Machine(Optional<ObjectNode> node, Optional<ClusterMember> member) {
+  /** By the name of a node, or the name or id of a member. If the two have different names, the address links them. */
+  static Machine find(String name, List<ObjectNode> nodes, List<ClusterMember> members) {
+    var named = members.stream().filter(member -> member.name().equals(name) || member.id().equals(name)).toList();
+    if (named.size() > 1) {
+      throw new UserError("several members have the name " + name + "; give one of their ids instead: "
+          + named.stream().map(each -> each.id() + " (" + each.address() + ")").collect(Collectors.joining(", ")));
+    }
+    var member = only(named);
+    var node = nodes.stream().filter(each -> name(each).equals(name)).findFirst();
+    if (node.isPresent() && member.isEmpty()) {
+      return new Machine(node, only(members.stream().filter(each -> isOn(each, node.get(), nodes, members)).toList()));
+    }
+    return new Machine(node.or(() -> member.flatMap(found ->
+        only(nodes.stream().filter(each -> isOn(found, each, nodes, members)).toList()))), member);
+  }
+
+  private static boolean isOn(
+      ClusterMember member, ObjectNode node, List<ObjectNode> nodes, List<ClusterMember> members) {
+    var address = member.address();
+    if (address.startsWith("127.") || address.equals("::1")
+        || node.at("/status/addresses").findValuesAsText("address").stream().noneMatch(address::equals)) {
+      return false;
+    }
+    // One that has a namesake belongs to that.
+    return member.name().equals(name(node)) || (nodes.stream().noneMatch(each -> name(each).equals(member.name()))
+        && members.stream().noneMatch(each -> each.name().equals(name(node))));
+  }
+
+  private static <T> Optional<T> only(List<T> candidates) {
+    return candidates.size() == 1 ? Optional.of(candidates.getFirst()) : Optional.empty();
+  }
+
+  static String name(ObjectNode node) {
+    return ObjectKey.of(node).name();
+  }
+
+  static String uid(JsonNode object) {
+    return object.at("/metadata/uid").asText();
+  }
+
+  /** Throws if the other members could not go on without this one. */
+  void checkQuorum(List<ClusterMember> members) {
+    var leaving = member.filter(each -> !each.isLearner());
+    if (leaving.isEmpty()) {
+      return;
+    }
+    var name = leaving.get().name();
+    var rest = members.stream().filter(each -> !each.isLearner() && !each.id().equals(leaving.get().id())).toList();
+    if (rest.isEmpty()) {
+      throw new UserError(name + " is the last server; add another one first, or delete the cluster with"
+          + " \"keelson reset\" on that machine");
+    }
+    var silent = rest.stream().filter(each -> !each.responds()).map(ClusterMember::name).toList();
+    if (rest.size() - silent.size() <= rest.size() / 2) {
+      throw new UserError("without " + name + " the cluster would lose its quorum, because " + String.join(", ", silent)
+          + (silent.size() == 1 ? " does" : " do") + " not respond; start or remove " + silent.getFirst() + " first");
+    }
+  }
+}

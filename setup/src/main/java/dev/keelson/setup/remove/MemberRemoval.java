@@ -1,0 +1,101 @@
+package dev.keelson.setup.remove;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceType;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.program.status.MemberRoutes;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.value.IpSyntax;
+import dev.keelson.setup.status.ClusterMember;
+import dev.keelson.setup.status.ServerView;
+import dev.keelson.setup.status.Servers;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Removes a member from the store, and its address from the endpoints of the service {@code kubernetes}. */
+record MemberRemoval(Servers servers, ClusterMember member) {
+  /** A member refuses while its connections are younger than five seconds, and during an election. */
+  private static final int ATTEMPTS = 30;
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final ObjectKey SERVICE = new ObjectKey("default", "kubernetes");
+
+  void run() throws InterruptedException {
+    var failure = "";
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      // The state is read again each time: a drain takes a while, and another member may have failed meanwhile.
+      var view = Removal.view(servers, member.id());
+      if (view.members().stream().noneMatch(each -> each.id().equals(member.id()))) {
+        withdraw(view);
+        return;
+      }
+      new Machine(Optional.empty(), Optional.of(member)).checkQuorum(view.members());
+      try {
+        delete(view, MemberRoutes.MEMBERS + member.id());
+        withdraw(view);
+        return;
+      } catch (Unreachable failed) {
+        failure = String.valueOf(failed.getMessage());
+      }
+      Thread.sleep(PAUSE);
+    }
+    throw new UserError("the cluster does not remove the member " + member.name() + " (" + failure
+        + "); see \"keelson status\", and run the command again");
+  }
+
+  private void delete(ServerView view, String path) {
+    var answer = servers.transport(view.url()).send(new Transport.Request("DELETE", path, "", new byte[0]));
+    if (answer.status() != 200) {
+      String message;
+      try {
+        message = new ObjectMapper().readTree(answer.body()).path("message").asText();
+      } catch (IOException noStatus) {
+        message = "status " + answer.status();
+      }
+      if (answer.status() < 500 && answer.status() != 429) {
+        throw new UserError("the server refuses to remove the member " + member.name() + ": " + message);
+      }
+      throw new Unreachable(message, new IOException(path));
+    }
+  }
+
+  /** Only saves time: the servers drop the address by themselves within half a minute. */
+  private void withdraw(ServerView view) {
+    var address = member.address();
+    if (view.self().equals(member.id()) || IpSyntax.parse(address).isEmpty()
+        || view.members().stream().anyMatch(each -> !each.id().equals(member.id()) && each.address().equals(address))) {
+      return;
+    }
+    var client = servers.client(view.url());
+    try {
+      delete(view, MemberRoutes.ADDRESSES + address);
+      change(client, ResourceTypes.ENDPOINTS, endpoints -> endpoints.path("subsets").forEach(subset ->
+          drop(subset.path("addresses"), "/ip")));
+      change(client, ResourceTypes.ENDPOINT_SLICES, slice -> drop(slice.path("endpoints"), "/addresses/0"));
+    } catch (Refusal | Unreachable later) {
+      // A server has written them at the same time, or an election is under way.
+    }
+  }
+
+  private void drop(JsonNode list, String pointer) {
+    if (list instanceof ArrayNode entries) {
+      entries.removeIf(entry -> entry.at(pointer).asText().equals(member.address()));
+    }
+  }
+
+  private static void change(ApiClient client, ResourceType type, Consumer<ObjectNode> edit) {
+    client.find(type, SERVICE).ifPresent(object -> {
+      edit.accept(object);
+      client.update(type, object);
+    });
+  }
+}

@@ -1,0 +1,107 @@
+package dev.keelson.setup.remove;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.node.RemovedNodes;
+import dev.keelson.gotext.Spelling;
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.setup.status.ClusterMember;
+import dev.keelson.setup.status.ServerView;
+import dev.keelson.setup.status.Servers;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Takes a machine out of its cluster. Each step can be repeated. The member goes last, because the command may be
+ * connected to it.
+ */
+public record Removal(Servers servers, InstantSource clock, Consumer<String> progress) {
+  /** Returns whether there was anything left to remove. */
+  boolean remove(String name, Duration timeout, boolean force) throws InterruptedException {
+    var view = view(servers, "");
+    servers.learn(view);
+    var client = servers.client(view.url());
+    var nodes = nodes(client);
+    var machine = Machine.find(name, nodes, view.members());
+    if (machine.node().isEmpty() && machine.member().isEmpty()) {
+      if (!new RemovedNodes(client).hasName(name)) {
+        throw unknown(name, nodes, view.members());
+      }
+      NodeRemoval.deleteRemains(client, name);
+      return false;
+    }
+    machine.checkQuorum(view.members());
+    if (machine.node().isPresent()) {
+      new Drain(client, Machine.name(machine.node().get()), clock, progress)
+          .run(timeout, force, machine.member().filter(member -> !member.responds()).isPresent());
+    }
+    delete(client, machine, name);
+    return true;
+  }
+
+  /**
+   * Removes the machine with this member and this Node, whose pods have stopped. Does nothing for the last server.
+   *
+   * @param nodeUid empty if the machine is not a node
+   */
+  public void leave(String memberId, String nodeUid) throws InterruptedException {
+    var view = view(servers, "");
+    var member = view.members().stream().filter(each -> each.id().equals(memberId)).findFirst();
+    if (member.isEmpty() || view.members().stream().allMatch(each -> each.isLearner() || each.id().equals(memberId))) {
+      return;
+    }
+    servers.learn(view);
+    var client = servers.client(view.url());
+    var machine = new Machine(
+        nodes(client).stream().filter(node -> Machine.uid(node).equals(nodeUid)).findFirst(), member);
+    machine.checkQuorum(view.members());
+    delete(client, machine, member.get().name());
+  }
+
+  private void delete(ApiClient client, Machine machine, String name) throws InterruptedException {
+    var removed = new RemovedNodes(client);
+    machine.member().ifPresent(member -> removed.add(member.id(), name, clock.instant()));
+    machine.node().ifPresent(node -> {
+      removed.add(Machine.uid(node), Machine.name(node), clock.instant());
+      NodeRemoval.delete(client, node, progress);
+    });
+    if (machine.member().isPresent()) {
+      if (machine.node().isEmpty()) {
+        NodeRemoval.deleteRemains(client, name);
+      }
+      new MemberRemoval(servers, machine.member().get()).run();
+      progress.accept("Removed member " + machine.member().get().name());
+    }
+  }
+
+  /** The view of a server with a quorum; if possible, not that of the member with this id. */
+  static ServerView view(Servers servers, String avoided) throws InterruptedException {
+    var answer = servers.ask(view -> view.hasQuorum() && !view.self().equals(avoided));
+    var view = answer.view().orElseThrow(() -> new UserError("no server responds ("
+        + String.join("; ", answer.failures()) + "); start the servers first"));
+    if (!view.hasQuorum()) {
+      var silent = view.members().stream().filter(each -> !each.responds()).map(ClusterMember::name).toList();
+      throw new UserError("the cluster has no quorum, so its members cannot be changed; "
+          + (silent.isEmpty() ? "see \"keelson status\"" : "start " + String.join(", ", silent)
+              + ", or recover from the lost majority with --force-new-cluster"));
+    }
+    return view;
+  }
+
+  private static List<ObjectNode> nodes(ApiClient client) {
+    return client.list(ResourceTypes.NODES, Selection.ALL, node -> node.withObjectProperty("status").remove("images"))
+        .items();
+  }
+
+  private static UserError unknown(String name, List<ObjectNode> nodes, List<ClusterMember> members) {
+    var names = Stream.concat(nodes.stream().map(Machine::name), members.stream().map(ClusterMember::name)).toList();
+    return new UserError("the cluster has no node or member \"" + name + "\""
+        + Spelling.nearest(name, names).map(meant -> " (did you mean " + meant + "?)").orElse("")
+        + "; \"keelson status\" lists them");
+  }
+}

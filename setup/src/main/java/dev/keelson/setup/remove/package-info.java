@@ -1,0 +1,9 @@
+/**
+ * {@code keelson remove}: takes a machine out of its cluster, through the API.
+ *
+ * <p>One thread. Must not know: the files and processes of the machine.
+ */
+@NullMarked
+package dev.keelson.setup.remove;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,99 @@
+package dev.keelson.setup.reset;
+
+import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.agent.program.NodeReset;
+import dev.keelson.setup.machine.MachineLayout;
+import dev.keelson.setup.status.Installation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * Deletes data, keys and configuration. The default directories are Keelson's own. One that the configuration names
+ * may be shared with anything, so it loses only the entries that Keelson creates.
+ *
+ * @param notices gets a sentence for each directory that is not empty afterwards
+ */
+record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> notices) {
+  private static final List<String> SERVER_ENTRIES = List.of("member", "fixtures");
+  /** Directories that may be on a disk of their own, and hold no data of users. */
+  private static final List<String> MOUNTABLE = List.of("member", "containerd", "pods");
+  /** With the drafts that a killed process leaves. */
+  private static final Pattern KEYS = Pattern.compile("((ca|apiserver|peer|front-proxy-ca|front-proxy-client)"
+      + "\\.(crt|key)|sa\\.(key|pub)|(admin|controller-manager|scheduler)\\.conf|server-token|initial-node-token"
+      + "|join-state\\.json|\\.lock)(\\.new)?");
+  /** Ratis names the directory of a log after the group's UUID. */
+  private static final Pattern LOG = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+  void deleteServer(Installation installation) throws IOException {
+    var data = installation.serverData();
+    var certDir = installation.certDir();
+    if (installation.walDirectory().isPresent()) {
+      files.empty(installation.walDirectory().get(), entry -> matches(LOG, entry));
+    }
+    deleteEntries(data, SERVER_ENTRIES);
+    if (Files.isRegularFile(installation.adminKubeconfig(), LinkOption.NOFOLLOW_LINKS)) {
+      files.delete(installation.adminKubeconfig());
+    }
+    for (var keys : List.of(certDir.resolve("etcd"), certDir)) {
+      if (!Files.isSymbolicLink(keys) || !keys.startsWith(data)) {
+        files.empty(keys, entry -> matches(KEYS, entry));
+      }
+    }
+    finish(data, layout.serverData());
+  }
+
+  void deleteAgent(Path data) throws IOException {
+    // Without the lock, no agent has run there; "keelson init" may have stored credentials and nothing else.
+    boolean used = data.equals(layout.agentData()) || Files.exists(data.resolve("lock"));
+    deleteEntries(data, used ? NodeReset.DATA_ENTRIES : List.of());
+    if (!used) {
+      files.empty(data.resolve("pki"), entry -> entry.toString().endsWith(".kubeconfig"));
+    }
+    finish(data, layout.agentData());
+  }
+
+  private void deleteEntries(Path directory, List<String> names) throws IOException {
+    for (var name : Files.isDirectory(directory) ? names : List.<String>of()) {
+      var entry = directory.resolve(name);
+      if (MOUNTABLE.contains(name) && files.isMountPoint(entry)) {
+        files.empty(entry, _ -> true);
+      } else {
+        files.delete(entry);
+      }
+    }
+  }
+
+  private void finish(Path directory, Path usual) throws IOException {
+    // The runbook keeps members of a plain etcd below the server's default directory.
+    boolean own = directory.equals(usual) && !Files.isSymbolicLink(directory);
+    files.empty(directory, entry -> own && !Files.isDirectory(entry.resolve("member"), LinkOption.NOFOLLOW_LINKS));
+    report(directory);
+  }
+
+  /** The main file goes last: it names the other directories, in case the command has to run again. */
+  void deleteConfiguration() throws IOException {
+    for (var path : List.of(layout.registries(), Path.of(layout.config() + ".new"), layout.dropIns(),
+        layout.config())) {
+      files.delete(path);
+    }
+    files.deleteIfEmpty(layout.configDirectory());
+    report(layout.configDirectory());
+  }
+
+  private void report(Path directory) throws IOException {
+    var left = OwnedFiles.entries(directory).stream().filter(entry -> !entry.endsWith("lost+found")).toList();
+    if (!left.isEmpty()) {
+      notices.accept("Kept " + left.getFirst() + (left.size() > 1 ? " and " + (left.size() - 1) + " more" : "")
+          + ": mounted, or not created by Keelson.");
+    }
+  }
+
+  private static boolean matches(Pattern pattern, Path entry) {
+    return pattern.matcher(entry.getFileName().toString()).matches();
+  }
+}

@@ -1,0 +1,88 @@
+package dev.keelson.setup.reset;
+
+import dev.keelson.gotext.Causes;
+import dev.keelson.gotext.UserError;
+import dev.keelson.setup.machine.MachineLayout;
+import dev.keelson.setup.machine.MachineLock;
+import dev.keelson.setup.machine.Systemctl;
+import dev.keelson.setup.status.Installation;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code keelson reset}. */
+@Command(
+    name = "reset",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+        "Stops Keelson on this machine and deletes its pods, data and configuration.",
+        "A server first leaves its cluster. Local volumes are deleted; hostPath directories, the package and the"
+            + " cluster of \"keelson up\" stay."
+    })
+public final class ResetCommand implements Callable<Integer> {
+  @Option(names = {"-y", "--yes", "-f", "--force"},
+      description = "Do not ask for confirmation. Without a terminal, the command never asks.")
+  private boolean confirmed;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (!Installation.isRoot()) {
+      throw new UserError("only root can reset a machine; run \"sudo keelson reset\"");
+    }
+    var layout = MachineLayout.SYSTEM;
+    try (var _ = MachineLock.acquire(layout, () -> System.out.println("Waiting for another keelson command"))) {
+      var reset = new Reset(layout, new Systemctl(), installation(layout), System.out::println);
+      if (!reset.isNeeded()) {
+        System.out.println("Nothing to reset: this machine is neither a server nor a node.");
+        return 0;
+      }
+      if (!confirmed && isInteractive()) {
+        confirm(reset);
+      }
+      try {
+        reset.run();
+      } catch (IOException failed) {
+        throw new UserError(Causes.of(failed).replace('\n', ' ') + "; then run \"keelson reset\" again", failed);
+      }
+    }
+    System.out.println("This machine is reset.");
+    return 0;
+  }
+
+  private static Installation installation(MachineLayout layout) throws IOException {
+    try {
+      return Installation.read(layout);
+    } catch (UserError broken) {
+      System.out.println("Ignoring a mistake in the configuration: " + broken.getMessage());
+      return Installation.salvage(layout);
+    }
+  }
+
+  /** Only the input counts: the output may go through a pipe while somebody watches. */
+  private static boolean isInteractive() {
+    try {
+      return Files.readSymbolicLink(Path.of("/proc/self/fd/0")).toString().matches("/dev/(pts/.*|tty.*|console)");
+    } catch (IOException closed) {
+      return false;
+    }
+  }
+
+  private static void confirm(Reset reset) throws IOException {
+    System.err.print("This stops all pods on this machine, and deletes their local volumes and Keelson's files in "
+        + reset.directories().stream().map(Path::toString).collect(Collectors.joining(", "))
+        + ".\nIf it is the last server, the cluster is lost. Continue? [y/N] ");
+    System.err.flush();
+    var answer = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
+    if (answer == null || !answer.strip().matches("(?i)y|yes")) {
+      throw new UserError("nothing was changed; answer \"y\", or give --yes");
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package dev.keelson.setup.status;
+
+import dev.keelson.agent.node.StoredRegistration;
+import dev.keelson.orchestrator.pki.Kubeconfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+
+/** Queries a cluster as its administrator. */
+final class ClusterCheck {
+  /** From the server's cache, which also works without a quorum. */
+  private static final String NODES = "/api/v1/nodes?resourceVersion=0";
+
+  private ClusterCheck() {}
+
+  static void run(Report report, Target.Kubeconfigs cluster) throws IOException, InterruptedException {
+    try (var servers = Servers.of(cluster.files(), List.of())) {
+      run(report, servers, cluster.files().getFirst());
+    }
+    cluster.problems().forEach(problem -> report.problem(Health.DEGRADED, problem));
+  }
+
+  static void run(Report report, Target.Server server) throws IOException, InterruptedException {
+    var installation = server.installation();
+    try (var servers = server.open()) {
+      run(report, servers, installation.adminKubeconfig());
+    }
+    if (Files.exists(installation.agentData().resolve(StoredRegistration.REMOVED_FILE))) {
+      report.problem(Health.DEGRADED, NodeCheck.REMOVED);
+    } else if (!installation.membership().kubeconfigs().isEmpty()) {
+      NodeCheck.agent(report, installation);
+    }
+  }
+
+  private static void run(Report report, Servers servers, Path kubeconfig) throws IOException, InterruptedException {
+    var answer = servers.ask(ServerView::hasQuorum);
+    answer.view().ifPresentOrElse(view -> {
+      MemberFindings.add(report, view);
+      var client = servers.client(view.url());
+      try {
+        report.nodes(Servers.start(view.url(), () -> client.read(NODES)).join().path("items"));
+      } catch (CompletionException failed) {
+        report.problem(Health.DEGRADED, "Cannot list the nodes: " + Servers.failure(failed) + ".");
+      }
+    }, () -> report.problem(Health.DOWN, "No server responds (" + String.join("; ", answer.failures())
+        + "); see \"systemctl status keelson-server\" on each. A server that starts waits for a quorum."));
+    // The reader takes the first user of a file, who may be of another cluster if there are several.
+    Kubeconfig.read(kubeconfig).filter(config -> servers.urls().contains(config.server())).ifPresent(config ->
+        report.certificate("this client", kubeconfig.getFileName().toString(),
+            config.identity().certificate().getNotAfter().toInstant()));
+  }
+}

@@ -1,0 +1,94 @@
+package dev.keelson.setup.status;
+
+import dev.keelson.agent.join.Membership;
+import dev.keelson.agent.linux.MachineProcesses;
+import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.gotext.TextFile;
+import dev.keelson.setup.config.MachineConfig;
+import dev.keelson.setup.machine.MachineLayout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Where the server and the agent of this machine keep their files. Neither has to exist.
+ *
+ * @param walDirectory of {@code --wal-dir}
+ */
+public record Installation(
+    Path serverData, Path certDir, Optional<Path> walDirectory, Path adminKubeconfig, Path agentData) {
+  private static final Pattern PATH_LINE = Pattern.compile("(\\s*)([a-z-]+): +[\"']?(/[^\"'#]*?)[\"']?\\s*(#.*)?");
+
+  /** As the configuration file has it; throws a UserError if that is invalid. */
+  public static Installation read(MachineLayout layout) {
+    var config = MachineConfig.read(layout);
+    return of(layout, config::server, config.agent("data-dir"));
+  }
+
+  /** For an invalid configuration: the paths on those of its lines that are still plain, and else the defaults. */
+  public static Installation salvage(MachineLayout layout) throws IOException {
+    var paths = new HashMap<String, String>();
+    var files = new ArrayList<>(List.of(layout.config()));
+    OwnedFiles.entries(layout.dropIns()).stream().filter(file -> file.toString().matches(".*/[^./][^/]*\\.ya?ml"))
+        .forEach(files::add);
+    for (var file : files) {
+      var section = "";
+      for (var line : Files.isRegularFile(file) ? TextFile.textIfExists(file).lines().toList() : List.<String>of()) {
+        var setting = PATH_LINE.matcher(line);
+        if (setting.matches()) {
+          paths.put((setting.group(1).isEmpty() ? "server" : section) + " " + setting.group(2), setting.group(3));
+        } else if (line.matches("\\w.*")) {
+          section = line.replaceFirst(":.*", "");
+        }
+      }
+    }
+    return of(layout, key -> Optional.ofNullable(paths.get("server " + key)),
+        Optional.ofNullable(paths.get("agent data-dir")));
+  }
+
+  private static Installation of(
+      MachineLayout layout, Function<String, Optional<String>> server, Optional<String> agentData) {
+    // The units run in the root directory, so relative paths begin there.
+    Function<String, Optional<Path>> path = key -> server.apply(key).filter(text -> !text.isEmpty())
+        .map(layout.root()::resolve);
+    var data = path.apply("data-dir").orElse(layout.serverData());
+    var certDir = path.apply("cert-dir").orElse(data.resolve("pki"));
+    return new Installation(data, certDir, path.apply("wal-dir"),
+        path.apply("write-kubeconfig").orElse(certDir.resolve("admin.conf")),
+        agentData.map(layout.root()::resolve).orElse(layout.agentData()));
+  }
+
+  public static boolean isRoot() throws IOException {
+    return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
+  }
+
+  /** The node's credentials. The name matters only for joining. */
+  public Membership membership() {
+    return new Membership(agentData.resolve("pki"), "", SystemTime.CLOCK);
+  }
+
+  /** The URLs of the servers that the agent knows; none if it has not joined, or its files are damaged. */
+  public List<String> knownServers() {
+    try {
+      return membership().kubeconfigs().isEmpty() ? List.of() : membership().servers();
+    } catch (IOException damaged) {
+      return List.of();
+    }
+  }
+
+  /** The processes of {@code keelson server} or {@code keelson agent} that hold this lock of a data directory. */
+  public static List<ProcessHandle> holders(Path lock) {
+    return MachineProcesses.find(words -> words.contains("dev.keelson.dist.Main")).stream()
+        .filter(process -> MachineProcesses.hasOpen(process, lock)).toList();
+  }
+
+  public boolean isAgentRunning() {
+    return !holders(agentData.resolve("lock")).isEmpty();
+  }
+}

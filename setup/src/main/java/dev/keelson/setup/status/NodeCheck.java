@@ -1,0 +1,67 @@
+package dev.keelson.setup.status;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.node.StoredRegistration;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.pki.Kubeconfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** What a machine that is only a node can know: its agent, its certificate, its Node, and which servers respond. */
+final class NodeCheck {
+  static final String REMOVED = "This machine was removed from its cluster; run \"keelson reset\" on it.";
+  private static final String USER_PREFIX = "system:node:";
+
+  private NodeCheck() {}
+
+  static void run(Report report, Installation installation) throws IOException {
+    var name = agent(report, installation);
+    var queries = new LinkedHashMap<String, CompletableFuture<Optional<ObjectNode>>>();
+    var answers = new ArrayList<Optional<ObjectNode>>();
+    try (var servers = Servers.of(installation.membership().kubeconfigs(), installation.knownServers())) {
+      for (var url : servers.urls()) {
+        var client = servers.client(url);
+        queries.put(url, Servers.start(url, () -> client.find(ResourceTypes.NODES, ObjectKey.of(name))));
+      }
+      queries.forEach((url, query) -> {
+        var row = report.list("servers").addObject().put("url", url);
+        try {
+          answers.add(query.join());
+          row.put("healthy", true).put("state", "healthy");
+        } catch (CompletionException failed) {
+          row.put("healthy", false).put("state", Servers.failure(failed).replace(url + ": ", ""));
+        }
+      });
+    }
+    // The agent also remembers servers that have left, so one that is silent is no problem of this node.
+    if (Files.exists(installation.agentData().resolve(StoredRegistration.REMOVED_FILE))) {
+      report.problem(Health.DOWN, REMOVED);
+    } else if (answers.isEmpty()) {
+      report.problem(Health.DOWN, "No server serves this node; run \"keelson status\" on a server.");
+    } else {
+      answers.getFirst().ifPresentOrElse(node -> report.nodes(List.of(node)), () -> report.problem(Health.DOWN,
+          "The cluster has no node " + name + "; \"systemctl restart keelson-agent\" registers it again."));
+    }
+  }
+
+  /** Checks the agent's certificate and process, and returns the name of its node. */
+  static String agent(Report report, Installation installation) throws IOException {
+    var file = installation.membership().kubeconfigs().getFirst();
+    var credentials = Kubeconfig.read(file).orElseThrow(() -> new IOException(
+        file + " is damaged; run \"keelson reset\", and join the cluster again"));
+    var name = credentials.user().replace(USER_PREFIX, "");
+    report.certificate(name, "node", credentials.identity().certificate().getNotAfter().toInstant());
+    if (!installation.isAgentRunning()) {
+      report.problem(Health.DEGRADED,
+          "The agent of this machine does not run; see \"systemctl status keelson-agent\".");
+    }
+    return name;
+  }
+}

@@ -1,0 +1,139 @@
+package dev.keelson.setup.status;
+
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.https.HttpsTransport;
+import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.program.status.MemberRoutes;
+import dev.keelson.orchestrator.status.Refusal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** The servers of one cluster. They are queried at the same time, so one that hangs delays nothing. One thread. */
+public final class Servers implements AutoCloseable {
+  /** A server waits three seconds for the other members; the rest is for the connection. */
+  static final Duration ANSWER_MAX = Duration.ofSeconds(8);
+
+  private final Kubeconfig credentials;
+  private final Map<String, HttpsTransport> transports = new LinkedHashMap<>();
+
+  /**
+   * The result of a query.
+   *
+   * @param view empty if no server has responded
+   * @param failures of the servers that have not, each with its URL
+   */
+  public record Answer(Optional<ServerView> view, List<String> failures) {}
+
+  private Servers(Kubeconfig credentials) {
+    this.credentials = credentials;
+  }
+
+  /** The servers of these files, which are at least one, and those at further URLs with the first one's user. */
+  public static Servers of(List<Path> kubeconfigs, Collection<String> urls) throws IOException {
+    var servers = new Servers(Kubeconfig.read(kubeconfigs.getFirst()));
+    for (var file : kubeconfigs) {
+      var config = Kubeconfig.read(file);
+      servers.transports.computeIfAbsent(config.server(), _ -> new HttpsTransport(config, "keelson"));
+    }
+    urls.forEach(servers::transport);
+    return servers;
+  }
+
+  List<String> urls() {
+    return List.copyOf(transports.keySet());
+  }
+
+  public Transport transport(String url) {
+    return transports.computeIfAbsent(url,
+        _ -> new HttpsTransport(new Kubeconfig(url, credentials.tls(), credentials.token()), "keelson"));
+  }
+
+  public ApiClient client(String url) {
+    return new RestClient(transport(url));
+  }
+
+  /** Adds the servers that a view names, for later queries. */
+  public void learn(ServerView view) {
+    view.members().forEach(member -> member.apiUrl().ifPresent(this::transport));
+  }
+
+  /** The first view that is {@code wanted}, or else the best one: that with a quorum. */
+  public Answer ask(Predicate<ServerView> wanted) throws InterruptedException {
+    var done = new LinkedBlockingQueue<CompletableFuture<ServerView>>();
+    for (var url : urls()) {
+      var client = client(url);
+      var query = start(url, () -> new ServerView(url, client.read(MemberRoutes.STATUS)));
+      var _ = query.whenComplete((_, _) -> done.add(query));
+    }
+    var best = Optional.<ServerView>empty();
+    var failures = new ArrayList<String>();
+    var refusal = Optional.<Refusal>empty();
+    for (int i = 0; i < transports.size() && best.filter(wanted).isEmpty(); i++) {
+      try {
+        var view = done.take().join();
+        best = best.filter(known -> known.hasQuorum() && !wanted.test(view)).or(() -> Optional.of(view));
+      } catch (CompletionException failed) {
+        failures.add(failure(failed));
+        if (failed.getCause() instanceof Unreachable silent && silent.getCause() instanceof Refusal refused
+            && refused.code() < 500 && refused.code() != 429) {
+          refusal = Optional.of(refused);
+        }
+      }
+    }
+    if (best.isEmpty() && refusal.isPresent()) {
+      throw explain(refusal.get());
+    }
+    return new Answer(best, failures.stream().sorted().toList());
+  }
+
+  private static UserError explain(Refusal refusal) {
+    return new UserError(refusal.code() == 404
+        ? "the server does not report on its members; use the kubeconfig of a \"keelson server\" of this release"
+        : "the server refuses this user (" + refusal.text() + "); use the administrator's kubeconfig of this cluster",
+        refusal);
+  }
+
+  /** Runs a request with a time limit. {@link #failure} words the reason if it fails. */
+  static <T> CompletableFuture<T> start(String url, Supplier<T> request) {
+    return CompletableFuture.supplyAsync(request, Thread::startVirtualThread)
+        .orTimeout(ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS).exceptionally(failed -> {
+          var cause = failed instanceof CompletionException wrapped ? wrapped.getCause() : failed;
+          throw switch (cause) {
+            case TimeoutException _ ->
+                new Unreachable(url + ": no response within " + ANSWER_MAX.toSeconds() + " s", failed);
+            case Refusal refusal -> new Unreachable(url + ": " + refusal.text(), refusal);
+            case null, default -> new CompletionException(cause);
+          };
+        });
+  }
+
+  static String failure(CompletionException failed) {
+    if (failed.getCause() instanceof Unreachable silent) {
+      return String.valueOf(silent.getMessage());
+    }
+    throw failed;
+  }
+
+  @Override
+  public void close() {
+    transports.values().forEach(HttpsTransport::close);
+  }
+}

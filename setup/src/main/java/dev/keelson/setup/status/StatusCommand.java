@@ -1,0 +1,72 @@
+package dev.keelson.setup.status;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.keelson.setup.machine.MachineLayout;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code keelson status}. The program adds the local cluster, which this module does not know. */
+@Command(
+    name = "status",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+        "Shows the health of the cluster: members, nodes, certificates and alarms.",
+        "Without flags: the cluster of this machine, or else that of \"keelson up\", or else that of KUBECONFIG."
+    },
+    footer = {"", "Exit code: 0 healthy, 3 degraded, 4 down or unreachable, 1 could not check."})
+public abstract class StatusCommand implements Callable<Integer> {
+  @Spec
+  private @Nullable CommandSpec spec;
+
+  @Option(names = "--kubeconfig", paramLabel = "FILE", description = "Path to an administrator's kubeconfig file.")
+  private @Nullable Path kubeconfig;
+
+  @Option(names = {"-o", "--output"}, paramLabel = "FORMAT", description = "text or json (default: text).")
+  private String format = "text";
+
+  /** The cluster of {@code keelson up}, if there is one. */
+  protected abstract Optional<Target.Kubeconfigs> localCluster();
+
+  /** Whether a flag selects that cluster. */
+  protected abstract boolean isLocalClusterNamed();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    var command = requireNonNull(spec).commandLine();
+    if (!List.of("text", "json").contains(format)) {
+      throw new ParameterException(command, "--output must be text or json, not '" + format + "'");
+    }
+    if (kubeconfig != null && isLocalClusterNamed()) {
+      throw new ParameterException(command, "give either --kubeconfig or --dir");
+    }
+    var report = new Report(SystemTime.CLOCK.instant());
+    switch (target()) {
+      case Target.Kubeconfigs cluster -> ClusterCheck.run(report, cluster);
+      case Target.Server server -> ClusterCheck.run(report, server);
+      case Target.Node(var installation) -> NodeCheck.run(report, installation);
+    }
+    command.getOut().print(
+        format.equals("json") ? report.document().toPrettyString() + "\n" : ReportText.of(report.document()));
+    command.getOut().flush();
+    return report.health().exitCode;
+  }
+
+  private Target target() throws IOException {
+    if (kubeconfig != null) {
+      return Target.Kubeconfigs.of(kubeconfig);
+    }
+    return isLocalClusterNamed()
+        ? localCluster().orElseThrow() : Target.find(MachineLayout.SYSTEM, this::localCluster, System.getenv());
+  }
+}

@@ -1,0 +1,76 @@
+package dev.keelson.setup.status;
+
+import dev.keelson.gotext.UserError;
+import dev.keelson.setup.machine.MachineLayout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The cluster that a command works on. */
+public sealed interface Target {
+  /**
+   * A cluster that is reached with these files of an administrator.
+   *
+   * @param problems that are known without asking it
+   */
+  record Kubeconfigs(List<Path> files, List<String> problems) implements Target {
+    public static Kubeconfigs of(Path file) {
+      return new Kubeconfigs(List.of(file), List.of());
+    }
+  }
+
+  /** This machine is a server. */
+  record Server(Installation installation) implements Target {
+    public Servers open() throws IOException {
+      return Servers.of(List.of(installation.adminKubeconfig()), installation.knownServers());
+    }
+  }
+
+  /** This machine is only a node, and has no administrator's credentials. */
+  record Node(Installation installation) implements Target {}
+
+  /** This machine's installation, or else the local cluster, or else the first file of KUBECONFIG. */
+  static Target find(MachineLayout layout, Supplier<Optional<Kubeconfigs>> local, Map<String, String> environment)
+      throws IOException {
+    boolean hidden = Stream.of(layout.config(), layout.serverData(), layout.pki(), layout.agentPki())
+        .anyMatch(path -> Files.exists(path) && !Files.isReadable(path));
+    if (!hidden) {
+      var installation = Installation.read(layout);
+      if (Files.exists(installation.adminKubeconfig())) {
+        return new Server(installation);
+      }
+      if (!installation.membership().kubeconfigs().isEmpty()) {
+        return new Node(installation);
+      }
+    }
+    var cluster = local.get();
+    if (cluster.isPresent() && cluster.get().files().stream().allMatch(Files::isReadable)) {
+      return cluster.get();
+    }
+    return named(environment).orElseThrow(() -> new UserError(missing(hidden || cluster.isPresent(), layout)));
+  }
+
+  /** The first file of KUBECONFIG that exists, or else its first, so that the error names it. */
+  static Optional<Target> named(Map<String, String> environment) {
+    var files = Stream.of(environment.getOrDefault("KUBECONFIG", "").split(":", -1)).filter(name -> !name.isEmpty())
+        .map(Path::of).toList();
+    return files.stream().filter(Files::exists).findFirst().or(() -> files.stream().findFirst())
+        .map(Kubeconfigs::of);
+  }
+
+  private static String missing(boolean hidden, MachineLayout layout) {
+    if (hidden) {
+      return "only root can read the credentials on this machine; run the command with sudo, or give --kubeconfig";
+    }
+    return Files.exists(layout.config())
+        ? "this machine has not finished joining a cluster; run \"keelson init\" or \"keelson join\" again, or see"
+            + " \"journalctl -u keelson-server -u keelson-agent\""
+        : "there is no cluster on this machine; create one with \"keelson init\", \"keelson join\" or"
+            + " \"keelson up\", or give --kubeconfig";
+  }
+}
