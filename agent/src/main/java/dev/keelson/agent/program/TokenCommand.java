@@ -1,49 +1,158 @@
 package dev.keelson.agent.program;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
-import dev.keelson.orchestrator.client.https.ServerRing;
+import dev.keelson.orchestrator.client.join.JoinTicket;
+import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.client.join.JoinTokens;
+import dev.keelson.orchestrator.client.join.ServerUrls;
+import dev.keelson.orchestrator.pki.Certificates;
+import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code keelson token}: creates a token with which a machine can join as a node. */
+/** {@code keelson token}: prints a token with which a machine joins as a node or as a server. */
 @Command(
     name = "token",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Prints what \"keelson agent --join\" takes. Whoever has it can add nodes until it ends.",
-    footer = {"", "Example: keelson token --kubeconfig=/var/lib/keelson/pki/admin.conf --server=https://10.0.0.1:6443"})
+    description = {
+        "Prints a token and the servers' addresses, for \"keelson join\" or the flag --join.",
+        "Whoever has a node token can add nodes until it expires. The server token gives full control of the cluster."
+    },
+    footer = {"", "Example: keelson token --as=server"})
 public final class TokenCommand implements Callable<Integer> {
-  @Option(names = "--kubeconfig", paramLabel = "FILE", required = true, description = "Of an administrator.")
-  private Path kubeconfig = Path.of("");
+  private static final String ADMIN_KUBECONFIG = "/var/lib/keelson/pki/admin.conf";
+  private static final Duration LIFETIME = Duration.ofDays(1);
+  private static final ObjectKey ROOT_CA = new ObjectKey("kube-system", "kube-root-ca.crt");
+
+  @Option(names = "--as", paramLabel = "ROLE", defaultValue = "node",
+      description = "What the machine joins as: node (a new token), or server (the cluster's server token; run this on"
+          + " a server) (default: ${DEFAULT-VALUE}).")
+  private String role = "node";
+
+  @Option(names = "--kubeconfig", paramLabel = "FILE",
+      description = "An administrator's kubeconfig (default: KUBECONFIG, then " + ADMIN_KUBECONFIG + ").")
+  private @Nullable Path kubeconfig;
 
   @Option(names = "--server", paramLabel = "URL", split = ",",
-      description = "Where nodes reach the cluster's API, if not as the kubeconfig says; several after commas.")
+      description = "URLs of the API to print (default: the advertised addresses of all servers).")
   private List<String> servers = List.of();
 
-  @Option(names = "--ttl", paramLabel = "TIME", defaultValue = "24h", converter = DurationConverter.class,
-      description = "How long it is good for; 0s for ever (default: ${DEFAULT-VALUE}).")
-  private Duration lifetime = Duration.ZERO;
+  @Option(names = "--ttl", paramLabel = "TIME", converter = DurationConverter.class,
+      description = "How long a node token is valid; 0s for no expiry (default: 24h).")
+  private @Nullable Duration lifetime;
+
+  @Option(names = "--rotate", description = "With --as=server: replace the server token, and invalidate the old one.")
+  private boolean rotate;
 
   @Override
-  public Integer call() {
-    try (var transport = ServerRing.read(List.of(kubeconfig), "keelson")) {
-      var where = servers.isEmpty() ? List.of(Kubeconfig.read(kubeconfig).server()) : servers;
-      System.out.println(
-          new JoinTokens(new RestClient(transport), SystemTime.CLOCK, new SecureRandom()).create(where, lifetime));
-      return 0;
-    } catch (IOException | Refusal | Unreachable failed) {
-      System.err.println("keelson token: " + failed.getMessage());
-      return 1;
+  public Integer call() throws InterruptedException {
+    checkFlags();
+    var given = servers.stream().map(JoinTicket::server).toList();
+    try {
+      var file = kubeconfig();
+      var config = Kubeconfig.read(file);
+      try (var transport = new HttpsTransport(config, "keelson")) {
+        var client = new RestClient(transport);
+        var urls = given.isEmpty() ? ServerUrls.find(client, config) : given;
+        var token = role.equals("server") ? serverToken(client) : nodeToken(client, file, urls.getFirst());
+        if (given.isEmpty() && ServerUrls.isLoopback(urls.getFirst())) {
+          System.err.println("keelson token: only this machine can reach " + urls.getFirst() + "; for others, start"
+              + " the server with a --bind-address and --advertise-address that they can reach");
+        }
+        System.out.println(new JoinTicket(token, urls).text());
+        return 0;
+      }
+    } catch (Unreachable silent) {
+      throw new UserError(silent.getMessage() + ": check that the server is running, or name another with"
+          + " --kubeconfig", silent);
+    } catch (IOException | Refusal failed) {
+      throw new UserError(String.valueOf(failed.getMessage()), failed);
+    }
+  }
+
+  private void checkFlags() {
+    if (!role.equals("node") && !role.equals("server")) {
+      throw new UserError("--as=" + role + " is unknown: use --as=node or --as=server");
+    }
+    if (role.equals("server") && lifetime != null) {
+      throw new UserError("the server token does not expire: remove --ttl, and replace the token with --rotate");
+    }
+    if (role.equals("node") && rotate) {
+      throw new UserError("--rotate replaces the server token: add --as=server");
+    }
+    if (lifetime != null && lifetime.isNegative()) {
+      throw new UserError("--ttl must not be negative: use a duration such as 2h, or 0s for no expiry");
+    }
+  }
+
+  private Path kubeconfig() {
+    if (kubeconfig != null) {
+      return kubeconfig;
+    }
+    var listed = Stream.of(System.getenv().getOrDefault("KUBECONFIG", "").split(":")).filter(name -> !name.isEmpty())
+        .map(Path::of).toList();
+    if (!listed.isEmpty()) {
+      return listed.stream().filter(Files::exists).findFirst().orElse(listed.getFirst());
+    }
+    if (!Files.isReadable(Path.of(ADMIN_KUBECONFIG))) {
+      throw new UserError("cannot read " + ADMIN_KUBECONFIG + ": run this as root on a server, or name an"
+          + " administrator's kubeconfig with --kubeconfig");
+    }
+    return Path.of(ADMIN_KUBECONFIG);
+  }
+
+  private JoinToken nodeToken(RestClient client, Path file, String url) throws IOException {
+    // A controller publishes the CA a moment after the first start.
+    var published = client.find(ResourceTypes.CONFIG_MAPS, ROOT_CA);
+    var authorities = published.isEmpty() ? Kubeconfig.authorities(file)
+        : Certificates.parse(published.get().path("data").path("ca.crt").asText(), ROOT_CA.name());
+    if (authorities.isEmpty()) {
+      throw new UserError("the cluster has not published its CA in the ConfigMap " + ROOT_CA.name()
+          + ": check that its controllers are running");
+    }
+    var token = JoinToken.forNodes(new SecureRandom());
+    new JoinTokens(client, url, authorities, SystemTime.CLOCK)
+        .register(token, Objects.requireNonNullElse(lifetime, LIFETIME));
+    return token;
+  }
+
+  /** The server writes the token to a file, because its key is never sent over the network. */
+  private JoinToken serverToken(RestClient client) throws IOException {
+    try {
+      var answer =
+          client.post(JoinTokens.SERVER_TOKEN_PATH, JsonNodeFactory.instance.objectNode().put("rotate", rotate));
+      var file = Path.of(answer.path("file").asText());
+      var token = Files.isReadable(file) ? JoinToken.read(file).orElse(null) : null;
+      if (token == null || !token.id().equals(answer.path("id").asText())) {
+        throw new UserError("the " + (rotate ? "new " : "") + "server token is in " + file + " on the server: run"
+            + " \"keelson token --as=server\" there as root, with that server's admin.conf");
+      }
+      return token;
+    } catch (Refusal refused) {
+      if (refused.reason() == Reason.NOT_FOUND) {
+        throw new UserError("this API server has no server token: use the kubeconfig of a \"keelson server\" of this"
+            + " version", refused);
+      }
+      throw refused;
     }
   }
 }

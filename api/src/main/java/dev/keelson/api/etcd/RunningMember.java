@@ -101,6 +101,11 @@ public final class RunningMember implements AutoCloseable {
     return new RunningMember(parts, server);
   }
 
+  /** Whether the cause of a fault is that the cluster has removed this member. */
+  public static boolean isRemoval(Throwable cause) {
+    return ExitCauses.EXPELLED.equals(cause.getMessage());
+  }
+
   private static List<String> urls(List<TcpAddress> places) {
     return places.stream().map(TcpAddress::url).toList();
   }

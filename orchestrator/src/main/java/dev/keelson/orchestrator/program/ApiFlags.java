@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.relay.AddressPolicy;
 import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.server.AccessSettings;
 import dev.keelson.orchestrator.server.ApiSettings;
+import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -121,6 +122,9 @@ final class ApiFlags {
   boolean allowPrivileged = true;
 
   @Mixin
+  CertificateNames names = new CertificateNames();
+
+  @Mixin
   KubeletFlags kubelet = new KubeletFlags();
 
   @Mixin
@@ -137,6 +141,10 @@ final class ApiFlags {
     if (!allowPrivileged) {
       throw new IOException("--allow-privileged=false has no effect here: label the namespaces that must not have"
           + " privileged containers with pod-security.kubernetes.io/enforce=baseline");
+    }
+    if (tlsCertFile != null && !names.given().isEmpty()) {
+      throw new IOException("--tls-san cannot add names to the certificate of --tls-cert-file: put them into that"
+          + " certificate, or remove one of the two flags");
     }
     var address = new InetSocketAddress(bindAddress, securePort);
     var admission = new Choice(Set.copyOf(enabledPlugins), Set.copyOf(disabledPlugins));
@@ -155,6 +163,18 @@ final class ApiFlags {
   /** Where members of the cluster reach this server. */
   String advertised() {
     return advertiseAddress == null ? HostAddress.advertised(bindAddress) : advertiseAddress;
+  }
+
+  /** Like {@link #advertised}, but loopback for a server that listens nowhere else. */
+  String reachableAddress() {
+    var bound = IpSyntax.parse(bindAddress);
+    return advertiseAddress == null && bound.filter(InetAddress::isLoopbackAddress).isPresent()
+        ? bindAddress : advertised();
+  }
+
+  String advertisedUrl() {
+    var address = reachableAddress();
+    return "https://" + (address.contains(":") ? "[" + address + "]" : address) + ":" + securePort;
   }
 
   private AccessSettings access() {

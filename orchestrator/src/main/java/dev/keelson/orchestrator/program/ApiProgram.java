@@ -1,8 +1,10 @@
 package dev.keelson.orchestrator.program;
 
 import dev.keelson.api.etcd.Supervisor;
+import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.api.log.Logs;
+import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.HeapGrowth;
 import dev.keelson.orchestrator.pki.CertificateForm;
 import dev.keelson.orchestrator.pki.ClusterKeys;
@@ -15,6 +17,7 @@ import dev.keelson.orchestrator.storage.ObjectStore;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -36,7 +39,8 @@ final class ApiProgram {
   private final List<InetSocketAddress> storeAddresses;
   private final Inside inside;
   private final Closer parts = new Closer();
-  private final CompletableFuture<String> fault = new CompletableFuture<>();
+  private final CompletableFuture<Ending> ending = new CompletableFuture<>();
+  private volatile boolean hasEnded;
 
   /** Opens the store that the API is served on. */
   @FunctionalInterface
@@ -49,7 +53,7 @@ final class ApiProgram {
   interface Inside {
     Inside NOTHING = (_, _, _) -> { };
 
-    void start(ApiServer server, ClusterKeys keys, Closer closing) throws IOException;
+    void start(ApiServer server, ClusterKeys keys, Closer closing) throws IOException, InterruptedException;
   }
 
   /** @param storeAddresses where the store listens */
@@ -66,9 +70,11 @@ final class ApiProgram {
     HeapGrowth.limit(HeapGrowth.SERVER_BYTES);
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(this::stop));
     try {
-      var settings = flags.settings(storeAddresses);
-      var _ = flags.keys(); // a wrong flag is reported before the store has joined its cluster
+      // A wrong flag is reported before the store has joined its cluster.
+      var _ = flags.settings(storeAddresses);
+      var _ = flags.keys();
       var store = opening.open(parts);
+      var settings = flags.settings(storeAddresses); // with the flags that were inherited from the cluster
       var keys = keys();
       var server = parts.add(ApiServer.open(store, settings, keys, SystemTime.CLOCK, new SecureRandom()));
       inside.start(server, keys, parts);
@@ -77,23 +83,38 @@ final class ApiProgram {
       LOG.atInfo().addKeyValue("addresses", server.addresses()).log("Serving securely");
       LOG.info("ready to serve client requests");
       new Supervisor(System.getenv()).ready();
-    } catch (IOException refused) {
+    } catch (IOException | DirectoryException refused) {
+      closeQuietly();
       LOG.error("{}", refused.getMessage());
       return 1;
+    } catch (UserError refused) {
+      closeQuietly();
+      throw refused;
     }
-    LOG.error("{}", fault.join());
-    return 1;
+    var reason = ending.join();
+    closeQuietly();
+    LOG.error("{}", reason.sentence());
+    return reason.removed() ? 0 : 1;
   }
 
-  void fault(String what, Throwable cause) {
-    LOG.error("this member cannot go on: {}", what, cause);
-    fault.complete(what + ": " + cause.getMessage());
+  /** Makes {@link #run} return. Any thread. */
+  void end(Ending reason) {
+    ending.complete(reason);
+  }
+
+  /** So that the reason for the exit is the last line of the log. */
+  private void closeQuietly() {
+    hasEnded = true;
+    var _ = close();
   }
 
   private ClusterKeys keys() throws IOException {
     var issuer = new Issuer(SystemTime.CLOCK, new SecureRandom());
     var directory = new PkiDirectory(certDir, issuer, SystemTime.CLOCK);
-    var keys = directory.ensure(flags.keys(), names());
+    if (flags.tlsCertFile == null) {
+      directory.setExtraNames(flags.names.all());
+    }
+    var keys = directory.ensure(flags.keys(), names().and(flags.names.all()));
     flags.frontProxy.check(keys);
     if (keys.signer().isPresent()) {
       var file = flags.kubeconfig == null ? certDir.resolve("admin.conf") : flags.kubeconfig;
@@ -116,7 +137,12 @@ final class ApiProgram {
     addresses.add(InetAddress.getByName(host()));
     addresses.add(InetAddress.getByName(flags.advertised()));
     addresses.add(flags.firstServiceAddress());
-    return ServingNames.ofApiServer(InetAddress.getLocalHost().getHostName(), addresses);
+    return ServingNames.ofApiServer(hostName(), addresses);
+  }
+
+  /** Java's own way fails on a machine whose name does not resolve. */
+  static String hostName() throws IOException {
+    return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
   }
 
   /** Where the administrator of this machine connects. */
@@ -129,13 +155,18 @@ final class ApiProgram {
   }
 
   private void stop() {
-    var closing = Thread.ofPlatform().name("close").daemon().start(parts::close);
+    if (!hasEnded && close()) {
+      LOG.info("closed");
+    }
+  }
+
+  /** Whether everything was closed in time. */
+  private boolean close() {
     try {
-      if (closing.join(STOP_MAX)) {
-        LOG.info("closed");
-      }
+      return Thread.ofPlatform().name("close").daemon().start(parts::close).join(STOP_MAX);
     } catch (InterruptedException hurried) {
       Thread.currentThread().interrupt();
+      return false;
     }
   }
 }

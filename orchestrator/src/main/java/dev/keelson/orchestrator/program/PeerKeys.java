@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.program;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.TcpAddress;
 import dev.keelson.api.etcd.config.UnixSocket;
+import dev.keelson.api.etcd.local.NewMember;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.PkiDirectory;
 import dev.keelson.orchestrator.pki.ServingNames;
@@ -35,7 +36,7 @@ record PeerKeys(Path directory) {
 
   /** Members of earlier releases began without TLS, and a cluster keeps the kind of its URLs. */
   private boolean isPlain(Path dataDirectory) {
-    return Files.exists(dataDirectory.resolve("member")) && !Files.exists(Path.of(certificate()));
+    return NewMember.exists(dataDirectory) && !Files.exists(Path.of(certificate()));
   }
 
   private String certificate() {
@@ -46,14 +47,18 @@ record PeerKeys(Path directory) {
     return directory.resolve(name).toString();
   }
 
+  boolean areUsedBy(Settings settings) {
+    boolean secure = settings.member().peerPlaces().stream().anyMatch(TcpAddress::secure)
+        || settings.member().peerSockets().stream().anyMatch(UnixSocket::secure);
+    return secure && settings.member().peerTls().own().certificate().equals(certificate());
+  }
+
   /**
    * Generates and renews the certificates for these settings; does nothing if the operator has configured some, or uses
    * no TLS.
    */
   void ensure(Settings settings) throws IOException {
-    boolean secure = settings.member().peerPlaces().stream().anyMatch(TcpAddress::secure)
-        || settings.member().peerSockets().stream().anyMatch(UnixSocket::secure);
-    if (!secure || !settings.member().peerTls().own().certificate().equals(certificate())) {
+    if (!areUsedBy(settings)) {
       return;
     }
     var called = Stream.concat(

@@ -1,32 +1,42 @@
 package dev.keelson.orchestrator.program;
 
-import dev.keelson.api.etcd.RunningMember;
+import static java.util.Objects.requireNonNull;
+
+import dev.keelson.api.etcd.config.ConfigException;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.TcpAddress;
 import dev.keelson.api.lifecycle.Closer;
+import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.informer.InformerPool;
+import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.program.controllers.ControllerFlags;
 import dev.keelson.orchestrator.program.controllers.ControllerKeys;
 import dev.keelson.orchestrator.program.controllers.ControllerRoster;
 import dev.keelson.orchestrator.program.controllers.Controllers;
 import dev.keelson.orchestrator.program.controllers.LocalAccounts;
+import dev.keelson.orchestrator.program.join.JoinDefaults;
+import dev.keelson.orchestrator.program.shared.SharedSettings;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.server.ApiServer;
-import dev.keelson.orchestrator.storage.local.LocalStore;
+import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 
 /** {@code keelson server}: a member of the store and the API server, in one process. */
@@ -37,11 +47,15 @@ import picocli.CommandLine.Unmatched;
     description = {
         "Runs a member of the store, serves the Kubernetes API on it, runs controllers and scheduler.",
         "Takes etcd's flags too (etcd --help): --data-dir, --name, --initial-cluster and so on. Members speak TLS to",
-        "each other unless their URLs begin with http://, and those on other machines need copies of --cert-dir."
+        "each other unless their URLs begin with http://. Further servers are added with --join."
     },
     footer = {"", "Example: keelson server --data-dir=/var/lib/keelson --listen-client-urls=http://127.0.0.1:2379"})
 public final class ServerCommand implements Callable<Integer> {
-  private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
+  @Option(names = "--join", paramLabel = "TOKEN@URL", defaultValue = "${env:KEELSON_JOIN}",
+      description = "Join this cluster at the first start, as \"keelson token --as=server\" prints it. Also read from"
+          + " the variable KEELSON_JOIN. --name then defaults to the host name, and peer URLs to port 2380 of the"
+          + " advertised address.")
+  @Nullable String join;
 
   @Mixin
   ApiFlags flags = new ApiFlags();
@@ -59,6 +73,26 @@ public final class ServerCommand implements Callable<Integer> {
           + " snapshots, members and users. This bypasses the permissions of Kubernetes (default: ${DEFAULT-VALUE}).")
   boolean insecureClientUrls;
 
+  @Option(names = "--api-virtual-address", paramLabel = "IP",
+      description = "Virtual IP address of the API, in the servers' network; one server at a time holds it (default:"
+          + " none).")
+  String virtualAddress = "";
+
+  @Option(names = "--replace-cluster-keys", paramLabel = "BOOL", arity = "0..1", defaultValue = "false",
+      fallbackValue = "true",
+      description = "Make this server's CA and service account key the cluster's, for example after the cluster's were"
+          + " lost. Use it for one start (default: ${DEFAULT-VALUE}).")
+  boolean replacesKeys;
+
+  @Option(names = "--replace-cluster-settings", paramLabel = "BOOL", arity = "0..1", defaultValue = "false",
+      fallbackValue = "true",
+      description = "Change the flags that all servers share, such as --load-balancer-pool, to the values given here."
+          + " Use it for one start (default: ${DEFAULT-VALUE}).")
+  boolean replacesSettings;
+
+  @Spec
+  @Nullable CommandSpec spec;
+
   @Unmatched
   List<String> memberFlags = new ArrayList<>();
 
@@ -67,8 +101,30 @@ public final class ServerCommand implements Callable<Integer> {
     return switch (Settings.read(memberFlags, System.getenv(), this::peerKeys)) {
       case Settings.Request.Help(String text) -> print(text);
       case Settings.Request.Version _ -> print(String.join("\n", new Versions().getVersion()) + "\n");
-      case Settings.Request.Start(Settings settings) -> serve(settings);
+      case Settings.Request.Start(Settings settings) -> serve(withJoinDefaults(settings));
     };
+  }
+
+  private Settings withJoinDefaults(Settings plain) throws IOException, ConfigException {
+    var arguments = new JoinDefaults(memberFlags, System.getenv())
+        .complete(plain, ticket().isPresent(), ApiProgram.hostName(), flags.reachableAddress());
+    return arguments.equals(memberFlags) ? plain
+        : ((Settings.Request.Start) Settings.read(arguments, System.getenv(), this::peerKeys)).settings();
+  }
+
+  private Optional<JoinTicket> ticket() {
+    try {
+      return Optional.ofNullable(join).filter(text -> !text.isBlank()).map(JoinTicket::parse);
+    } catch (IllegalArgumentException malformed) {
+      throw new UserError("--join: " + malformed.getMessage(), malformed);
+    }
+  }
+
+  /** Once the store is open, it is the cluster's. */
+  private Optional<InetAddress> virtualAddress() {
+    return virtualAddress.isEmpty() ? Optional.empty() : Optional.of(IpSyntax.parse(virtualAddress).orElseThrow(() ->
+        new UserError("--api-virtual-address=" + virtualAddress + " is not an IP address: give a free address of the"
+            + " servers' network")));
   }
 
   private static int print(String text) {
@@ -87,19 +143,20 @@ public final class ServerCommand implements Callable<Integer> {
   private int serve(Settings settings) throws Exception {
     var identity = SystemRandom.identity(settings.member().name());
     var certDir = certDir(settings.member().dataDirectory());
-    var peerKeys = PeerKeys.in(certDir);
+    var _ = virtualAddress();
+    var start = new ServerStart(new ServerStart.Options(flags, new SharedSettings(requireNonNull(spec)), ticket(),
+        insecureClientUrls, replacesKeys, replacesSettings), settings, certDir);
+    var started = new CompletableFuture<ServerStart.Started>();
     var program = new ApiProgram(flags, certDir, listeners(settings), (server, keys, closing) -> {
+      // Controllers and scheduler report their wrong flags first: a server that is promoted must stay.
       startInside(identity, server, keys, closing);
-      closing.add(new KeyRenewal(KeyRenewal.PERIOD, () -> keys, _ -> peerKeys.ensure(settings)));
+      start.finish(started.join(), server, keys, closing);
     });
     return program.run(closing -> {
-      settings.notices().forEach(LOG::warn);
-      new StoreExposure(settings).warnings(insecureClientUrls).forEach(LOG::warn);
-      peerKeys.ensure(settings);
-      var member = closing.add(
-          RunningMember.start(settings, StoreExposure.reservation(insecureClientUrls), program::fault));
-      member.ready().join();
-      return new LocalStore(member.kv(), SystemTime.CLOCK);
+      started.complete(start.openStore(closing));
+      var _ = started.join().ended().thenAccept(program::end);
+      flags.names.setVirtualAddress(virtualAddress());
+      return started.join().store();
     });
   }
 

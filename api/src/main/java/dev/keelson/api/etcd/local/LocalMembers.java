@@ -26,6 +26,10 @@ public final class LocalMembers {
     return backend.headers().memberId();
   }
 
+  public long clusterId() {
+    return backend.headers().clusterId();
+  }
+
   /** The members, linearizably. */
   public CompletableFuture<List<LocalMember>> list() {
     return backend.reads().confirmed().thenCompose(_ -> listLocally());

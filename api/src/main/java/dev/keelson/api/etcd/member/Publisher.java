@@ -2,6 +2,7 @@ package dev.keelson.api.etcd.member;
 
 import dev.keelson.gotext.GoDuration;
 import dev.keelson.raft.Replica;
+import dev.keelson.raft.ReplicationException;
 import dev.keelson.store.command.Command;
 import java.time.Duration;
 import java.util.List;
@@ -52,6 +53,9 @@ public final class Publisher {
   }
 
   private CompletableFuture<Void> again(Command.PublishMember announcement, Throwable failure) {
+    if (failure.getCause() instanceof ReplicationException cause && cause.kind() == ReplicationException.Kind.STOPPED) {
+      return CompletableFuture.failedFuture(cause);
+    }
     LOG.atWarn()
         .addKeyValue("local-member-id", Long.toHexString(identity.memberId()))
         .addKeyValue("error", String.valueOf(failure.getMessage()))

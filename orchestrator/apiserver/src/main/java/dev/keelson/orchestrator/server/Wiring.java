@@ -252,7 +252,7 @@ final class Wiring {
 
   private Pages pages(DiscoveryPages discovery, Availability availability) {
     var live = List.of(new Check("ping", () -> true), new Check("etcd", this::isStoreWell));
-    var ready = List.of(new Check("ping", () -> true), new Check("etcd", this::isStoreWell),
+    var ready = List.of(new Check("ping", () -> true), new Check("etcd", () -> store.hasJoined() && isStoreWell()),
         new Check("informer-sync", () -> access.synced().isDone()));
     var documents = new IssuerDocuments(settings.access().issuer(),
         "https://" + settings.advertised() + IssuerDocuments.KEYS_PATH, keys.tokens().verifying());

@@ -55,6 +55,11 @@ public interface ObjectStore extends AutoCloseable {
     return true;
   }
 
+  /** False while the store's member in this process is still joining its cluster. */
+  default boolean hasJoined() {
+    return true;
+  }
+
   /** Gives up history below {@code revision}; without effect when that has happened. */
   void compact(long revision);
 

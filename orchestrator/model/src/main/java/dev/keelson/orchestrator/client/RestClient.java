@@ -123,6 +123,11 @@ public final class RestClient implements ApiClient {
     return lines;
   }
 
+  /** Posts to a path that is not a resource. */
+  public ObjectNode post(String path, JsonNode body) {
+    return send(new Request("POST", path, JSON_TYPE, bytes(body)));
+  }
+
   private ObjectNode send(Request request) {
     return object(transport.send(request));
   }

@@ -1,7 +1,9 @@
 package dev.keelson.orchestrator.pki;
 
+import dev.keelson.gotext.TextFile;
 import dev.keelson.orchestrator.pki.ClusterKeys.FrontProxy;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
@@ -10,6 +12,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -58,6 +61,36 @@ public final class PkiDirectory {
       var clientAuthorities = flags.clientCaFile().isPresent() ? Certificates.read(flags.clientCaFile().get()) : own;
       return new ClusterKeys(serving, roots(serving, own), clientAuthorities, Optional.of(authority),
           frontProxy(flags.frontProxy()), tokens);
+    }
+  }
+
+  /** Creates the keys that the servers of a cluster share, and nothing that depends on one server's names. */
+  public void ensureShared(KeyFlags flags) throws IOException {
+    try (var _ = DirectoryLock.take(directory)) {
+      var _ = tokens(flags);
+      if (flags.clientCaFile().isEmpty() || flags.tlsCertFile().isEmpty()) {
+        var _ = authority(AUTHORITY, AUTHORITY_NAME);
+      }
+      var _ = frontProxy(flags.frontProxy());
+    }
+  }
+
+  /**
+   * Records the names that the operator adds to the API server's certificate. {@link #ensure} keeps every name of a
+   * certificate, so if one of the former names is gone, the certificate is deleted.
+   */
+  public void setExtraNames(ServingNames extra) throws IOException {
+    var file = directory.resolve(SERVING + ".san");
+    var names = Stream.concat(extra.hosts().stream(), extra.addresses().stream().map(InetAddress::getHostAddress))
+        .toList();
+    try (var _ = DirectoryLock.take(directory)) {
+      var former = TextFile.textIfExists(file).lines().toList();
+      if (!names.containsAll(former)) {
+        Files.deleteIfExists(directory.resolve(SERVING + ".crt"));
+      }
+      if (!names.equals(former)) {
+        WholeFile.writePublic(file, names.stream().map(name -> name + "\n").collect(Collectors.joining()));
+      }
     }
   }
 
@@ -205,11 +238,12 @@ public final class PkiDirectory {
     }
     var keyFile = directory.resolve("sa.key");
     var publicFile = directory.resolve("sa.pub");
-    if (!Files.exists(keyFile) || !Files.exists(publicFile)) {
-      var keys = Keys.rsa(PkiLimits.TOKEN_KEY_BITS);
+    if (!Files.exists(keyFile)) {
       Files.deleteIfExists(publicFile);
-      WholeFile.writeSecret(keyFile, Keys.pem(keys.getPrivate()));
-      WholeFile.writePublic(publicFile, Keys.pem(keys.getPublic()));
+      WholeFile.writeSecret(keyFile, Keys.pem(Keys.rsa(PkiLimits.TOKEN_KEY_BITS).getPrivate()));
+    }
+    if (!Files.exists(publicFile)) {
+      WholeFile.writePublic(publicFile, Keys.pem(Keys.readPublic(keyFile).getFirst()));
     }
     return new TokenKeys(Keys.readPrivate(keyFile), Keys.readPublic(publicFile));
   }

@@ -61,7 +61,7 @@ public record ServingNames(Collection<String> hosts, Collection<InetAddress> add
     return hosts.containsAll(other.hosts) && addresses.containsAll(other.addresses);
   }
 
-  ServingNames and(ServingNames other) {
+  public ServingNames and(ServingNames other) {
     Set<String> allHosts = new TreeSet<>(hosts);
     allHosts.addAll(other.hosts);
     SequencedSet<InetAddress> allAddresses = new LinkedHashSet<>(addresses);

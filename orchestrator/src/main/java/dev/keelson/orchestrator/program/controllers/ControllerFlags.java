@@ -44,9 +44,10 @@ public final class ControllerFlags {
    * @throws IOException that says what is wrong with the ranges of {@code --cluster-cidr} or with a file
    */
   public ControllerSettings settings(ControllerKeys usualKeys, String serviceRanges) throws IOException {
+    var pool = balancers.stream().filter(range -> !range.isEmpty()).toList(); // an empty flag removes an inherited pool
     var settings = new ControllerSettings(
         ControllerNames.read(controllers), allocateNodeCidrs ? Optional.of(clusterCidr) : Optional.empty(),
-        serviceRanges, balancers.isEmpty() ? Optional.empty() : Optional.of(AddressPool.parse(balancers)),
+        serviceRanges, pool.isEmpty() ? Optional.empty() : Optional.of(AddressPool.parse(pool)),
         signing.keys(usualKeys));
     try {
       settings.clusterCidr().filter(_ -> settings.wants("node-ipam")).ifPresent(
@@ -62,7 +63,9 @@ public final class ControllerFlags {
     @Override
     public String convert(String text) {
       try {
-        AddressPool.parse(List.of(text));
+        if (!text.isEmpty()) {
+          AddressPool.parse(List.of(text));
+        }
         return text;
       } catch (IllegalArgumentException wrong) {
         throw new TypeConversionException(wrong.getMessage());

@@ -21,6 +21,7 @@ import java.time.InstantSource;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 
 /**
  * An {@link dev.keelson.orchestrator.storage.ObjectStore} in the etcd member of this process. Closing it does not stop
@@ -31,8 +32,15 @@ public final class LocalStore implements ObjectStore {
 
   private final LocalKv kv;
   private final SharedLeases leases;
+  private final BooleanSupplier joined;
 
   public LocalStore(LocalKv kv, InstantSource time) {
+    this(kv, time, () -> true);
+  }
+
+  /** @param joined see {@link #hasJoined} */
+  public LocalStore(LocalKv kv, InstantSource time, BooleanSupplier joined) {
+    this.joined = joined;
     this.kv = kv;
     this.leases = new SharedLeases(seconds -> done(kv.grantLease(seconds)), time);
   }
@@ -100,6 +108,11 @@ public final class LocalStore implements ObjectStore {
   }
 
   @Override
+  public boolean hasJoined() {
+    return joined.getAsBoolean();
+  }
+
+  @Override
   public boolean confirmsProgress() {
     return true;
   }
@@ -127,7 +140,7 @@ public final class LocalStore implements ObjectStore {
     return swap.done() ? new Swap.Made(swap.revision()) : new Swap.Lost(swap.current().map(LocalStore::stored));
   }
 
-  private static <T> T done(CompletableFuture<T> answer) {
+  static <T> T done(CompletableFuture<T> answer) {
     try {
       return answer.join();
     } catch (CompletionException failed) {

@@ -4,23 +4,30 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.pki.Certificates;
+import dev.keelson.orchestrator.pki.DetachedSignature;
 import dev.keelson.orchestrator.value.Times;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
-import java.util.random.RandomGenerator;
 
 /**
  * Creates bootstrap tokens, and what nodes need to join with them: the signed information about the cluster, and
  * permission to request a certificate. These are the same objects as kubeadm's, under our own names.
  */
 public final class JoinTokens {
+  /** POST creates the server token, or a new one with {@code rotate}, and returns its {@code id} and {@code file}. */
+  public static final String SERVER_TOKEN_PATH = "/keelson/v1/server-token";
+
   private static final String GROUP = "system:bootstrappers:keelson:nodes";
   private static final String RBAC = "rbac.authorization.k8s.io";
   private static final String CSR_ROLES = "system:certificates.k8s.io:certificatesigningrequests:";
@@ -28,65 +35,106 @@ public final class JoinTokens {
       new ResourceType(RBAC, "v1", "clusterrolebindings", "ClusterRoleBinding");
   private static final ResourceType ROLES = new ResourceType(RBAC, "v1", "roles", "Role");
   private static final ResourceType ROLE_BINDINGS = new ResourceType(RBAC, "v1", "rolebindings", "RoleBinding");
-  private static final ObjectKey ROOT = new ObjectKey("kube-system", "kube-root-ca.crt");
+  private static final ResourceType CLUSTER_ROLES = new ResourceType(RBAC, "v1", "clusterroles", "ClusterRole");
+  private static final ObjectKey INFO = new ObjectKey("kube-public", "cluster-info");
 
   private final ApiClient client;
+  private final String server;
+  private final List<X509Certificate> authorities;
   private final InstantSource clock;
-  private final RandomGenerator random;
 
-  /** {@code random} must be cryptographically secure. */
-  public JoinTokens(ApiClient client, InstantSource clock, RandomGenerator random) {
+  /**
+   * For one cluster.
+   *
+   * @param server the URL that {@code cluster-info} names
+   * @param authorities the CAs of the API servers
+   */
+  public JoinTokens(ApiClient client, String server, List<X509Certificate> authorities, InstantSource clock) {
     this.client = client;
+    this.server = server;
+    this.authorities = List.copyOf(authorities);
     this.clock = clock;
-    this.random = random;
   }
 
   /**
-   * Creates a bootstrap token: everybody who has it can join.
+   * Makes a token valid, unless it is. The key of a server token is not stored.
    *
-   * @param servers as nodes reach them
    * @param lifetime zero for unlimited
    */
-  public String create(List<String> servers, Duration lifetime) throws IOException {
-    introduce(servers.getFirst());
+  public void register(JoinToken token, Duration lifetime) throws IOException {
+    make(ResourceTypes.SECRETS, "kube-system", secret(token, lifetime));
     admit();
-    var token = JoinToken.forNodes(random);
-    client.create(ResourceTypes.SECRETS, "kube-system", token(token.id(), token.secret(), lifetime));
-    return new JoinTicket(token, servers).text();
+    introduce();
+    sign(token);
   }
 
-  private ObjectNode token(String id, String secret, Duration lifetime) {
-    var token = JsonNodeFactory.instance.objectNode().put("type", "bootstrap.kubernetes.io/token");
-    token.putObject("metadata").put("name", "bootstrap-token-" + id);
-    var data = token.putObject("stringData").put("token-id", id).put("token-secret", secret)
+  /** Invalidates the token with that id. */
+  public void revoke(String id) {
+    client.deleteIfThere(ResourceTypes.SECRETS, new ObjectKey("kube-system", secretName(id)), Deletion.usual());
+  }
+
+  /** Publishes the present CAs in {@code cluster-info}, if that exists, after the former ones were replaced. */
+  public void replaceAuthorities() throws IOException {
+    if (client.find(ResourceTypes.CONFIG_MAPS, INFO).isPresent()) {
+      putInfo("kubeconfig", kubeconfig());
+    }
+  }
+
+  private static String secretName(String id) {
+    return "bootstrap-token-" + id;
+  }
+
+  private ObjectNode secret(JoinToken token, Duration lifetime) {
+    var secret = named(secretName(token.id())).put("type", "bootstrap.kubernetes.io/token");
+    var data = secret.putObject("stringData").put("token-id", token.id()).put("token-secret", token.secret())
         .put("usage-bootstrap-authentication", "true").put("usage-bootstrap-signing", "true")
-        .put("auth-extra-groups", GROUP).put("description", "for nodes that join");
+        .put("auth-extra-groups", GROUP)
+        .put("description", token.isForServers() ? "for servers and nodes that join" : "for nodes that join");
     if (!lifetime.isZero()) {
       data.put("expiration", Times.seconds(clock.instant().plus(lifetime)));
     }
-    return token;
+    return secret;
   }
 
-  /** Publishes the information for joining nodes; the cluster signs it with each token. */
-  private void introduce(String server) throws IOException {
-    var authority = client.get(ResourceTypes.CONFIG_MAPS, ROOT).path("data").path("ca.crt").asText();
-    var kubeconfig = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Config");
-    kubeconfig.putArray("clusters").addObject().put("name", "").putObject("cluster").put("server", server).put(
-        "certificate-authority-data",
-        Base64.getEncoder().encodeToString(authority.getBytes(StandardCharsets.US_ASCII)));
-    var info = named("cluster-info");
-    info.putObject("data").put("kubeconfig", new YAMLMapper().writeValueAsString(kubeconfig));
-    make(ResourceTypes.CONFIG_MAPS, "kube-public", info);
-
+  /** Publishes the information for joining machines. */
+  private void introduce() throws IOException {
     var role = named("keelson:cluster-info");
     var rule = role.putArray("rules").addObject();
     rule.putArray("apiGroups").add("");
     rule.putArray("resources").add("configmaps");
-    rule.putArray("resourceNames").add("cluster-info");
+    rule.putArray("resourceNames").add(INFO.name());
     rule.putArray("verbs").add("get");
-    make(ROLES, "kube-public", role);
-    make(ROLE_BINDINGS, "kube-public",
+    make(ROLES, INFO.namespace(), role);
+    make(ROLE_BINDINGS, INFO.namespace(),
         binding("keelson:cluster-info", "Role", "keelson:cluster-info", "User", "system:anonymous"));
+
+    var info = named(INFO.name());
+    info.putObject("data").put("kubeconfig", kubeconfig());
+    make(ResourceTypes.CONFIG_MAPS, INFO.namespace(), info);
+  }
+
+  private String kubeconfig() throws IOException {
+    var kubeconfig = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Config");
+    kubeconfig.putArray("clusters").addObject().put("name", "").putObject("cluster").put("server", server).put(
+        "certificate-authority-data",
+        Base64.getEncoder().encodeToString(Certificates.pem(authorities).getBytes(StandardCharsets.US_ASCII)));
+    return new YAMLMapper().writeValueAsString(kubeconfig);
+  }
+
+  /** A controller does the same, but none runs for some seconds after a start or the loss of a server. */
+  private void sign(JoinToken token) {
+    var data = client.get(ResourceTypes.CONFIG_MAPS, INFO).path("data");
+    var field = "jws-kubeconfig-" + token.id();
+    var signature = DetachedSignature.of(data.path("kubeconfig").asText(), token.id(), token.secret());
+    if (!signature.equals(data.path(field).asText())) {
+      putInfo(field, signature);
+    }
+  }
+
+  private void putInfo(String field, String value) {
+    var patch = JsonNodeFactory.instance.objectNode();
+    patch.putObject("data").put(field, value);
+    client.patch(ResourceTypes.CONFIG_MAPS, INFO, Patch.merge(patch));
   }
 
   private void admit() {
@@ -96,6 +144,26 @@ public final class JoinTokens {
         binding("keelson:nodes-join", "ClusterRole", CSR_ROLES + "nodeclient", "Group", GROUP));
     make(CLUSTER_ROLE_BINDINGS, "",
         binding("keelson:nodes-renew", "ClusterRole", CSR_ROLES + "selfnodeclient", "Group", "system:nodes"));
+    make(CLUSTER_ROLES, "", joiningRole());
+    make(CLUSTER_ROLE_BINDINGS, "", binding("keelson:joining", "ClusterRole", "keelson:joining", "Group", GROUP));
+  }
+
+  /** To see whether a node's name is taken, and the cluster's settings. The routes for servers check the token. */
+  private static ObjectNode joiningRole() {
+    var role = named("keelson:joining");
+    var rules = role.putArray("rules");
+    var nodes = rules.addObject();
+    nodes.putArray("apiGroups").add("");
+    nodes.putArray("resources").add("nodes");
+    nodes.putArray("verbs").add("get");
+    var settings = rules.addObject();
+    settings.putArray("nonResourceURLs").add(DiscoveredCluster.SETTINGS_PATH);
+    settings.putArray("verbs").add("get");
+    var join = rules.addObject();
+    join.putArray("nonResourceURLs").add(JoinSession.CHALLENGE_PATH).add(JoinSession.CHECK_PATH)
+        .add(JoinSession.MEMBER_PATH);
+    join.putArray("verbs").add("post");
+    return role;
   }
 
   private static ObjectNode binding(String name, String roleKind, String role, String kind, String subject) {
@@ -113,6 +181,8 @@ public final class JoinTokens {
 
   /** Unless it is there: then it may have been changed on purpose. */
   private void make(ResourceType type, String namespace, ObjectNode object) {
-    client.createIfAbsent(type, namespace, object);
+    if (client.find(type, new ObjectKey(namespace, object.path("metadata").path("name").asText())).isEmpty()) {
+      client.createIfAbsent(type, namespace, object);
+    }
   }
 }

@@ -1,0 +1,152 @@
+package dev.keelson.orchestrator.program;
+
+import dev.keelson.api.etcd.RunningMember;
+import dev.keelson.api.etcd.config.Settings;
+import dev.keelson.api.etcd.member.DirectoryException;
+import dev.keelson.api.lifecycle.Closer;
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.client.join.JoinTicket;
+import dev.keelson.orchestrator.pki.ClusterKeys;
+import dev.keelson.orchestrator.pki.Issuer;
+import dev.keelson.orchestrator.pki.PkiDirectory;
+import dev.keelson.orchestrator.program.join.JoinRoutes;
+import dev.keelson.orchestrator.program.join.ServerJoin;
+import dev.keelson.orchestrator.program.join.TokenRegistration;
+import dev.keelson.orchestrator.program.shared.KeyCheck;
+import dev.keelson.orchestrator.program.shared.SharedSettings;
+import dev.keelson.orchestrator.server.ApiServer;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.storage.ObjectStore;
+import dev.keelson.orchestrator.storage.local.LocalStore;
+import dev.keelson.orchestrator.storage.local.StoreMembers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The start of {@code keelson server}, in order: join, keys, member, checks against the cluster, and, when the API is
+ * served, promotion. A learner is promoted last, so that a server that cannot start never costs the cluster its quorum.
+ * One thread.
+ */
+final class ServerStart {
+  private static final Logger LOG = LoggerFactory.getLogger(ServerStart.class);
+
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  private final Options options;
+  private final Settings settings;
+  private final Path certDir;
+  private final PeerKeys peerKeys;
+  private final ServerJoin join;
+  private final KeyCheck keyCheck;
+  private final AtomicBoolean awaitsPromotion = new AtomicBoolean();
+
+  /** The flags of the command, other than the member's. */
+  record Options(ApiFlags api, SharedSettings shared, Optional<JoinTicket> ticket, boolean insecureClientUrls,
+      boolean replacesKeys, boolean replacesSettings) {}
+
+  /** @param ended completes when the member cannot go on */
+  record Started(RunningMember member, ObjectStore store, CompletableFuture<Ending> ended) {}
+
+  @FunctionalInterface
+  private interface Step {
+    void run() throws IOException;
+  }
+
+  ServerStart(Options options, Settings settings, Path certDir) {
+    this.options = options;
+    this.settings = settings;
+    this.certDir = certDir;
+    this.peerKeys = PeerKeys.in(certDir);
+    this.join = new ServerJoin(options.ticket(), settings, certDir, SystemTime.CLOCK);
+    this.keyCheck = new KeyCheck(certDir, options.api().keys(), settings.member().dataDirectory().resolve("member"),
+        peerKeys.areUsedBy(settings), options.replacesKeys());
+  }
+
+  /** Returns when the member has a leader, and this server's keys and flags are the cluster's. */
+  Started openStore(Closer closing) throws IOException, DirectoryException, InterruptedException {
+    settings.notices().forEach(LOG::warn);
+    new StoreExposure(settings).warnings(options.insecureClientUrls()).forEach(LOG::warn);
+    TokenRegistration.checkFiles(certDir);
+    var started = startMember(closing);
+    retry(started, "compare this server's keys with the cluster's", () -> checkKeys(started.store()));
+    keyCheck.remember();
+    retry(started, "read the cluster's settings",
+        () -> options.shared().inherit(started.store(), options.replacesSettings()));
+    options.api().names.inherit(join.inheritedTlsNames());
+    awaitsPromotion.set(join.awaitsPromotion());
+    return started;
+  }
+
+  private Started startMember(Closer closing) throws IOException, DirectoryException, InterruptedException {
+    while (true) {
+      join.joinIfNew(keyCheck.usesPeerKeys(), options.shared().given());
+      keyCheck.beforeStart();
+      // Before there is a quorum, so that the operator can copy them to the servers that will make one.
+      new PkiDirectory(certDir, new Issuer(SystemTime.CLOCK, new SecureRandom()), SystemTime.CLOCK)
+          .ensureShared(options.api().keys());
+      peerKeys.ensure(settings);
+      var ended = new CompletableFuture<Ending>();
+      var member = closing.add(RunningMember.start(settings, StoreExposure.reservation(options.insecureClientUrls()),
+          (what, cause) -> ended.complete(Ending.of(what, cause, settings.member().dataDirectory()))));
+      CompletableFuture.anyOf(member.ready(), ended).join();
+      if (!ended.isDone()) {
+        return new Started(member, new LocalStore(member.kv(), SystemTime.CLOCK, () -> !awaitsPromotion.get()), ended);
+      }
+      member.close();
+      if (!ended.join().removed() || !join.startOver()) {
+        throw new UserError(ended.join().sentence());
+      }
+    }
+  }
+
+  /** The server of a full store has to start, so that objects can be deleted. */
+  private void checkKeys(ObjectStore store) throws IOException {
+    try {
+      keyCheck.againstStore(store);
+    } catch (Refusal refused) {
+      if (!refused.text().endsWith("database space exceeded")) {
+        throw refused;
+      }
+      LOG.warn("Failed to record the fingerprints of this server's keys: {}", refused.text());
+    }
+  }
+
+  /** Promotes a server that has joined, and lets others join through this one. */
+  void finish(Started started, ApiServer server, ClusterKeys keys, Closer closing)
+      throws IOException, InterruptedException {
+    var members = new StoreMembers(started.member().members());
+    if (awaitsPromotion.get()) {
+      retry(started, "become a voting member", members::promoteSelf);
+      join.promoted();
+      awaitsPromotion.set(false);
+    }
+    var api = options.api();
+    var host = new JoinRoutes.Host(api.advertisedUrl(), certDir, keys, options.shared(), api.names.given(),
+        keyCheck.usesPeerKeys(), options.replacesKeys(), settings.features().learnersMax());
+    closing.add(new JoinRoutes(host, started.store(), members, SystemTime.CLOCK).addTo(server));
+    closing.add(new KeyRenewal(KeyRenewal.PERIOD, () -> keys, _ -> peerKeys.ensure(settings)));
+  }
+
+  /** Like the wait for a quorum, this has no limit: the store may be electing a leader. */
+  private static void retry(Started started, String what, Step step) throws IOException, InterruptedException {
+    for (var reported = ""; !started.ended().isDone(); Thread.sleep(PAUSE)) {
+      try {
+        step.run();
+        return;
+      } catch (Refusal refused) {
+        if (!refused.text().equals(reported)) {
+          reported = refused.text();
+          LOG.info("Waiting to {}: {}", what, reported);
+        }
+      }
+    }
+    throw new UserError(started.ended().join().sentence());
+  }
+}

@@ -1,0 +1,92 @@
+package dev.keelson.orchestrator.program.join;
+
+import dev.keelson.orchestrator.client.join.JoinToken;
+import dev.keelson.orchestrator.pki.Identity;
+import dev.keelson.orchestrator.pki.SealedBox;
+import dev.keelson.orchestrator.program.shared.StoredRecord;
+import dev.keelson.orchestrator.storage.ObjectStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * The cluster's one server token. It is in the store, so that it works at every server and can be replaced in one step.
+ * There it is encrypted with the CA's private key: a snapshot of the store must not be enough to obtain that key.
+ */
+final class ServerTokens {
+  /** A server with an older token in its file would bring that token back. */
+  private static final int RETIRED_MAX = 1_000;
+
+  private final StoredRecord<Recorded> record;
+  private final SealedBox box;
+  private final Path file;
+  private final RandomGenerator random;
+
+  /** @param retired ids of replaced tokens, the latest first */
+  record Recorded(String id, String sealed, List<String> retired) {}
+
+  /** @param predecessor the id of the token that it has replaced */
+  record Current(JoinToken token, Optional<String> predecessor) {}
+
+  /** {@code random} must be cryptographically secure. */
+  ServerTokens(ObjectStore store, Identity authority, Path certDir, RandomGenerator random) {
+    this.record = new StoredRecord<>(store, "server-token", Recorded.class);
+    this.box = new SealedBox(authority.key().getEncoded(), "keelson server token v1");
+    this.file = certDir.resolve(JoinToken.SERVER_FILE);
+    this.random = random;
+  }
+
+  /** Empty if the cluster has none, or its CA has been replaced since. */
+  Optional<JoinToken> read() {
+    return record.read().flatMap(this::open);
+  }
+
+  /**
+   * Makes file and store agree. A token in the file that the cluster has never had replaces the cluster's.
+   *
+   * @param create whether to generate a token if there is none
+   */
+  synchronized Optional<Current> reconcile(boolean create) throws IOException {
+    var own = JoinToken.read(file).filter(JoinToken::isForServers);
+    if (!create && own.isEmpty() && read().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(keep(record.update(recorded -> {
+      var known = recorded.stream().flatMap(ServerTokens::ids).toList();
+      return own.filter(token -> !known.contains(token.id())).map(token -> successor(recorded, token))
+          .or(() -> recorded.filter(current -> open(current).isPresent()))
+          .orElseGet(() -> successor(recorded, JoinToken.forServers(random)));
+    })));
+  }
+
+  /** Replaces the token with a new one. */
+  synchronized Current rotate() throws IOException {
+    var _ = reconcile(true); // so that the token in the file is retired even if it was never recorded
+    return keep(record.update(recorded -> successor(recorded, JoinToken.forServers(random))));
+  }
+
+  private Current keep(Recorded recorded) throws IOException {
+    var token = open(recorded).orElseThrow();
+    if (!JoinToken.read(file).equals(Optional.of(token))) {
+      token.write(file);
+    }
+    return new Current(token, recorded.retired().stream().findFirst());
+  }
+
+  private Recorded successor(Optional<Recorded> old, JoinToken token) {
+    return new Recorded(token.id(), box.seal(token.text().getBytes(StandardCharsets.US_ASCII), random),
+        old.stream().flatMap(ServerTokens::ids).limit(RETIRED_MAX).toList());
+  }
+
+  private static Stream<String> ids(Recorded recorded) {
+    return Stream.concat(Stream.of(recorded.id()), recorded.retired().stream());
+  }
+
+  private Optional<JoinToken> open(Recorded recorded) {
+    return box.open(recorded.sealed()).flatMap(text -> JoinToken.parse(new String(text, StandardCharsets.US_ASCII)));
+  }
+}

@@ -1,0 +1,132 @@
+package dev.keelson.orchestrator.program.shared;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.storage.ObjectStore;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * The flags that must be equal on all servers. The first join records them in the store. From then on, a server
+ * inherits those that it is not given, and refuses other values.
+ */
+public final class SharedSettings {
+  private static final Logger LOG = LoggerFactory.getLogger(SharedSettings.class);
+
+  private static final List<String> NAMES = List.of("service-cluster-ip-range", "service-node-port-range",
+      "cluster-cidr", "allocate-node-cidrs", "load-balancer-pool", "service-account-issuer", "authorization-mode",
+      "enable-admission-plugins", "disable-admission-plugins", "runtime-config", "api-virtual-address");
+
+  /** Lists whose order has no meaning. */
+  private static final Set<String> UNORDERED = Set.of("enable-admission-plugins", "disable-admission-plugins");
+
+  private final CommandSpec command;
+
+  /** @param flags values by name without dashes */
+  record Recorded(Map<String, String> flags) {}
+
+  /** @param command has parsed its arguments; this class changes the values of its options */
+  public SharedSettings(CommandSpec command) {
+    this.command = command;
+  }
+
+  /** Those that the operator has set. */
+  public Map<String, String> given() {
+    var parsed = command.commandLine().getParseResult();
+    return values(NAMES.stream().filter(name -> parsed.hasMatchedOption(option(name))));
+  }
+
+  /** The cluster's, or this server's if none are recorded. */
+  public Map<String, String> current(ObjectStore store) {
+    return record(store).read().map(Recorded::flags).orElseGet(() -> values(NAMES.stream()));
+  }
+
+  /** Records this server's values, unless the cluster has some. */
+  public void share(ObjectStore store) {
+    var _ = record(store).update(recorded -> recorded.orElseGet(() -> new Recorded(values(NAMES.stream()))));
+  }
+
+  /**
+   * Sets this server's flags to the cluster's, if it has any.
+   *
+   * @param replaces whether given values become the cluster's
+   * @throws UserError if a given value differs otherwise
+   */
+  public void inherit(ObjectStore store, boolean replaces) {
+    var recorded = record(store).read();
+    if (recorded.isEmpty()) {
+      return;
+    }
+    var cluster = recorded.get().flags();
+    var conflict = conflict(given(), cluster);
+    if (conflict.isPresent()) {
+      if (!replaces) {
+        throw new UserError(conflict.get() + ", or add --replace-cluster-settings to change it for the whole cluster");
+      }
+      cluster = record(store).update(latest -> withGiven(latest.orElseGet(recorded::get))).flags();
+      LOG.warn("Changed the cluster's settings; remove --replace-cluster-settings, and restart the other servers");
+    }
+    cluster.forEach(this::set);
+  }
+
+  /** Describes the first given value that is not the cluster's, with the remedy. */
+  public static Optional<String> conflict(Map<String, String> given, Map<String, String> cluster) {
+    return given.keySet().stream().sorted()
+        .filter(name -> cluster.containsKey(name) && !cluster.get(name).equals(given.get(name))).findFirst()
+        .map(name -> "--" + name + "=" + given.get(name) + " differs from the cluster's value \"" + cluster.get(name)
+            + "\": remove the flag to inherit that value");
+  }
+
+  private Recorded withGiven(Recorded recorded) {
+    var flags = new TreeMap<>(recorded.flags());
+    flags.putAll(given());
+    return new Recorded(flags);
+  }
+
+  private static StoredRecord<Recorded> record(ObjectStore store) {
+    return new StoredRecord<>(store, "settings", Recorded.class);
+  }
+
+  private Map<String, String> values(Stream<String> names) {
+    return new TreeMap<>(names.collect(Collectors.toMap(name -> name, this::value)));
+  }
+
+  private String value(String name) {
+    Object value = option(name).getValue();
+    if (value instanceof List<?> list) {
+      var items = list.stream().map(String::valueOf);
+      return (UNORDERED.contains(name) ? items.sorted() : items).collect(Collectors.joining(","));
+    }
+    return value == null ? "" : value.toString();
+  }
+
+  /** Ignores flags that only a newer version shares. */
+  private void set(String name, String value) {
+    if (!NAMES.contains(name) || value.equals(value(name))) {
+      return;
+    }
+    var option = option(name);
+    if (option.isMultiValue()) {
+      option.setValue(value.isEmpty() ? List.of() : List.of(value.split(",")));
+    } else if (option.type() == boolean.class) {
+      option.setValue(Boolean.parseBoolean(value));
+    } else {
+      option.setValue(value);
+    }
+    LOG.info("Using the cluster's --{}={}", name, value);
+  }
+
+  private OptionSpec option(String name) {
+    return requireNonNull(command.findOption("--" + name), name);
+  }
+}

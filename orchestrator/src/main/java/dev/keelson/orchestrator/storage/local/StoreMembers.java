@@ -1,0 +1,31 @@
+package dev.keelson.orchestrator.storage.local;
+
+import dev.keelson.api.etcd.local.LocalMember;
+import dev.keelson.api.etcd.local.LocalMembers;
+import java.util.List;
+
+/** The list of members, for threads that may block. Failures are refusals, like those of {@link LocalStore}. */
+public record StoreMembers(LocalMembers local) {
+  public List<LocalMember> list() {
+    return LocalStore.done(local.list());
+  }
+
+  public boolean isConnected(long id) {
+    return local.isConnected(id);
+  }
+
+  public long addLearner(List<String> peerUrls) {
+    return LocalStore.done(local.addLearner(peerUrls));
+  }
+
+  public void remove(long id) {
+    LocalStore.done(local.remove(id));
+  }
+
+  /** Makes this member a voter, unless it is one. Is refused while it has not caught up. */
+  public void promoteSelf() {
+    if (list().stream().noneMatch(member -> member.id() == local.selfId() && !member.learner())) {
+      LocalStore.done(local.promote(local.selfId()));
+    }
+  }
+}
