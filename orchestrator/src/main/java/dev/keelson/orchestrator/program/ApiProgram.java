@@ -4,6 +4,7 @@ import dev.keelson.api.etcd.Supervisor;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.api.log.Logs;
+import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.HeapGrowth;
 import dev.keelson.orchestrator.pki.CertificateForm;
@@ -85,7 +86,7 @@ final class ApiProgram {
       new Supervisor(System.getenv()).ready();
     } catch (IOException | DirectoryException refused) {
       closeQuietly();
-      LOG.error("{}", refused.getMessage());
+      LOG.error("{}", Causes.of(refused));
       return 1;
     } catch (UserError refused) {
       closeQuietly();

@@ -17,6 +17,8 @@ import dev.keelson.orchestrator.program.controllers.Controllers;
 import dev.keelson.orchestrator.program.controllers.LocalAccounts;
 import dev.keelson.orchestrator.program.join.JoinDefaults;
 import dev.keelson.orchestrator.program.shared.SharedSettings;
+import dev.keelson.orchestrator.program.status.MemberRoutes;
+import dev.keelson.orchestrator.program.status.ServerFacts;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.value.IpSyntax;
@@ -150,6 +152,8 @@ public final class ServerCommand implements Callable<Integer> {
     var program = new ApiProgram(flags, certDir, listeners(settings), (server, keys, closing) -> {
       // Controllers and scheduler report their wrong flags first: a server that is promoted must stay.
       startInside(identity, server, keys, closing);
+      MemberRoutes.addTo(server.routes(), started.join().member(), new ServerFacts(
+          flags.advertised(), flags.securePort, certDir, Optional.ofNullable(flags.tlsCertFile), SystemTime.CLOCK));
       start.finish(started.join(), server, keys, closing);
     });
     return program.run(closing -> {
