@@ -6,9 +6,11 @@ import dev.keelson.setup.status.StatusCommand;
 import dev.keelson.setup.status.Target;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code keelson status}, also for the cluster of {@code keelson up}. */
+@Command(name = "status")
 final class AnyClusterStatus extends StatusCommand {
   @Mixin
   DirectoryOption directory = new DirectoryOption();
