@@ -33,7 +33,7 @@ public final class ApiAddress implements VirtualAddresses {
   private static final long CAP_NET_ADMIN_AND_RAW = 3 << 12;
 
   @Override
-  public void check(String address, String own) throws InterruptedException {
+  public void check(String address, String own) {
     VirtualAddressCheck.checkNetwork(address, own);
     if ((capabilities() & CAP_NET_ADMIN_AND_RAW) != CAP_NET_ADMIN_AND_RAW) {
       throw VirtualAddressCheck.error(address, "needs CAP_NET_ADMIN and CAP_NET_RAW: run the server as root");

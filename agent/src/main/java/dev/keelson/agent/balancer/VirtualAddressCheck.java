@@ -39,9 +39,13 @@ public final class VirtualAddressCheck {
         throw inUse(address, user.get());
       }
     } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-      throw error(address, "was not checked, because the command was interrupted: run it again");
+      throw interrupted(address);
     }
+  }
+
+  private static UserError interrupted(String address) {
+    Thread.currentThread().interrupt();
+    return error(address, "was not checked, because the command was interrupted: run it again");
   }
 
   static UserError inUse(String address, String hardwareAddress) {
@@ -50,11 +54,13 @@ public final class VirtualAddressCheck {
   }
 
   /** Returns the name of the interface that would get the address. */
-  static String checkNetwork(String address, String own) throws InterruptedException {
+  static String checkNetwork(String address, String own) {
     try {
       return checkNetwork(address, own, JSON.readTree(Tools.HERE.run("ip", "-j", "addr", "show")));
     } catch (IOException failed) {
       throw error(address, "needs the program ip (" + failed.getMessage() + "): install iproute2");
+    } catch (InterruptedException ending) {
+      throw interrupted(address);
     }
   }
 

@@ -129,6 +129,10 @@ public final class ServerCommand implements Callable<Integer> {
             + " servers' network")));
   }
 
+  private Optional<VirtualApiAddress> checkedVirtualAddress() {
+    return virtualAddress().map(address -> VirtualApiAddress.checked(address, flags, controllerFlags));
+  }
+
   private static int print(String text) {
     System.out.print(text);
     return 0;
@@ -145,16 +149,20 @@ public final class ServerCommand implements Callable<Integer> {
   private int serve(Settings settings) throws Exception {
     var identity = SystemRandom.identity(settings.member().name());
     var certDir = certDir(settings.member().dataDirectory());
-    var _ = virtualAddress();
+    var _ = checkedVirtualAddress();
     var start = new ServerStart(new ServerStart.Options(flags, new SharedSettings(requireNonNull(spec)), ticket(),
         insecureClientUrls, replacesKeys, replacesSettings), settings, certDir);
     var started = new CompletableFuture<ServerStart.Started>();
     var program = new ApiProgram(flags, certDir, listeners(settings), (server, keys, closing) -> {
       // Controllers and scheduler report their wrong flags first: a server that is promoted must stay.
+      var virtual = checkedVirtualAddress();
       startInside(identity, server, keys, closing);
       MemberRoutes.addTo(server.routes(), started.join().member(), new ServerFacts(
           flags.advertised(), flags.securePort, certDir, Optional.ofNullable(flags.tlsCertFile), SystemTime.CLOCK));
       start.finish(started.join(), server, keys, closing);
+      if (virtual.isPresent()) {
+        closing.add(virtual.get().share(server));
+      }
     });
     return program.run(closing -> {
       started.complete(start.openStore(closing));

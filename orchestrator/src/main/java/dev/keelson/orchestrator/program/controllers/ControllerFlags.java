@@ -58,6 +58,10 @@ public final class ControllerFlags {
     return settings;
   }
 
+  public boolean isInBalancerPool(String address) {
+    return AddressPool.parse(balancers).contains(address);
+  }
+
   /** Says at once what is wrong with one. */
   static final class PoolConverter implements ITypeConverter<String> {
     @Override

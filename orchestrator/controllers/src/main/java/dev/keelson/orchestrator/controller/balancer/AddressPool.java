@@ -62,7 +62,7 @@ public final class AddressPool {
     return new Range(first, new IpNumber(address.bits(), first.number().add(size).subtract(BigInteger.ONE)));
   }
 
-  boolean contains(String address) {
+  public boolean contains(String address) {
     return ranges.stream().anyMatch(range -> range.contains(IpNumber.of(address)));
   }
 

@@ -14,7 +14,7 @@ public interface VirtualAddresses {
    * @param own the machine's address in the same network
    * @throws dev.keelson.gotext.UserError with cause and remedy
    */
-  void check(String address, String own) throws InterruptedException;
+  void check(String address, String own);
 
   /**
    * Takes part in the election of the holder until the result is closed.
