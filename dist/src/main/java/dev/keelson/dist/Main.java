@@ -8,6 +8,10 @@ import dev.keelson.agent.program.HollowCommand;
 import dev.keelson.agent.program.TokenCommand;
 import dev.keelson.discovery.NameCache;
 import dev.keelson.dist.images.ImagesCommand;
+import dev.keelson.localcluster.command.DownCommand;
+import dev.keelson.localcluster.command.IpCommand;
+import dev.keelson.localcluster.command.SshCommand;
+import dev.keelson.localcluster.command.UpCommand;
 import dev.keelson.orchestrator.program.ApiServerCommand;
 import dev.keelson.orchestrator.program.ControllersCommand;
 import dev.keelson.orchestrator.program.SchedulerCommand;
@@ -34,6 +38,10 @@ import picocli.CommandLine.Spec;
     description = "Sets up and runs a Kubernetes cluster and the replicated store under it.",
     commandListHeading = "",
     subcommands = {
+        UpCommand.class,
+        DownCommand.class,
+        SshCommand.class,
+        IpCommand.class,
         TokenCommand.class,
         ServerCommand.class,
         AgentCommand.class,

@@ -25,8 +25,12 @@ public final class Processes {
     return pid.isEmpty() ? pid : firstNumber(Path.of("/proc/%1$s/task/%1$s/children".formatted(pid.getAsLong())));
   }
 
+  static boolean hasExited(ProcessHandle process) {
+    return !process.isAlive() || commandLine(process.pid()).isEmpty();
+  }
+
   /** Each word is followed by a space. Empty if the process has exited, also while nobody has reaped it yet. */
-  static String commandLine(long pid) {
+  private static String commandLine(long pid) {
     return text(Path.of("/proc/" + pid + "/cmdline")).replace('\0', ' ');
   }
 

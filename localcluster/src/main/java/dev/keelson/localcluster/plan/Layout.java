@@ -2,6 +2,7 @@ package dev.keelson.localcluster.plan;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.keelson.orchestrator.client.join.JoinToken;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -125,6 +126,10 @@ public record Layout(Path directory, Settings settings) {
 
   public Path kubeconfig(int index) {
     return file(member(index) + ".kubeconfig");
+  }
+
+  public Path serverToken() {
+    return file("pki").resolve(JoinToken.SERVER_FILE);
   }
 
   public Path pidFile(String process) {

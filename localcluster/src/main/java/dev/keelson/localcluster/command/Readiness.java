@@ -1,0 +1,223 @@
+package dev.keelson.localcluster.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.localcluster.machine.Executor;
+import dev.keelson.localcluster.machine.SystemTime;
+import dev.keelson.localcluster.plan.Layout;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceType;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.https.HttpsTransport;
+import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.status.Refusal;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Waits for members and nodes. Fails as soon as a process that they need has exited, or keeps exiting. */
+final class Readiness implements AutoCloseable {
+  /** Enough for an emulated machine. */
+  private static final Duration WAIT_MAX = Duration.ofMinutes(10);
+  private static final Duration PAUSE = Duration.ofMillis(150);
+  private static final int CONNECT_MILLIS_MAX = 1000;
+  private static final int RESTARTS_MAX = 10;
+  private static final int TAIL_BYTES = 8 << 10;
+
+  /** The cluster was started, and does not become ready. */
+  static final class NotReadyException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    NotReadyException(String sentence) {
+      super(sentence);
+    }
+  }
+
+  private final Layout layout;
+  private final Executor executor;
+  private final Instant start = SystemTime.now();
+  private final Map<Path, Long> earlierLogs = new HashMap<>();
+  private final Map<Integer, HttpsTransport> servers = new HashMap<>();
+
+  /** Before anything is started. */
+  Readiness(Layout layout, Executor executor) {
+    this.layout = layout;
+    this.executor = executor;
+    layout.indexes().stream().map(i -> layout.log(Layout.node(i)))
+        .forEach(log -> earlierLogs.put(log, log.toFile().length()));
+  }
+
+  void members() {
+    for (int i : layout.indexes()) {
+      var member = Layout.member(i);
+      await(member, layout.hasContainers() ? serviceLog(i, "member") : layout.log(member), () -> isServing(i));
+      executor.say("  " + member + " serves etcd's API on 127.0.0.1:" + layout.clientPort(i)
+          + ", Kubernetes' on 127.0.0.1:" + layout.apiPort(i));
+    }
+  }
+
+  /** An agent that starts earlier finds no signature for its token, and has to start again. */
+  void token(String id) {
+    await("the token for the nodes", serviceLog(0, "member"),
+        () -> find(ResourceTypes.CONFIG_MAPS, "kube-public", "cluster-info")
+            .filter(info -> info.path("data").has("jws-kubeconfig-" + id)).isPresent());
+  }
+
+  /** Returns the pod ranges of each node. */
+  Map<Integer, List<String>> nodes() {
+    var ranges = new HashMap<Integer, List<String>>();
+    for (int i : layout.indexes()) {
+      var name = Layout.node(i);
+      await(name, serviceLog(i, "agent"), () -> {
+        var node = hasReported(name) ? find(ResourceTypes.NODES, "", name) : Optional.<JsonNode>empty();
+        ranges.put(i, node.filter(Readiness::isReady).stream()
+            .flatMap(ready -> ready.at("/spec/podCIDRs").valueStream()).map(JsonNode::asText).toList());
+        return !ranges.getOrDefault(i, List.of()).isEmpty();
+      });
+      executor.say("  " + name + " is ready to run pods");
+    }
+    return ranges;
+  }
+
+  /** The log is the only place that tells these nodes from those of an earlier start. */
+  void hollowNodes(int count) {
+    var log = layout.log(Layout.HOLLOW);
+    await("the hollow nodes", log, () -> {
+      check(Layout.HOLLOW);
+      try (var lines = Files.lines(log)) {
+        return lines.anyMatch(line -> line.contains("all nodes are registered"));
+      } catch (IOException | UncheckedIOException _) {
+        return false; // a line is incomplete
+      }
+    });
+    executor.say("  " + count + " nodes are registered");
+  }
+
+  private void await(String what, Path log, BooleanSupplier isReady) {
+    boolean ready = SystemTime.await(WAIT_MAX, PAUSE, () -> {
+      layout.indexes().forEach(this::checkMember);
+      if (layout.hasContainers()) {
+        check(Layout.FORWARDER);
+      }
+      if (layout.hasContainers() && layout.hasDockerRegistry()) {
+        check(Layout.REGISTRY);
+      }
+      return isReady.getAsBoolean();
+    });
+    if (!ready) {
+      throw failure("gave up waiting for " + what + " after " + WAIT_MAX.toMinutes() + " minutes", log);
+    }
+  }
+
+  private void check(String process) {
+    if (!executor.isRunning(process)) {
+      throw failure(process + " has exited", layout.log(process));
+    }
+  }
+
+  private void checkMember(int index) {
+    check(layout.holder(index));
+    var log = layout.log(Layout.node(index));
+    var news = tail(log, earlierLogs.getOrDefault(log, 0L));
+    for (var service : List.of("member", "agent")) {
+      if (news.stream().filter(line -> line.contains(" " + service + " has ended")).count() >= RESTARTS_MAX) {
+        throw failure("the " + service + " of " + Layout.node(index) + " keeps exiting", serviceLog(index, service));
+      }
+    }
+  }
+
+  private Path serviceLog(int index, String service) {
+    return layout.file(Layout.node(index) + "/log/" + service + ".log");
+  }
+
+  private static NotReadyException failure(String what, Path log) {
+    var last = tail(log, 0).reversed().stream().filter(line -> !line.isBlank()).findFirst();
+    return new NotReadyException(what + last.map(line -> " (" + line.strip() + ")").orElse("") + ": see " + log);
+  }
+
+  /** The last lines, as far as they come after an offset. */
+  private static List<String> tail(Path log, long offset) {
+    try (var file = new RandomAccessFile(log.toFile(), "r")) {
+      file.seek(Math.max(offset, file.length() - TAIL_BYTES));
+      var bytes = new byte[TAIL_BYTES];
+      return new String(bytes, 0, Math.max(0, file.read(bytes)), UTF_8).lines().toList();
+    } catch (IOException _) {
+      return List.of(); // nothing was logged yet
+    }
+  }
+
+  /** Asks over TLS only once the store is healthy, because handshakes would take time from the starting servers. */
+  private boolean isServing(int index) {
+    try {
+      if (!servers.containsKey(index)) {
+        if (!isStoreHealthy(index)) {
+          return false;
+        }
+        var file = Kubeconfig.read(layout.kubeconfig(index));
+        servers.put(index,
+            new HttpsTransport(new Kubeconfig(layout.apiUrl(index), file.tls(), file.token()), "keelson"));
+      }
+      return server(index).send(new Transport.Request("GET", "/readyz", "", new byte[0])).status() == 200;
+    } catch (IOException | Unreachable _) {
+      Optional.ofNullable(servers.remove(index)).ifPresent(HttpsTransport::close); // the file may be an older one
+      return false;
+    }
+  }
+
+  private boolean isStoreHealthy(int index) throws IOException {
+    try (var socket = new Socket()) {
+      socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), layout.clientPort(index)),
+          CONNECT_MILLIS_MAX);
+      socket.setSoTimeout(5 * CONNECT_MILLIS_MAX);
+      socket.getOutputStream().write(
+          "GET /health HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".getBytes(UTF_8));
+      return new String(socket.getInputStream().readNBytes(TAIL_BYTES), UTF_8).contains("\"health\":\"true\"");
+    }
+  }
+
+  /** After a restart, a node is Ready in the API before its agent runs again. */
+  private boolean hasReported(String node) {
+    return !executor.hasStarted(node) || find(ResourceTypes.LEASES, "kube-node-lease", node)
+        .map(lease -> lease.at("/spec/renewTime")).filter(JsonNode::isTextual)
+        .filter(time -> Instant.parse(time.asText()).isAfter(start)).isPresent();
+  }
+
+  private static boolean isReady(JsonNode node) {
+    return node.at("/status/conditions").valueStream().anyMatch(condition ->
+        condition.path("type").asText().equals("Ready") && condition.path("status").asText().equals("True"));
+  }
+
+  private Optional<JsonNode> find(ResourceType type, String namespace, String name) {
+    try {
+      return Optional.of(new RestClient(server(0)).get(type, new ObjectKey(namespace, name)));
+    } catch (Refusal | Unreachable _) {
+      return Optional.empty();
+    }
+  }
+
+  private HttpsTransport server(int index) {
+    return requireNonNull(servers.get(index), "members come first");
+  }
+
+  @Override
+  public void close() {
+    servers.values().forEach(HttpsTransport::close);
+  }
+}

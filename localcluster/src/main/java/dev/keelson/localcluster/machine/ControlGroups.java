@@ -1,0 +1,94 @@
+package dev.keelson.localcluster.machine;
+
+import dev.keelson.gotext.UserError;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The cgroups of nodes, version 1 or 2. Every process of a node is in its group, however it was started. The groups are
+ * at the top of their hierarchies, outside the login session, so systemd does not stop them with the session.
+ */
+final class ControlGroups {
+  private static final Path ROOT = Path.of("/sys/fs/cgroup");
+  private static final Duration REMOVAL_MAX = Duration.ofMinutes(1);
+  private static final Duration PAUSE = Duration.ofMillis(50);
+
+  private ControlGroups() {}
+
+  static boolean isUnified() {
+    return Files.exists(ROOT.resolve("cgroup.procs"));
+  }
+
+  /** The directories of a group, one for each hierarchy. */
+  static List<Path> places(String group) {
+    if (isUnified()) {
+      return List.of(ROOT.resolve(group));
+    }
+    return Processes.text(Path.of("/proc/self/cgroup")).lines().map(line -> line.split(":", -1)[1])
+        .map(controllers -> ROOT.resolve(controllers.isEmpty() ? "unified" : controllers.replace("name=", "")))
+        .filter(hierarchy -> Files.exists(hierarchy.resolve("cgroup.procs")))
+        .map(hierarchy -> hierarchy.resolve(group)).toList();
+  }
+
+  static void create(String group) {
+    try {
+      if (isUnified()) {
+        Files.writeString(ROOT.resolve("cgroup.subtree_control"),
+            Processes.text(ROOT.resolve("cgroup.controllers")).replaceAll("\\w+", "+$0"));
+      }
+      for (var directory : places(group)) {
+        Files.createDirectories(directory);
+        // In version 1, a group takes no process while these are empty.
+        for (var file : isUnified() ? List.<String>of() : List.of("cpuset.cpus", "cpuset.mems")) {
+          if (Files.exists(directory.resolveSibling(file))) {
+            Files.writeString(directory.resolve(file), Processes.text(directory.resolveSibling(file)));
+          }
+        }
+      }
+    } catch (IOException refused) {
+      throw new UserError("cannot create the cgroup " + group + " (" + refused.getMessage()
+          + "): nodes need a writable " + ROOT + "; with cgroup v2 in a container, its top group must be empty",
+          refused);
+    }
+  }
+
+  /**
+   * In version 2, a group that enables controllers for its children must have no process itself. The agent moves those
+   * that it sees; the one that waits outside the node's namespaces can only be moved from here.
+   */
+  static void moveAside(String group, long pid) throws IOException {
+    var aside = Files.createDirectories(ROOT.resolve(group).resolve("system"));
+    Files.writeString(aside.resolve("cgroup.procs"), Long.toString(pid));
+  }
+
+  /** Kills what is still in a group, and removes it. */
+  static void remove(String group) {
+    var places = places(group);
+    if (!SystemTime.await(REMOVAL_MAX, PAUSE, () -> places.stream().allMatch(ControlGroups::tryRemove))) {
+      throw new UserError("the cgroup " + group + " has processes that cannot be killed, which usually wait for a"
+          + " disk or a network file system: run this command again when they have exited");
+    }
+  }
+
+  private static boolean tryRemove(Path top) {
+    try (var tree = Files.exists(top) ? Files.walk(top) : Stream.<Path>empty()) {
+      var groups = tree.filter(Files::isDirectory).sorted(Comparator.reverseOrder()).toList();
+      // Processes of other PID namespaces are listed as 0.
+      groups.stream().flatMap(each -> Processes.text(each.resolve("cgroup.procs")).lines()).map(Long::parseLong)
+          .filter(pid -> pid > 0).flatMap(pid -> ProcessHandle.of(pid).stream())
+          .forEach(ProcessHandle::destroyForcibly);
+      for (var each : groups) {
+        Files.deleteIfExists(each);
+      }
+      return true;
+    } catch (IOException | UncheckedIOException _) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,173 @@
+package dev.keelson.localcluster.machine;
+
+import dev.keelson.gotext.Causes;
+import dev.keelson.gotext.UserError;
+import dev.keelson.images.sample.SampleImages;
+import dev.keelson.localcluster.plan.Layout;
+import dev.keelson.localcluster.plan.Running;
+import dev.keelson.localcluster.plan.Step;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Executes the steps of a plan, in their order. */
+public final class Executor {
+  private static final Duration STOP_MAX = Duration.ofSeconds(10);
+  private static final Duration START_MAX = Duration.ofMinutes(1);
+  private static final Duration PAUSE = Duration.ofMillis(20);
+
+  /**
+   * The process joins its groups and writes its pid file itself, so that it is found even if this command is killed
+   * right after the fork.
+   */
+  private static final String STARTER = """
+      pid_file=$1
+      shift
+      while [ "$1" != -- ]; do echo $$ >"$1/cgroup.procs"; shift; done
+      echo $$ >"$pid_file"
+      exec setsid "$@"
+      """;
+
+  private final Layout layout;
+  private final PrintWriter progress;
+  private final Map<String, Process> started = new HashMap<>();
+
+  /** Of the layout, only the directory matters. */
+  public Executor(Layout layout, PrintWriter progress) {
+    this.layout = layout;
+    this.progress = progress;
+  }
+
+  public void execute(List<? extends Step> steps) {
+    for (var step : steps) {
+      try {
+        execute(step);
+      } catch (IOException failed) {
+        throw new UserError(Causes.of(failed), failed);
+      }
+    }
+  }
+
+  private void execute(Step step) throws IOException {
+    switch (step) {
+      case Step.Say(var text) -> say(text);
+      case Step.Run run -> run(run);
+      case Step.Write write -> write(write);
+      case Step.Delete(var paths) -> run(new Step.Run(
+          Stream.concat(Stream.of("rm", "-rf", "--"), paths.stream().map(Path::toString)).toList(), "", false));
+      case Step.Start start -> start(start);
+      case Step.Stop(var processes) -> stop(processes);
+      case Step.CreateGroup(var name) -> ControlGroups.create(name);
+      case Step.RemoveGroup(var name) -> ControlGroups.remove(name);
+      case Step.ClearGroup(var node) -> clearGroup(node);
+      case Step.BuildImages(var storage) -> buildImages(storage);
+    }
+  }
+
+  public void say(String text) {
+    progress.println(text);
+    progress.flush();
+  }
+
+  /** For a process that was just started, the pid file and the command line are not reliable yet. */
+  public boolean isRunning(String process) {
+    var child = started.get(process);
+    return child == null ? Processes.find(layout, process).isPresent() : child.isAlive();
+  }
+
+  public boolean hasStarted(String process) {
+    return started.containsKey(process);
+  }
+
+  private void run(Step.Run run) {
+    var result = Programs.run(run.command(), run.input());
+    if (!result.succeeded() && !run.mayFail()) {
+      var program = run.command().get(run.command().getFirst().equals("nsenter") ? 2 : 0);
+      throw new UserError(program + " failed (" + result.complaint() + "): correct that, and run this command again");
+    }
+  }
+
+  /** The draft's name begins with a dot: a node starts every other file in services/. */
+  private void write(Step.Write write) throws IOException {
+    var file = write.file();
+    var directory = file.resolveSibling("");
+    createDirectories(directory);
+    var draft = directory.resolve(".draft");
+    Files.deleteIfExists(draft);
+    Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    Files.writeString(draft, write.text());
+    Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString(write.permissions()));
+    try (var channel = FileChannel.open(draft)) {
+      channel.force(true);
+    }
+    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Whatever the umask, other accounts may read the cluster's settings; secrets have their own permissions. */
+  static void createDirectories(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      createDirectories(directory.resolveSibling(""));
+      Files.createDirectories(directory);
+      Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+  }
+
+  private void start(Step.Start start) throws IOException {
+    var command = new ArrayList<>(List.of("sh", "-ec", STARTER, "start", layout.pidFile(start.process()).toString()));
+    start.group().map(ControlGroups::places).orElse(List.of()).forEach(place -> command.add(place.toString()));
+    command.add("--");
+    command.addAll(start.command());
+    started.put(start.process(), Programs.builder(command).redirectInput(new File("/dev/null"))
+        .redirectErrorStream(true).redirectOutput(Redirect.appendTo(layout.log(start.process()).toFile())).start());
+  }
+
+  /** A node stops its programs when its process 1 is asked to. */
+  private void stop(List<String> processes) {
+    var handles = processes.stream()
+        .map(name -> Running.NODES.contains(name) ? Processes.init(layout, name) : Processes.find(layout, name))
+        .flatMap(pid -> pid.stream().boxed()).flatMap(pid -> ProcessHandle.of(pid).stream()).toList();
+    for (var handle : handles) {
+      if (!handle.destroy() && handle.isAlive()) {
+        throw new UserError("process " + handle.pid() + " belongs to another account: run this command with sudo");
+      }
+    }
+    if (!SystemTime.await(STOP_MAX, PAUSE, () -> handles.stream().allMatch(Processes::hasExited))) {
+      handles.stream().filter(handle -> !Processes.hasExited(handle)).forEach(handle -> {
+        say("process " + handle.pid() + " did not exit within " + STOP_MAX.toSeconds() + " s: killing it");
+        handle.destroyForcibly();
+      });
+      SystemTime.await(STOP_MAX, PAUSE, () -> handles.stream().allMatch(Processes::hasExited));
+    }
+  }
+
+  /** The group that the process is in when it creates the namespaces becomes their root, so that comes first. */
+  private void clearGroup(String node) throws IOException {
+    if (!ControlGroups.isUnified()) {
+      return;
+    }
+    SystemTime.await(START_MAX, PAUSE, () -> !isRunning(node) || Processes.init(layout, node).isPresent());
+    var pid = Processes.find(layout, node);
+    if (pid.isPresent()) {
+      ControlGroups.moveAside(layout.name(node), pid.getAsLong());
+    }
+  }
+
+  private void buildImages(Path storage) throws IOException {
+    if (!SampleImages.isMade(storage)) {
+      say("making images of this machine's programs ...");
+      SampleImages.make(storage);
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package dev.keelson.localcluster.machine;
+
+import dev.keelson.gotext.Causes;
+import dev.keelson.gotext.UserError;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
+
+/** Lets one {@code up} or {@code down} at a time change a cluster. The lock ends with its process. */
+public final class StateLock implements AutoCloseable {
+  private final Path file;
+  private final FileChannel channel;
+  private boolean removesDirectory;
+
+  private StateLock(Path file, FileChannel channel, boolean isNew) {
+    this.file = file;
+    this.channel = channel;
+    this.removesDirectory = isNew;
+  }
+
+  /** Creates the directory if necessary, and waits for another command that holds the lock. */
+  public static StateLock take(Path directory, Runnable onWait) {
+    try {
+      while (true) {
+        var lock = tryTake(directory, onWait);
+        if (lock != null) {
+          return lock;
+        }
+      }
+    } catch (IOException refused) {
+      throw new UserError(refused instanceof FileSystemException known
+          ? "cannot use " + directory + ": " + Causes.ofFile(known) : Causes.of(refused), refused);
+    }
+  }
+
+  /** Null if the command before has deleted the file, whose lock then excludes nobody. */
+  private static @Nullable StateLock tryTake(Path directory, Runnable onWait) throws IOException {
+    var file = directory.resolve(".lock");
+    boolean isNew = !Files.exists(directory);
+    Executor.createDirectories(directory);
+    var channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    if (channel.tryLock() == null) {
+      onWait.run();
+      channel.lock();
+    }
+    if (channel.size() > 0 || !Files.exists(file)) {
+      channel.close();
+      return null;
+    }
+    return new StateLock(file, channel, isNew);
+  }
+
+  /** On release, if it is empty by then. The same holds for a directory that was created for the lock. */
+  public void removeDirectory() {
+    removesDirectory = true;
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (channel) {
+      Files.deleteIfExists(file);
+      if (removesDirectory) {
+        removeIfEmpty(file.resolveSibling(""));
+      }
+      channel.write(ByteBuffer.allocate(1)); // tells a command that waits that the file is gone
+    }
+  }
+
+  private static void removeIfEmpty(Path directory) {
+    try {
+      if (!Files.isSymbolicLink(directory)) {
+        Files.delete(directory);
+      }
+    } catch (IOException _) {
+      // It has other files, or is a mount point.
+    }
+  }
+}

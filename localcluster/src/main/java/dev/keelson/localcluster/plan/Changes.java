@@ -1,0 +1,99 @@
+package dev.keelson.localcluster.plan;
+
+import dev.keelson.gotext.UserError;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Combines the flags of {@code up} with the settings that the cluster remembers. */
+public final class Changes {
+  private static final List<Setting> FIXED = List.of(Setting.NODES, Setting.NETWORK, Setting.PORT_BASE);
+  private static final List<Setting> FOR_CONTAINERS =
+      List.of(Setting.PROXY_MODE, Setting.CLASSIC_NAMES, Setting.EGRESS, Setting.DNS);
+
+  /** Files that {@code up} would overwrite, and {@code down --wipe} delete, whoever made them. */
+  private static final Set<String> TELLING_FILES = Set.of("pki", "images", "join", "network", "node.sh");
+
+  private Changes() {}
+
+  /**
+   * The settings to run with.
+   *
+   * @throws UserError if the flags contradict each other or the cluster's data
+   */
+  public static Settings apply(Optional<Settings> saved, Map<Setting, String> given, Running running, Caller caller) {
+    var foreign = running.files().stream().filter(TELLING_FILES::contains).sorted().findFirst();
+    if (saved.isEmpty() && foreign.isPresent()) {
+      throw new UserError("the directory is not that of a local cluster, and \"" + foreign.get()
+          + "\" in it would be overwritten: choose an empty directory with --dir");
+    }
+    var before = saved.orElse(Settings.DEFAULT);
+    var wanted = remembered(before, running, caller).with(given);
+    wanted = wanted.with(implied(wanted, given, running));
+    for (var setting : FIXED) {
+      if (saved.isPresent() && wanted.differs(before, setting) && isFixed(setting, running, caller)) {
+        throw new UserError("the cluster's data belongs to " + caller.setting(setting, before.get(setting))
+            + ": use that, or delete the cluster with \"" + caller.command("down") + " --wipe\"");
+      }
+    }
+    check(wanted, new Settings(given));
+    return wanted;
+  }
+
+  /** The variables of {@code ./dev up} hold for one start, except those that the data depends on. */
+  private static Settings remembered(Settings saved, Running running, Caller caller) {
+    var kept = new EnumMap<Setting, String>(Setting.class);
+    FIXED.forEach(setting -> kept.put(setting, saved.get(setting)));
+    return caller.isCheckout() && !running.hasMembers() ? new Settings(kept) : saved;
+  }
+
+  private static Map<Setting, String> implied(Settings wanted, Map<Setting, String> given, Running running) {
+    var implied = new EnumMap<Setting, String>(Setting.class);
+    if (!running.nodes().isEmpty()) {
+      implied.put(Setting.CONTAINERS, "true"); // hollow nodes join those that run
+    } else if (given.containsKey(Setting.HOLLOW)) {
+      implied.put(Setting.CONTAINERS, Boolean.toString(wanted.number(Setting.HOLLOW) == 0));
+    } else if (!running.members().isEmpty()) {
+      implied.put(Setting.CONTAINERS, "false");
+    }
+    if (!given.containsKey(Setting.CLASSIC_NAMES) && !wanted.get(Setting.PROXY_MODE).equals("iptables")) {
+      implied.put(Setting.CLASSIC_NAMES, "false");
+    }
+    return implied;
+  }
+
+  /** Members find each other at the addresses in their data: those of their nodes, or else ports on loopback. */
+  private static boolean isFixed(Setting setting, Running running, Caller caller) {
+    return switch (setting) {
+      case NETWORK -> running.files().contains("network");
+      case PORT_BASE -> caller.isCheckout() || running.files().contains(Layout.member(0) + ".etcd");
+      default -> true;
+    };
+  }
+
+  private static void check(Settings wanted, Settings given) {
+    for (var setting : FOR_CONTAINERS) {
+      if (!wanted.is(Setting.CONTAINERS) && given.find(setting).isPresent()) {
+        throw new UserError("--" + setting.key() + " needs nodes that run containers: leave it out, or use --hollow=0");
+      }
+    }
+    if (wanted.is(Setting.CLASSIC_NAMES) && !wanted.get(Setting.PROXY_MODE).equals("iptables")) {
+      throw new UserError("--classic-names applies to the chains of iptables: add --proxy-mode=iptables");
+    }
+    if (given.find(Setting.DNS).isPresent() && !wanted.is(Setting.EGRESS)) {
+      throw new UserError("--dns names servers outside the cluster, which pods cannot reach: add --egress");
+    }
+    if (given.get(Setting.OCI_RUNTIME).contains(",") && wanted.number(Setting.NODES) == 1) {
+      throw new UserError("three OCI runtimes are named for one node: name one");
+    }
+  }
+
+  /** The changed settings that programs read only when they start. */
+  static List<Setting> needingRestart(Settings before, Settings wanted) {
+    return Arrays.stream(Setting.values()).filter(each -> each != Setting.HOLLOW && each != Setting.KUBECONFIG)
+        .filter(each -> wanted.differs(before, each)).toList();
+  }
+}

@@ -1,0 +1,60 @@
+package dev.keelson.localcluster.plan;
+
+import dev.keelson.localcluster.plan.Step.Delete;
+import dev.keelson.localcluster.plan.Step.RemoveGroup;
+import dev.keelson.localcluster.plan.Step.Say;
+import dev.keelson.localcluster.plan.Step.Stop;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Stops a local cluster, or what an {@code up} that was killed has left of one. It needs none of the settings. */
+public final class DownPlan {
+  private DownPlan() {}
+
+  public static List<Step> stop(Layout layout, Running running, boolean isRoot, Host.Firewall firewall) {
+    var steps = new ArrayList<Step>();
+    if (running.processes().contains(Layout.HOLLOW)) {
+      steps.addAll(List.of(new Stop(List.of(Layout.HOLLOW)), new Say("ended the hollow nodes")));
+    }
+    if (!running.members().isEmpty()) {
+      steps.addAll(List.of(new Stop(running.members()), ended(running.members(), "member")));
+    }
+    if (!running.nodes().isEmpty()) {
+      steps.add(new Stop(running.nodes()));
+    }
+    if (isRoot) {
+      Stream.concat(Stream.of(Layout.HUB), Running.NODES.stream())
+          .forEach(part -> steps.add(new RemoveGroup(layout.name(part))));
+      steps.addAll(NetworkPlan.remove(layout, running));
+      steps.addAll(EgressPlan.remove(layout, firewall));
+    }
+    if (running.files().contains("port-base") || running.files().contains("up.conf")) {
+      steps.add(new Delete(processes().map(layout::pidFile).toList()));
+    }
+    if (!running.nodes().isEmpty()) {
+      steps.add(ended(running.nodes(), "node"));
+    }
+    return steps;
+  }
+
+  private static Say ended(List<String> names, String noun) {
+    return new Say("ended " + names.size() + " " + noun + (names.size() == 1 ? "" : "s"));
+  }
+
+  /** Only files that {@code up} creates. The settings go last: they mark the directory as that of a cluster. */
+  public static List<Step> wipe(Layout layout) {
+    var data = Stream.of(Running.NODES.stream(),
+        Running.MEMBERS.stream().flatMap(member -> Stream.of(member + ".etcd", member + ".kubeconfig")),
+        processes().map(process -> process + ".log"),
+        Stream.of("pki", "images", "join", "join.new", "node.sh", "registry.key", "registry.yml", "forwarder.conf",
+            "contexts", ".draft", "network", "port-base", "up.conf")).flatMap(names -> names);
+    return List.of(new Delete(data.map(layout::file).toList()), new Say("removed their data"));
+  }
+
+  /** Every process that a cluster may have. */
+  public static Stream<String> processes() {
+    return Stream.of(Running.NODES, Running.MEMBERS, List.of(Layout.HOLLOW, Layout.FORWARDER, Layout.REGISTRY))
+        .flatMap(List::stream);
+  }
+}

@@ -1,0 +1,102 @@
+package dev.keelson.localcluster.plan;
+
+import dev.keelson.localcluster.plan.Host.Firewall;
+import dev.keelson.localcluster.plan.Step.Run;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What {@code --egress} changes on the machine, and how that is undone. IPv4 only. */
+public final class EgressPlan {
+  private static final String TABLE_PREFIX = "keelson-local-k";
+
+  /**
+   * An empty table, which records that forwarding was off. Unlike a file, it lasts as long as the kernel's setting, and
+   * all local clusters in a network namespace share it.
+   */
+  private static final String WAS_OFF = "keelson-local-forwarding-was-off";
+
+  /** A resolver reads no more. */
+  private static final int SERVERS_MAX = 3;
+
+  private EgressPlan() {}
+
+  public static String table(Layout layout) {
+    return "keelson-local-" + layout.name();
+  }
+
+  /** Can be run again at any time. */
+  static List<Step> add(Layout layout, Firewall firewall) {
+    var steps = new ArrayList<Step>();
+    steps.add(NetworkPlan.nft("""
+        add table ip %1$s
+        delete table ip %1$s
+        table ip %1$s {
+          chain forward {
+            type filter hook forward priority 0
+            oifname %2$s iifname != %2$s ct state != { established, related } drop
+          }
+          chain postrouting {
+            type nat hook postrouting priority 100
+            ip saddr %3$s oifname != { lo, %2$s } masquerade
+          }
+        }
+        """.formatted(table(layout), layout.name(), layout.four().nodes())
+        + (firewall.forwards() ? "" : "add table ip " + WAS_OFF + "\n")));
+    if (!firewall.forwards()) {
+      steps.add(NetworkPlan.kernel("net/ipv4/ip_forward", 1));
+    }
+    // Docker and ufw set this policy, and no rule in another table overrides a drop.
+    if (firewall.forwardRules().contains("-P FORWARD DROP")) {
+      accepts(layout).filter(rule -> !firewall.forwardRules().contains("-A " + rule))
+          .forEach(rule -> steps.add(iptables("-I " + rule)));
+    }
+    return steps;
+  }
+
+  /** The cluster's table goes last, so that a command that is killed on the way is completed by the next one. */
+  static List<Step> remove(Layout layout, Firewall firewall) {
+    var steps = new ArrayList<Step>();
+    accepts(layout).filter(rule -> firewall.forwardRules().contains("-A " + rule))
+        .forEach(rule -> steps.add(iptables("-D " + rule)));
+    if (!firewall.tables().contains(table(layout))) {
+      return steps;
+    }
+    if (isLastUser(firewall)) {
+      steps.add(NetworkPlan.kernel("net/ipv4/ip_forward", 0));
+      steps.add(NetworkPlan.nft("delete table ip " + WAS_OFF + "\n"));
+    }
+    steps.add(NetworkPlan.nft("delete table ip " + table(layout) + "\n"));
+    return steps;
+  }
+
+  /** An agent that has started on the machine meanwhile needs forwarding, too. */
+  private static boolean isLastUser(Firewall firewall) {
+    return firewall.tables().contains(WAS_OFF) && !firewall.tables().contains("keelson-network")
+        && firewall.tables().stream().filter(name -> name.startsWith(TABLE_PREFIX)).count() == 1;
+  }
+
+  private static Stream<String> accepts(Layout layout) {
+    return Stream.of("-i", "-o").map(direction -> "FORWARD " + direction + " " + layout.name() + " -j ACCEPT");
+  }
+
+  private static Run iptables(String arguments) {
+    return Run.of(("iptables -w " + arguments).split(" "));
+  }
+
+  /** The DNS servers of the nodes. A resolver on the machine's loopback is out of their reach. */
+  static List<String> nameServers(Layout layout, Host.Network network) {
+    if (!layout.settings().is(Setting.EGRESS)) {
+      return List.of();
+    }
+    return layout.settings().find(Setting.DNS).map(list -> Stream.of(list.split(",")).map(String::strip).toList())
+        .or(() -> network.resolverFiles().stream().map(EgressPlan::nameServers).filter(found -> !found.isEmpty())
+            .findFirst()).orElse(List.of());
+  }
+
+  private static List<String> nameServers(String resolverFile) {
+    return resolverFile.lines().map(line -> line.strip().split("[\\s#;]+"))
+        .filter(words -> words.length > 1 && words[0].equals("nameserver")).map(words -> words[1])
+        .filter(Setting::isRemoteAddress).limit(SERVERS_MAX).toList();
+  }
+}

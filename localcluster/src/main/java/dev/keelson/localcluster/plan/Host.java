@@ -1,0 +1,51 @@
+package dev.keelson.localcluster.plan;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The machine that a local cluster runs on.
+ *
+ * @param programs those that are installed, of {@link Obstacles#programs}
+ */
+public record Host(
+    boolean isRoot, boolean allowsNamespaces, Set<String> programs, Product product, Network network,
+    Firewall firewall) {
+
+  public Host with(Firewall newer) {
+    return new Host(isRoot, allowsNamespaces, programs, product, network, newer);
+  }
+
+  /**
+   * The installed program.
+   *
+   * @param hubCommand starts the forwarder, given the cluster's directory
+   */
+  public record Product(Path home, Path javaHome, List<String> hubCommand) {
+    String program() {
+      return home.resolve("bin/keelson").toString();
+    }
+  }
+
+  /**
+   * The machine's network.
+   *
+   * @param routes the lines of {@code ip -4 route}
+   * @param takenPorts each with its owner's name and process, or an empty text
+   * @param resolverFiles the texts of {@code resolv.conf} and of the files that local resolvers keep behind it
+   */
+  public record Network(
+      boolean hasIpv6, List<String> routes, Map<Integer, String> takenPorts, List<String> resolverFiles) {}
+
+  /**
+   * What decides whether the machine forwards packets.
+   *
+   * @param tables the names of nftables' tables of the family ip
+   * @param forwardRules the lines of {@code iptables -S FORWARD}
+   */
+  public record Firewall(boolean forwards, Set<String> tables, List<String> forwardRules) {
+    public static final Firewall UNKNOWN = new Firewall(false, Set.of(), List.of());
+  }
+}

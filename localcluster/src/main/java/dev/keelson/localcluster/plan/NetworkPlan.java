@@ -1,0 +1,113 @@
+package dev.keelson.localcluster.plan;
+
+import dev.keelson.localcluster.plan.Step.Run;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The network of the nodes: a namespace for each, joined with each other and the machine by the hub's bridge. */
+final class NetworkPlan {
+  private NetworkPlan() {}
+
+  static List<Step> hub(Layout layout, boolean hasIpv6) {
+    var four = layout.four();
+    var six = layout.six();
+    var hub = layout.name(Layout.HUB);
+    var steps = new ArrayList<Step>();
+    steps.add(ip("netns add " + hub, "link add " + layout.name() + " type veth peer name machine netns " + hub,
+        "addr add " + four.machine() + "/24 dev " + layout.name(), "link set " + layout.name() + " up"));
+    steps.add(in(hub, ip("link set lo up", "link add bridge type bridge", "link set machine master bridge up",
+        "addr add " + four.hub() + "/24 dev bridge", "link set bridge up",
+        layout.settings().is(Setting.EGRESS) ? "route add default via " + four.machine()
+            : "route add unreachable default",
+        // The machine would send these back to the nodes.
+        "route add unreachable " + four.pods(), "route add unreachable " + four.services())));
+    steps.add(in(hub, kernel("net/ipv4/ip_forward", 1)));
+    if (hasIpv6) {
+      steps.add(in(hub, ip("addr add " + six.hub() + "/64 dev bridge nodad", "route add unreachable ::/0")));
+      steps.add(in(hub, kernel("net/ipv6/conf/all/forwarding", 1)));
+      steps.add(ip("addr add " + six.machine() + "/64 dev " + layout.name() + " nodad").optional());
+    }
+    return steps;
+  }
+
+  static List<Step> node(Layout layout, boolean hasIpv6, int index) {
+    var node = Layout.node(index);
+    var name = layout.name(node);
+    var hub = layout.name(Layout.HUB);
+    var inside = new ArrayList<>(List.of("link set lo up", "link set eth0 up"));
+    for (var family : layout.families(hasIpv6)) {
+      inside.add("addr add " + family.node(index) + "/" + family.length() + " dev eth0"
+          + (family.isSix() ? " nodad" : ""));
+      inside.add("route add default via " + family.hub());
+    }
+    return List.of(
+        ip("netns add " + name, "link add " + node + " netns " + hub + " type veth peer name eth0 netns " + name),
+        in(hub, ip("link set " + node + " master bridge up")), in(name, ip(inside.toArray(String[]::new))),
+        in(name, nft(storeRules(layout))));
+  }
+
+  /**
+   * The store knows nothing of Kubernetes' permissions, so it is for the machine and the nodes, not for pods. The
+   * second chain stops a pod before a service could give its packets the node's address.
+   */
+  private static String storeRules(Layout layout) {
+    return """
+        table inet store {
+          chain input {
+            type filter hook input priority 0
+            iifname eth0 ip saddr { %1$s,%2$s } accept
+            iifname != lo meta nfproto ipv4 tcp dport 2379 reject with tcp reset
+          }
+          chain forward {
+            type filter hook forward priority 0
+            ip daddr { %2$s } tcp dport 2379 reject with tcp reset
+          }
+        }
+        """.formatted(layout.four().machine(), Services.list(layout.indexes(), layout.four()::node));
+  }
+
+  /** The machine reaches pods through their node, and services through any node. It may have IPv6 turned off. */
+  static List<Step> routes(Layout layout, boolean hasIpv6, Map<Integer, List<String>> podRanges) {
+    var steps = new ArrayList<Step>();
+    for (var family : layout.families(hasIpv6)) {
+      var toPods = layout.indexes().stream().flatMap(i -> podRanges.getOrDefault(i, List.of()).stream()
+          .filter(range -> range.matches("[\\da-f.:]+/\\d+") && range.contains(":") == family.isSix())
+          .map(range -> "route replace " + range + " via " + family.node(i)));
+      var toServices = "route replace " + family.services()
+          + layout.indexes().stream().map(i -> " nexthop via " + family.node(i)).collect(Collectors.joining());
+      var run = ip(Stream.concat(toPods, Stream.of(toServices)).toArray(String[]::new));
+      steps.add(family.isSix() ? run.optional() : run);
+    }
+    return steps;
+  }
+
+  /** Routes go with the interface. */
+  static List<Step> remove(Layout layout, Running running) {
+    var commands = Stream.concat(running.hasLink() ? Stream.of("link delete " + layout.name()) : Stream.empty(),
+        running.namespaces().stream().sorted().map(part -> "netns delete " + layout.name(part)));
+    return commands.<Step>map(NetworkPlan::ip).toList();
+  }
+
+  private static Run ip(String... commands) {
+    return Run.of("ip", "-batch", "-").withInput(String.join("\n", commands) + "\n");
+  }
+
+  static Run nft(String rules) {
+    return Run.of("nft", "-f", "-").withInput(rules);
+  }
+
+  static Run kernel(String parameter, int value) {
+    return Run.of("sh", "-c", "echo " + value + " >/proc/sys/" + parameter);
+  }
+
+  private static Run in(String namespace, Run run) {
+    return new Run(in(namespace, run.command()), run.input(), run.mayFail());
+  }
+
+  static List<String> in(String namespace, List<String> command) {
+    return Stream.concat(Stream.of("nsenter", "--net=/run/netns/" + namespace), command.stream()).toList();
+  }
+}

@@ -1,0 +1,31 @@
+package dev.keelson.localcluster.plan;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * What exists of a local cluster.
+ *
+ * @param processes the names of those that run
+ * @param namespaces the nodes and the hub, as far as they have their network namespace
+ * @param hasLink whether the machine has its interface to the hub
+ * @param files the names in the cluster's directory
+ */
+public record Running(Set<String> processes, Set<String> namespaces, boolean hasLink, Set<String> files) {
+  public static final List<String> NODES = IntStream.range(0, Layout.NODES_MAX).mapToObj(Layout::node).toList();
+  public static final List<String> MEMBERS = IntStream.range(0, Layout.NODES_MAX).mapToObj(Layout::member).toList();
+
+  List<String> nodes() {
+    return NODES.stream().filter(processes::contains).toList();
+  }
+
+  /** Those without a node around them. */
+  List<String> members() {
+    return MEMBERS.stream().filter(processes::contains).toList();
+  }
+
+  public boolean hasMembers() {
+    return !nodes().isEmpty() || !members().isEmpty();
+  }
+}

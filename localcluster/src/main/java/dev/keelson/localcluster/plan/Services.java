@@ -1,0 +1,91 @@
+package dev.keelson.localcluster.plan;
+
+import static dev.keelson.localcluster.plan.Scripts.word;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The command lines of servers and agents. Those in nodes are scripts, which anybody can read and change. */
+final class Services {
+  private Services() {}
+
+  /**
+   * The members share one machine's memory, so each has a smaller young generation than on a machine of its own, and
+   * C1 only. {@code KEELSON_JAVA_OPTS=-XX:TieredStopAtLevel=4} gives them C2 as well.
+   */
+  static String member(Layout layout, Host host, int index) {
+    var address = layout.four().node(index);
+    var families = layout.families(host.network().hasIpv6());
+    return """
+        #!/bin/sh
+        export KEELSON_JAVA_OPTS="-Xms112m -XX:NewSize=48m -XX:TieredStopAtLevel=1 ${KEELSON_JAVA_OPTS:-}"
+        exec %1$s server --name %2$s --data-dir %3$s \\
+          --listen-client-urls http://127.0.0.1:2379,http://%4$s:2379 --insecure-client-urls \\
+          --advertise-client-urls http://%4$s:2379 \\
+          --listen-peer-urls https://%4$s:2380 --initial-advertise-peer-urls https://%4$s:2380 \\
+          --initial-cluster %5$s --initial-cluster-token keelson-dev --initial-cluster-state new \\
+          --advertise-address %4$s --cluster-cidr %6$s \\
+          --service-cluster-ip-range %7$s \\
+          --load-balancer-pool %8$s \\
+          --cert-dir %9$s --write-kubeconfig %10$s
+        """.formatted(word(host.product().program()), Layout.member(index),
+        word(layout.file(Layout.node(index) + "/member")), address,
+        list(layout.indexes(), i -> Layout.member(i) + "=https://" + layout.four().node(i) + ":2380"),
+        list(families, Addresses::pods), list(families, Addresses::services), list(families, Addresses::balancers),
+        word(layout.file("pki")), word(layout.kubeconfig(index)));
+  }
+
+  static String agent(Layout layout, Host host, int index) {
+    var four = layout.four();
+    var settings = layout.settings();
+    var mirror = layout.hasDockerRegistry() ? four.hub() + ":5000" : four.machine() + ":" + layout.registryPort();
+    return """
+        #!/bin/sh
+        until [ -s %1$s ]; do sleep 0.1; done
+        export KEELSON_JOIN="$(cat %1$s)"
+        # For containerd, which asks the registry of an image for what the mirror does not have.
+        export HTTPS_PROXY="http://node:$(cat %2$s)@%3$s"
+        export NO_PROXY=%4$s
+        exec %5$s agent --data-dir /var/lib/keelson-agent \\
+          --node-ip %6$s --proxy-mode %7$s \\
+          --registry-mirror http://%8$s --oci-runtime %9$s --cluster-dns %10$s \\
+          --pod-manifest-path /etc/kubernetes/manifests \\
+          --eviction-hard 'memory.available<100Mi,nodefs.available<1Gi,imagefs.available<1Gi,pid.available<5%%'
+        """.formatted(word(layout.file("join")), word(layout.file("registry.key")),
+        four.machine() + ":" + layout.proxyPort(), String.join(",", four.nodes(), four.pods(), four.services()),
+        word(host.product().program()), list(layout.families(host.network().hasIpv6()), each -> each.node(index)),
+        settings.get(Setting.PROXY_MODE) + (settings.is(Setting.CLASSIC_NAMES) ? " --classic-names" : ""), mirror,
+        word(ociRuntime(layout, host, index)), four.services().replaceFirst("0/.*", "10"));
+  }
+
+  /** By default crun, which is faster, or runc where crun is not installed. */
+  static String ociRuntime(Layout layout, Host host, int index) {
+    var names = List.of(layout.settings().find(Setting.OCI_RUNTIME)
+        .orElse(host.programs().contains("crun") ? "crun" : "runc").split(","));
+    return names.get(index < names.size() ? index : 0);
+  }
+
+  /** A member on the machine's loopback, without a node around it. */
+  static List<String> bareMember(Layout layout, Host host, int index) {
+    Function<Integer, String> peer = i -> "http://127.0.0.1:" + layout.peerPort(i);
+    return List.of(host.product().program(), "server", "--name", Layout.member(index),
+        "--data-dir", layout.file(Layout.member(index) + ".etcd").toString(),
+        "--listen-client-urls", layout.clientUrl(index), "--advertise-client-urls", layout.clientUrl(index),
+        "--listen-peer-urls", peer.apply(index), "--initial-advertise-peer-urls", peer.apply(index),
+        "--initial-cluster", list(layout.indexes(), i -> Layout.member(i) + "=" + peer.apply(i)),
+        "--initial-cluster-token", "keelson-dev", "--initial-cluster-state", "new",
+        "--bind-address", "127.0.0.1", "--secure-port", Integer.toString(layout.apiPort(index)),
+        "--cert-dir", layout.file("pki").toString(), "--write-kubeconfig", layout.kubeconfig(index).toString());
+  }
+
+  /** They use another member when theirs is gone. */
+  static List<String> hollow(Layout layout, Host host) {
+    return List.of(host.product().program(), "hollow", "--nodes", layout.settings().get(Setting.HOLLOW),
+        "--kubeconfig", list(layout.indexes(), i -> layout.kubeconfig(i).toString()));
+  }
+
+  static <T> String list(List<T> items, Function<T, String> text) {
+    return items.stream().map(text).collect(Collectors.joining(","));
+  }
+}

@@ -1,0 +1,73 @@
+package dev.keelson.localcluster.plan;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** One action of a plan. */
+public sealed interface Step {
+  /** Prints a line of progress. */
+  record Say(String text) implements Step {}
+
+  /**
+   * Runs a program to its end.
+   *
+   * @param mayFail whether the cluster works without it
+   */
+  record Run(List<String> command, String input, boolean mayFail) implements Step {
+    static Run of(String... command) {
+      return new Run(List.of(command), "", false);
+    }
+
+    Run withInput(String text) {
+      return new Run(command, text, mayFail);
+    }
+
+    Run optional() {
+      return new Run(command, input, true);
+    }
+  }
+
+  /**
+   * Replaces a file atomically.
+   *
+   * @param permissions such as {@code rw-r--r--}
+   */
+  record Write(Path file, String text, String permissions) implements Step {
+    static Write readable(Path file, String text) {
+      return new Write(file, text, "rw-r--r--");
+    }
+
+    static Write secret(Path file, String text) {
+      return new Write(file, text, "rw-------");
+    }
+
+    static Write program(Path file, String text) {
+      return new Write(file, text, "rwxr-xr-x");
+    }
+  }
+
+  /** Deletes files, and directories with their content. */
+  record Delete(List<Path> paths) implements Step {}
+
+  /**
+   * Starts a process in a session of its own, with a pid file and a log.
+   *
+   * @param group the cgroup that it joins
+   */
+  record Start(String process, List<String> command, Optional<String> group) implements Step {}
+
+  /** Asks processes to exit, and kills those that do not. */
+  record Stop(List<String> processes) implements Step {}
+
+  record CreateGroup(String name) implements Step {}
+
+  /** Kills what is still in a cgroup, and removes it. */
+  record RemoveGroup(String name) implements Step {}
+
+  /** With cgroup v2, moves the process that waits for a node out of the node's top group. */
+  record ClearGroup(String node) implements Step {}
+
+  /** Builds the sample images, unless they are current. */
+  record BuildImages(Path storage) implements Step {}
+}

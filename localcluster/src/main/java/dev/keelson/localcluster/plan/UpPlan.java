@@ -1,0 +1,167 @@
+package dev.keelson.localcluster.plan;
+
+import dev.keelson.localcluster.plan.Step.BuildImages;
+import dev.keelson.localcluster.plan.Step.ClearGroup;
+import dev.keelson.localcluster.plan.Step.CreateGroup;
+import dev.keelson.localcluster.plan.Step.Delete;
+import dev.keelson.localcluster.plan.Step.RemoveGroup;
+import dev.keelson.localcluster.plan.Step.Say;
+import dev.keelson.localcluster.plan.Step.Start;
+import dev.keelson.localcluster.plan.Step.Stop;
+import dev.keelson.localcluster.plan.Step.Write;
+import dev.keelson.orchestrator.client.join.JoinToken;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Starts what is missing of a local cluster. Between its parts, the caller waits for members and nodes. */
+public record UpPlan(Layout layout, Host host) {
+  /** The cluster's secrets: those in its files, or new ones. */
+  public record Secrets(String proxyKey, JoinToken serverToken) {}
+
+  /**
+   * Stops what cannot stay as it is. Afterwards, everything that still exists is complete and has the new settings.
+   *
+   * @param before the settings of what runs
+   */
+  public List<Step> clear(Settings before, Running running) {
+    var changed = Changes.needingRestart(before, layout.settings());
+    boolean isBroken = !running.nodes().isEmpty() && !(running.hasLink() && running.namespaces().contains(Layout.HUB)
+        && running.namespaces().containsAll(running.nodes()));
+    var steps = new ArrayList<Step>();
+    if (running.hasMembers() && changed.isEmpty() && !isBroken) {
+      if (running.processes().contains(Layout.HOLLOW) && layout.settings().differs(before, Setting.HOLLOW)) {
+        steps.add(new Stop(List.of(Layout.HOLLOW)));
+      }
+      return steps;
+    }
+    if (running.hasMembers()) {
+      steps.add(new Say(changed.isEmpty() ? "restarting the cluster, whose network is incomplete ..."
+          : "restarting the cluster to change " + Services.list(changed, Setting::key).replace(",", ", ") + " ..."));
+    }
+    steps.addAll(DownPlan.stop(layout, running, host.isRoot(), host.firewall()));
+    return steps;
+  }
+
+  /** Starts the members, with their nodes if they have any. */
+  public List<Step> start(Running running, Secrets secrets) {
+    var absent = layout.indexes().stream().filter(i -> !running.processes().contains(layout.holder(i))).toList();
+    var steps = new ArrayList<Step>();
+    steps.add(Write.readable(layout.file("up.conf"), layout.settings().text()));
+    steps.add(saved(Setting.PORT_BASE));
+    if (layout.hasContainers()) {
+      steps.addAll(prepare(running, secrets));
+    }
+    if (!absent.isEmpty()) {
+      var noun = layout.hasContainers() ? "node" : "member";
+      steps.add(new Say(layout.indexes().size() == 1 ? "starting one " + noun + " ..."
+          : "starting " + absent.size() + " of three " + noun + "s ..."));
+    }
+    if (!layout.hasContainers()) {
+      absent.forEach(i -> steps.add(
+          new Start(Layout.member(i), Services.bareMember(layout, host, i), Optional.empty())));
+      return steps;
+    }
+    steps.addAll(networks(running));
+    steps.addAll(hubPrograms(running));
+    absent.forEach(i -> steps.addAll(node(i)));
+    absent.forEach(i -> steps.add(new ClearGroup(Layout.node(i))));
+    return steps;
+  }
+
+  /** For scripts, which read these two without the product. */
+  private Step saved(Setting setting) {
+    return Write.readable(layout.file(setting.key()), layout.settings().get(setting) + "\n");
+  }
+
+  private List<Step> prepare(Running running, Secrets secrets) {
+    var steps = new ArrayList<Step>(List.of(saved(Setting.NETWORK),
+        Write.secret(layout.file("registry.key"), secrets.proxyKey()),
+        Write.readable(layout.file("node.sh"), Scripts.text("node.sh")), new BuildImages(layout.samples())));
+    if (!running.files().contains("join")) {
+      // The servers publish it as soon as they are ready.
+      steps.add(Write.secret(layout.serverToken(), secrets.serverToken().text() + "\n"));
+    }
+    return steps;
+  }
+
+  /** All networks exist before the first node starts, so a node that runs shows that they are complete. */
+  private List<Step> networks(Running running) {
+    var steps = new ArrayList<Step>();
+    boolean hasIpv6 = host.network().hasIpv6();
+    if (!running.namespaces().contains(Layout.HUB)) {
+      steps.addAll(NetworkPlan.hub(layout, hasIpv6));
+    }
+    layout.indexes().stream().filter(i -> !running.namespaces().contains(Layout.node(i)))
+        .forEach(i -> steps.addAll(NetworkPlan.node(layout, hasIpv6, i)));
+    if (layout.settings().is(Setting.EGRESS)) {
+      steps.addAll(EgressPlan.add(layout, host.firewall()));
+      if (EgressPlan.nameServers(layout, host.network()).isEmpty()) {
+        steps.add(new Say("warning: pods cannot resolve outside names, because this machine has no DNS server with an"
+            + " IPv4 address other than loopback: name one with --dns"));
+      }
+    }
+    return steps;
+  }
+
+  private List<Step> hubPrograms(Running running) {
+    var hub = layout.name(Layout.HUB);
+    var steps = new ArrayList<Step>(List.of(new CreateGroup(hub)));
+    if (!running.processes().contains(Layout.FORWARDER)) {
+      steps.add(new Start(Layout.FORWARDER, Stream.concat(host.product().hubCommand().stream(),
+          Stream.of(layout.directory().toString())).toList(), Optional.of(hub)));
+    }
+    if (layout.hasDockerRegistry() && !running.processes().contains(Layout.REGISTRY)) {
+      var config = layout.file("registry.yml");
+      steps.add(Write.readable(config, """
+          version: 0.1
+          log: {level: warn, accesslog: {disabled: true}}
+          storage: {filesystem: {rootdirectory: '%s'}, delete: {enabled: true}}
+          http: {addr: "%s:5000"}
+          """.formatted(layout.samples().toString().replace("'", "''"), layout.four().hub())));
+      steps.add(new Start(Layout.REGISTRY, NetworkPlan.in(hub, List.of("docker-registry", "serve", config.toString())),
+          Optional.of(hub)));
+    }
+    return steps;
+  }
+
+  private List<Step> node(int index) {
+    var node = Layout.node(index);
+    var name = layout.name(node);
+    var disk = layout.file(node);
+    var command = List.of("unshare", "--mount", "--uts", "--ipc", "--cgroup", "--pid", "--fork", "--kill-child",
+        "bash", layout.file("node.sh").toString(), node, disk.toString(), layout.four().node(index),
+        layout.directory().toString(), host.product().home().toString(), host.product().javaHome().toString());
+    return List.of(new RemoveGroup(name), new CreateGroup(name),
+        Write.program(disk.resolve("services/member"), Services.member(layout, host, index)),
+        Write.program(disk.resolve("services/agent"), Services.agent(layout, host, index)),
+        Write.readable(disk.resolve("resolv.conf"), EgressPlan.nameServers(layout, host.network()).stream()
+            .map(server -> "nameserver " + server + "\n").collect(Collectors.joining())),
+        new Start(node, NetworkPlan.in(name, command), Optional.of(name)));
+  }
+
+  /** Agents wait for this file. Whoever can read it can add nodes. */
+  public List<Step> invite(Secrets secrets) {
+    return List.of(Write.secret(layout.file("join"), secrets.serverToken().bearer() + "@"
+        + Services.list(layout.indexes(), i -> "https://" + layout.four().node(i) + ":6443") + "\n"));
+  }
+
+  /** {@code podRanges} has those of each node. */
+  public List<Step> route(Map<Integer, List<String>> podRanges) {
+    return NetworkPlan.routes(layout, host.network().hasIpv6(), podRanges);
+  }
+
+  /** Empty if there are to be none, or if they run. */
+  public List<Step> startHollow(Running running) {
+    int count = layout.settings().number(Setting.HOLLOW);
+    if (count == 0 || running.processes().contains(Layout.HOLLOW)) {
+      return List.of();
+    }
+    // An earlier log would say that they are ready.
+    return List.of(new Say("starting " + count + " hollow nodes ..."), new Delete(List.of(layout.log(Layout.HOLLOW))),
+        new Start(Layout.HOLLOW, Services.hollow(layout, host), Optional.empty()));
+  }
+}
