@@ -1,313 +1,139 @@
 # shellcheck shell=bash
-# ./dev up, status and down: three members on this machine, in nodes of their own (nodes.sh) or, where there can be none and
-# with hollow nodes, without. Sourced by ./dev, in the root of the checkout. $product is where the programs are.
-# Everything they leave is in ./run: NAME.pid, NAME.log, NAME.kubeconfig, NAME.etcd (data of members without nodes), nodeN
-# (the disk of a node), pki (their keys), port-base and network.
+# ./dev up, status, node, images and down. Sourced by ./dev, in the root of the checkout.
+# The work is done by `keelson up` and `keelson down`. What is here installs and builds first, or has to work without a build.
 
 : "${product:?is set by ./dev}"
 # Tests have theirs elsewhere below the checkout.
 readonly run=${KEELSON_RUN:-run}
-readonly members=(m1 m2 m3)
 readonly nodes=(node1 node2 node3)
-readonly ready_seconds_max=180
-readonly stop_seconds_max=10
+readonly images=dist/target/images
+readonly node_packages=(containerd:containerd runc:runc docker-registry:docker-registry nft:nftables ip:iproute2
+  iptables:iptables conntrack:conntrack nginx:nginx-light busybox:busybox-static catatonit:catatonit stress:stress
+  redis-server:redis-server redis-cli:redis-tools /usr/lib/cni/bridge:containernetworking-plugins)
+# In the name of every namespace, cgroup and interface of the cluster.
+cluster=k$(printf %s "$PWD/$run" | sha256sum | head -c 5)
+readonly cluster
 
-# Later commands find the members where `up` was told to put them.
+# Later commands find the cluster where `up` was told to put it.
 if [[ -z ${KEELSON_PORT_BASE+set} && -r $run/port-base ]]; then KEELSON_PORT_BASE=$(<"$run/port-base"); fi
+if [[ -z ${KEELSON_NETWORK+set} && -r $run/network ]]; then KEELSON_NETWORK=$(<"$run/network"); fi
 
-client_port() {
-  local defaults=(2379 22379 32379)
-  if [[ -n ${KEELSON_PORT_BASE:-} ]]; then
-    echo $((KEELSON_PORT_BASE + 10 * $1))
-  else
-    echo "${defaults[$1]}"
-  fi
+client_url() {
+  local ports=(2379 22379 32379)
+  echo "http://127.0.0.1:$((${KEELSON_PORT_BASE:-0} ? ${KEELSON_PORT_BASE:-0} + 10 * $1 : ports[$1]))"
 }
 
-peer_port() { echo $(($(client_port "$1") + 1)); }
+node_address() { echo "${KEELSON_NETWORK:-10.89}.0.$((11 + $1))"; }
 
-# Where a member serves the Kubernetes API.
-api_port() {
-  local defaults=(6443 16443 26443)
-  if [[ -n ${KEELSON_PORT_BASE:-} ]]; then
-    echo $((KEELSON_PORT_BASE + 10 * $1 + 2))
-  else
-    echo "${defaults[$1]}"
-  fi
-}
-
-client_url() { echo "http://127.0.0.1:$(client_port "$1")"; }
-
-endpoints() { echo "127.0.0.1:$(client_port 0),127.0.0.1:$(client_port 1),127.0.0.1:$(client_port 2)"; }
-
-# The process of a member, if it runs: a pid file may outlive its process, and the number may be another's by now.
-member_pid() {
+# The process of NAME.pid, if it runs: a pid file may outlive its process, and the number may be another's by now.
+pid_of() {
   local pid
-  pid=$(cat "$run/$1.pid" 2>/dev/null) || return 1
-  [[ -r /proc/$pid/cmdline ]] || return 1
-  tr '\0' ' ' <"/proc/$pid/cmdline" | grep -q -- "--data-dir $PWD/$run/$1.etcd " || return 1
-  echo "$pid"
+  pid=$(cat "$run/$1.pid" 2>/dev/null) && grep -qsF -- "$PWD/$run" "/proc/$pid/cmdline" && echo "$pid"
 }
 
-# The process of the hollow nodes, if it runs.
-hollow_pid() {
-  local pid
-  pid=$(cat "$run/hollow.pid" 2>/dev/null) || return 1
-  [[ -r /proc/$pid/cmdline ]] || return 1
-  tr '\0' ' ' <"/proc/$pid/cmdline" | grep -q -- " hollow .*--kubeconfig $PWD/$run/" || return 1
-  echo "$pid"
-}
-
-port_taken() { (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null; }
-
-# The body of GET /health, asked with bash alone; the process has one second.
-health() {
-  local ask='GET /health HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n'
-  timeout 1 bash -c "exec 3<>/dev/tcp/127.0.0.1/$1 && printf '$ask' >&3 && cat <&3" 2>/dev/null | tail -n 1
-}
-
-is_healthy() {
-  [[ $(health "$(client_port "$1")") == *'"health":"true"'* ]] &&
-    [[ $(curl -sS --max-time 2 --cacert "$run/pki/ca.crt" "https://127.0.0.1:$(api_port "$1")/readyz" 2>/dev/null) == ok ]]
-}
-
-# refuse_taken_ports MEMBER...: of these, by number.
-refuse_taken_ports() {
-  local i port owner
-  for i; do
-    for port in "$(client_port "$i")" "$(peer_port "$i")" "$(api_port "$i")"; do
-      port_taken "$port" || continue
-      owner=$(ss -Hltnp "sport = :$port" 2>/dev/null | sed -n 's/.*users:(("\([^"]*\)",pid=\([0-9]*\).*/\1, process \2/p' | sed -n 1p)
-      say "dev: port $port is taken${owner:+ by $owner}."
-      [[ $owner != etcd,* ]] ||
-        say "     That looks like the service of Debian's etcd-server package; sudo systemctl stop etcd ends it."
-      die "choose other ports: KEELSON_PORT_BASE=12000 ./dev up"
-    done
-  done
-}
-
-start_member() {
-  local i=$1 name=${members[$1]} initial_cluster=
-  local j
-  for j in 0 1 2; do
-    initial_cluster+=${initial_cluster:+,}${members[$j]}=http://127.0.0.1:$(peer_port "$j")
-  done
-  # A session of its own, so that Ctrl-C on this terminal does not reach it.
-  setsid "$product/bin/keelson" server --name "$name" --data-dir "$PWD/$run/$name.etcd" \
-    --listen-client-urls "$(client_url "$i")" --advertise-client-urls "$(client_url "$i")" \
-    --listen-peer-urls "http://127.0.0.1:$(peer_port "$i")" \
-    --initial-advertise-peer-urls "http://127.0.0.1:$(peer_port "$i")" \
-    --initial-cluster "$initial_cluster" --initial-cluster-token keelson-dev --initial-cluster-state new \
-    --bind-address 127.0.0.1 --secure-port "$(api_port "$i")" \
-    --cert-dir "$PWD/$run/pki" --write-kubeconfig "$PWD/$run/$name.kubeconfig" \
-    </dev/null >>"$run/$name.log" 2>&1 &
-  echo $! >"$run/$name.pid"
-}
-
-# await_health NAME...: waits until all three members serve; fails as soon as the process of one, NAME.pid, has ended.
-await_health() {
-  local names=("$@")
-  local deadline=$((SECONDS + ready_seconds_max)) i waiting=(0 1 2) still
-  while ((${#waiting[@]})); do
-    still=()
-    for i in "${waiting[@]}"; do
-      if is_healthy "$i"; then
-        say "  ${members[$i]} serves etcd's API on 127.0.0.1:$(client_port "$i"), Kubernetes' on 127.0.0.1:$(api_port "$i")"
-      elif ! kill -0 "$(cat "$run/${names[$i]}.pid")" 2>/dev/null; then
-        say "  ${names[$i]} has ended; the end of $run/${names[$i]}.log:"
-        tail -n 5 "$run/${names[$i]}.log" >&2
-        return 1
-      else
-        still+=("$i")
-      fi
-    done
-    waiting=("${still[@]}")
-    ((${#waiting[@]} == 0)) && break
-    ((SECONDS < deadline)) || {
-      say "  not healthy after $ready_seconds_max s: ${waiting[*]/#/member }; see $run/*.log and $run/*/log"
-      return 1
-    }
-    sleep 0.1
-  done
-}
-
-# Three nodes with containers, or where there can be none, three members and hollow nodes: this never fails for want of
-# rights or programs.
-cluster_up() {
-  local hollow=0 why
-  if (($# == 2)) && [[ $1 == --hollow && $2 =~ ^[1-9][0-9]*$ ]]; then
-    hollow=$2
-  elif (($#)); then
-    die "up knows only --hollow COUNT; ./dev help"
-  fi
-  [[ ${KEELSON_REGISTRIES:-none} =~ ^(none|[A-Za-z0-9.-]+:[0-9]+)$ ]] ||
-    die "KEELSON_REGISTRIES='$KEELSON_REGISTRIES' is neither none nor HOST:PORT; without it, nodes use the real registries"
-  if everything_runs "$hollow"; then die "everything runs already: ./dev status shows it, ./dev down ends it"; fi
-  need_packages curl:curl
-  is_built || build
-  need_jdk
-  if any_node; then
-    nodes_up
-  elif ((hollow)) || any_member; then
-    members_up
-  elif ! why=$(nodes_possible); then
-    say "no nodes with containers: $why. Hollow ones, which run pods in name only, take their place."
-    hollow=3
-    members_up
-  # In a process of its own, which ends at the first thing that fails, and with this one: ./dev down may follow.
-  elif ! setpriv --pdeathsig KILL ./dev nodes-up; then
-    stop_nodes
-    say "no nodes with containers, see above. Hollow ones, which run pods in name only, take their place."
-    hollow=3
-    members_up
-  fi
-  ((hollow == 0)) || hollow_pid >/dev/null || start_hollow "$hollow"
-  usage
-}
-
-everything_runs() {
+all_run() {
   local name
-  (($1 == 0)) || hollow_pid >/dev/null || return 1
-  if any_node; then
-    for name in "${nodes[@]}"; do node_pid "$name" >/dev/null || return 1; done
-  else
-    for name in "${members[@]}"; do member_pid "$name" >/dev/null || return 1; done
-  fi
+  for name; do pid_of "$name" >/dev/null || return 1; done
 }
 
-any_member() {
+any_runs() {
   local name
-  for name in "${members[@]}"; do ! member_pid "$name" >/dev/null || return 0; done
+  for name; do ! pid_of "$name" >/dev/null || return 0; done
   return 1
 }
 
-# Starts those that are missing, without nodes around them.
-members_up() {
-  local i absent=()
-  for i in 0 1 2; do member_pid "${members[$i]}" >/dev/null || absent+=("$i"); done
-  refuse_taken_ports "${absent[@]}"
-  remember_ports
-  ((${#absent[@]} == 0)) || say "starting ${#absent[@]} of three members ..."
-  for i in "${absent[@]}"; do start_member "$i"; done
-  if ! await_health "${members[@]}"; then
-    ((${#absent[@]} < 3)) || stop_members
-    exit 1
+# Installs what nodes need. Prints why there can be none here; succeeds when there can.
+nodes_possible() {
+  if ((EUID != 0)); then
+    echo "only root may make them (sudo ./dev up)"
+    return 1
   fi
+  (need_packages "${node_packages[@]}") >&2 || {
+    echo "programs are missing that they need"
+    return 1
+  }
+  (need_packages crun:crun) >&2 || say "nodes make containers with runc, which takes longer"
 }
 
-# Nodes in name only, which go to another member when theirs is gone; returns when all are registered.
-start_hollow() {
-  local deadline=$((SECONDS + ready_seconds_max))
-  say "starting $1 hollow nodes ..."
-  # Appending, as the members do, would show the readiness of an earlier start.
-  setsid "$product/bin/keelson" hollow --nodes "$1" \
-    --kubeconfig "$PWD/$run/m1.kubeconfig,$PWD/$run/m2.kubeconfig,$PWD/$run/m3.kubeconfig" \
-    </dev/null >"$run/hollow.log" 2>&1 &
-  echo $! >"$run/hollow.pid"
-  until grep -q 'all nodes are registered' "$run/hollow.log"; do
-    hollow_pid >/dev/null || die "the hollow nodes have ended: $(tail -n 2 "$run/hollow.log")"
-    ((SECONDS < deadline)) || die "the hollow nodes are not registered after $ready_seconds_max s; see $run/hollow.log"
-    sleep 0.1
-  done
-  say "  $1 nodes are registered"
-}
-
-# A member finds its peers where its data says, so data made on other ports is of no use here.
-remember_ports() {
-  local base=${KEELSON_PORT_BASE:-} before
-  mkdir -p "$run"
-  if [[ -e $run/port-base ]]; then
-    before=$(<"$run/port-base")
-    [[ $before == "$base" ]] || die "the data in ./$run belongs to KEELSON_PORT_BASE='$before':" \
-      "use that, or remove the data with ./dev down --wipe"
+# Three nodes with containers, or where there can be none, three members and hollow nodes.
+cluster_up() {
+  if [[ $* =~ ^(--hollow\ [1-9][0-9]*)?$ ]] && { all_run m1 m2 m3 || { all_run "${nodes[@]}" forwarder && [[ -s $run/join ]]; }; } &&
+    { (($# == 0)) || all_run hollow; }; then
+    die "everything runs already: ./dev status shows it, ./dev down ends it"
   fi
-  echo "$base" >"$run/port-base"
+  nodes_up --or-hollow "$@"
 }
 
-usage() {
-  local pods="kubectl get pods --watch"
-  ! any_node || pods="kubectl expose deployment web --port=80 --type=NodePort
-  curl http://$(node_address 0):\$(kubectl get service web -o jsonpath={.spec.ports[0].nodePort})  # of any node"
-  cat <<END
-
-Three members are up$(! any_node || echo ", each in a node that runs pods"). Try:
-
-  export KUBECONFIG=$PWD/$run/m1.kubeconfig
-  kubectl get nodes
-  kubectl create deployment web --image=nginx --replicas=3
-  $pods
-$(! any_node || printf '\n  ./dev node 1         # a shell in a node\n')
-  export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=$(endpoints)
-  etcdctl put greeting hello
-  etcdctl get greeting
-  etcdctl endpoint status --write-out=table
-  curl -s $(client_url 0)/health
-
-Logs and data: ./$run   End everything: ./dev down
-END
-  command -v etcdctl >/dev/null || say "(etcdctl is in Debian's package etcd-client: sudo apt-get install -y etcd-client)"
-  command -v kubectl >/dev/null || say "(kubectl: https://kubernetes.io/docs/tasks/tools/)"
+# Becomes `keelson up`, so that nothing goes on after this process was killed.
+nodes_up() {
+  need_packages curl:curl
+  [[ $* =~ (^| )--hollow[=\ ][1-9] ]] || any_runs m1 m2 m3 || nodes_possible >/dev/null || true # up says what is missing
+  is_built || build
+  need_jdk
+  [[ $* == *kubeconfig* ]] || set -- --no-kubeconfig "$@"
+  exec "$product/bin/keelson" up --checkout --dir "$PWD/$run" --registry-storage "$PWD/$images" "$@"
 }
 
 cluster_status() {
   local i pid
   for i in 0 1 2; do
-    if pid=$(node_pid "${nodes[$i]}"); then
+    if pid=$(pid_of "${nodes[$i]}"); then
       printf '%s  %s  process %s  ' "${nodes[$i]}" "$(node_address "$i")" "$pid"
-    elif pid=$(member_pid "${members[$i]}"); then
+    elif pid=$(pid_of "m$((i + 1))"); then
       printf 'process %s  ' "$pid"
     else
-      printf '%s  not running\n' "${members[$i]}"
+      printf 'm%s  not running\n' $((i + 1))
       continue
     fi
-    printf '%s  %s  %s\n' "${members[$i]}" "$(client_url "$i")" "$(health "$(client_port "$i")")"
+    printf 'm%s  %s  %s\n' $((i + 1)) "$(client_url "$i")" "$(curl -s --noproxy '*' -m 1 "$(client_url "$i")/health")"
   done
-  ! pid=$(hollow_pid) || printf 'hollow nodes  process %s\n' "$pid"
+  ! pid=$(pid_of hollow) || printf 'hollow nodes  process %s\n' "$pid"
 }
 
+# Any build that has `keelson down` will do, so sources that do not compile are no obstacle.
 cluster_down() {
   [[ $# == 0 || ($# == 1 && $1 == --wipe) ]] || die "down knows only --wipe; ./dev help"
-  stop_members
-  ((EUID != 0)) || stop_nodes
-  [[ ${1:-} != --wipe ]] || wipe
-}
-
-stop_members() {
-  local name pid pids=()
-  if pid=$(hollow_pid); then
-    kill "$pid"
-    await_end "$pid"
-    say "ended the hollow nodes"
-  fi
-  rm -f "$run/hollow.pid"
-  for name in "${members[@]}"; do
-    if pid=$(member_pid "$name"); then
-      kill "$pid"
-      pids+=("$pid")
+  if ! compgen -G "$product/lib/keelson-localcluster-*.jar" >/dev/null; then
+    if ! any_runs "${nodes[@]}" m1 m2 m3 hollow && ! compgen -G "/run/netns/$cluster-*" >/dev/null; then
+      (($# == 0)) || wipe
+      return
     fi
-  done
-  for pid in "${pids[@]}"; do await_end "$pid"; done
-  for name in "${members[@]}"; do rm -f "$run/$name.pid"; done
-  ((${#pids[@]} == 0)) || say "ended ${#pids[@]} members"
+    build
+  fi
+  need_jdk
+  "$product/bin/keelson" down --checkout --dir "$PWD/$run" "$@"
 }
 
 wipe() {
-  local name
-  for name in "${members[@]}"; do rm -rf "${run:?}/$name.etcd" "$run/$name.log" "$run/$name.kubeconfig"; done
-  for name in "${nodes[@]}"; do rm -rf "${run:?}/$name" "$run/$name.log"; done
-  rm -rf "${run:?}/pki" "$run/port-base" "$run/hollow.log" "$run/network" "$run/join" "$run"/{registry,forwarder}.*
+  rm -rf "${run:?}"/{m,node}[123]{,.etcd,.log,.pid,.kubeconfig} "${run:?}"/{registry,forwarder,hollow}.* \
+    "${run:?}"/{pki,images,join,node.sh,contexts,network,port-base,up.conf,.lock,.draft}
   rmdir "$run" 2>/dev/null || true
   say "removed their data"
 }
 
-await_end() {
-  local deadline=$((SECONDS + stop_seconds_max))
-  while kill -0 "$1" 2>/dev/null; do
-    if ((SECONDS >= deadline)); then
-      say "process $1 did not end within $stop_seconds_max s: killing it"
-      kill -9 "$1" 2>/dev/null || true
-      return
-    fi
-    sleep 0.05
+stop_nodes() { any_runs m1 m2 m3 || cluster_down "$@"; }
+
+images() {
+  (($# == 0)) || die "images takes nothing; ./dev help"
+  need_packages "${node_packages[@]}"
+  is_built || build
+  need_jdk
+  "$product/bin/keelson" images --storage "$images"
+}
+
+# node NUMBER [COMMAND...]: in the node, as if logged in there. Starts no Java, because scripts call it in loops.
+node() {
+  local name=node${1:-}
+  [[ $name =~ ^node[123]$ ]] || die "which node? ./dev node 1 opens a shell in the first, ./dev node 1 COMMAND... runs one"
+  shift
+  KEELSON_UP='./dev up' exec sh localcluster/src/main/resources/dev/keelson/localcluster/plan/enter.sh \
+    "$PWD/$run" "$cluster" "$PWD/$product" "$name" "$@"
+}
+
+# The processes in the cgroup of a node, in version 2 or 1.
+group_pids() {
+  local directory
+  for directory in /sys/fs/cgroup{,/pids}/"$1"; do
+    [[ ! -d $directory ]] || find "$directory" -name cgroup.procs -exec cat {} + 2>/dev/null
   done
 }

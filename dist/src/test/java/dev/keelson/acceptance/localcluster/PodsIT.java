@@ -108,6 +108,14 @@ final class PodsIT {
   }
 
   @Nested
+  @Order(7)
+  final class Commands extends CommandCases {
+    Commands() {
+      super(cluster);
+    }
+  }
+
+  @Nested
   @Order(8)
   final class Bystander extends BystanderCases {
     Bystander() {

@@ -2,7 +2,6 @@ package dev.keelson.acceptance.localcluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.acceptance.cluster.Ports;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,18 +40,16 @@ abstract class RegistryCases {
   }
 
   @Test
-  void the_way_to_registries_is_for_nodes_only_and_says_why_it_fails() {
+  void the_way_to_registries_is_for_nodes_only() {
     // In its node's network, a pod has the address that the proxy listens to.
     nodes.succeeds("kubectl run keyless --image=busybox --restart=Never"
         + " --overrides='{\"spec\": {\"hostNetwork\": true}}' -- sh -c"
         + " \"printf 'CONNECT registry.test:443 HTTP/1.1\\r\\n\\r\\n'"
         + " | nc $KEELSON_NETWORK.0.2 $((KEELSON_PORT_BASE + 3))\"");
     nodes.untilContains("403 only nodes may use this proxy", "kubectl logs keyless");
-    var ask = "printf 'CONNECT %s HTTP/1.1\\r\\nProxy-Authorization: Basic %%s\\r\\n\\r\\n'"
-        + " $(printf node:%%s $(cat $KEELSON_RUN/registry.key) | base64)"
-        + " | KEELSON_REGISTRIES=%s dist/scripts/registry-proxy.sh $KEELSON_RUN/registry.key";
-    nodes.untilContains("200 connected", ask.formatted(outside.address(), ""));
-    nodes.untilContains("KEELSON_REGISTRIES=none forbids", ask.formatted(outside.address(), "none"));
-    nodes.untilContains("this machine cannot connect to 127.0.0.1:", ask.formatted("127.0.0.1:" + Ports.free(), ""));
+    var ask = "printf 'CONNECT registry.test:443 HTTP/1.1\\r\\nProxy-Authorization: Basic %s\\r\\n\\r\\n'"
+        + " $(printf node:%s $(cat $KEELSON_RUN/registry.key) | base64)"
+        + " | ./dev node 1 busybox nc $KEELSON_NETWORK.0.2 $((KEELSON_PORT_BASE + 3))";
+    nodes.untilContains("200 connected", ask);
   }
 }
