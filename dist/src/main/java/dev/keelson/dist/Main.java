@@ -18,6 +18,8 @@ import dev.keelson.orchestrator.program.SchedulerCommand;
 import dev.keelson.orchestrator.program.ServerCommand;
 import dev.keelson.orchestrator.program.Versions;
 import dev.keelson.setup.config.ConfigOption;
+import dev.keelson.setup.install.InitCommand;
+import dev.keelson.setup.install.JoinCommand;
 import dev.keelson.setup.remove.RemoveCommand;
 import dev.keelson.setup.reset.ResetCommand;
 import java.io.IOException;
@@ -42,6 +44,8 @@ import picocli.CommandLine.Spec;
         DownCommand.class,
         SshCommand.class,
         IpCommand.class,
+        InitCommand.class,
+        JoinCommand.class,
         TokenCommand.class,
         ServerCommand.class,
         AgentCommand.class,

@@ -192,14 +192,7 @@ final class ConfigParser {
     if (items.isEmpty()) {
       lastValueLine = line;
     }
-    return normalized(key, items);
-  }
-
-  /** Splits "a, b" into items, except for files, whose names may have commas. */
-  static List<String> normalized(Key key, List<String> items) {
-    return !key.form().isList() || key.isPath() ? items : items.stream()
-        .flatMap(item -> Pattern.compile(",").splitAsStream(item)).map(String::strip).filter(item -> !item.isEmpty())
-        .toList();
+    return key.items(items);
   }
 
   private void pairs(Key key, String expected, List<String> items) throws IOException {

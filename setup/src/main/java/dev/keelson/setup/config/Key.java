@@ -1,5 +1,6 @@
 package dev.keelson.setup.config;
 
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -29,6 +30,12 @@ public record Key(String name, Form form, boolean isPath, boolean isEtcd) {
   /** Whether messages must not show its value. */
   public boolean isSecret() {
     return name.equals(Keys.JOIN) || name.endsWith("password");
+  }
+
+  /** Splits "a, b" into the items of a list, except for files, whose names may have commas. */
+  public List<String> items(List<String> texts) {
+    return !form.isList() || isPath ? texts : texts.stream().flatMap(text -> Arrays.stream(text.split(",", -1)))
+        .map(String::strip).filter(item -> !item.isEmpty()).toList();
   }
 
   List<String> flags(List<String> values) {

@@ -33,11 +33,12 @@ public final class MachineConfig {
   private final Map<String, Value> server;
   private final Map<String, Value> agent;
 
-  private MachineConfig(ConfigFile main, List<ConfigFile> dropIns) {
+  /** @param stored the configuration on disk, if this is an edit of it */
+  private MachineConfig(ConfigFile main, List<ConfigFile> dropIns, Optional<MachineConfig> stored) {
     this.main = main;
     this.dropIns = dropIns;
-    this.server = merge(Program.SERVER);
-    this.agent = merge(Program.AGENT);
+    this.server = merge(Program.SERVER, stored);
+    this.agent = merge(Program.AGENT, stored);
   }
 
   /** The configuration of a machine; it is empty if there is no file. */
@@ -61,7 +62,7 @@ public final class MachineConfig {
       for (var dropIn : dropIns(Path.of(file + ".d"))) {
         dropIns.add(ConfigParser.parse(TextFile.read(dropIn)));
       }
-      return new MachineConfig(main, dropIns);
+      return new MachineConfig(main, dropIns, Optional.empty());
     } catch (IOException invalid) {
       boolean denied = invalid.getCause() instanceof AccessDeniedException;
       throw new UserError(invalid.getMessage() + (denied ? "; run the command as root" : ""), invalid);
@@ -82,10 +83,14 @@ public final class MachineConfig {
     }
   }
 
-  private Map<String, Value> merge(Program program) {
+  private Map<String, Value> merge(Program program, Optional<MachineConfig> stored) {
     var values = new LinkedHashMap<String, Value>();
     apply(program, main, false, values);
     dropIns.forEach(file -> apply(program, file, true, values));
+    // An edit is checked before it is written, so errors must name the lines that the user can see.
+    stored.ifPresent(before -> values.replaceAll((name, value) -> Optional.ofNullable(before.values(program).get(name))
+        .filter(earlier -> earlier.items().equals(value.items()))
+        .orElse(new Value(value.key(), value.items(), "command line", value.inDropIn()))));
     return Collections.unmodifiableMap(values);
   }
 
@@ -136,9 +141,17 @@ public final class MachineConfig {
     return main.source().text();
   }
 
+  /** The setting of the main file that gives the program its value for a key, before anything is appended. */
+  public Optional<Setting> inMainFile(Program program, String key) {
+    return main.settings().stream()
+        .filter(setting -> setting.key().name().equals(key) && !setting.appends()
+            && setting.section().orElse(program) == program)
+        .max(Comparator.comparing(setting -> setting.section().isPresent()));
+  }
+
   /** The same with settings added to the main file, or replaced in it. Comments and other lines are kept. */
   public MachineConfig with(String header, List<Setting> settings) {
-    return new MachineConfig(ConfigEditor.edit(main, header, settings), dropIns);
+    return new MachineConfig(ConfigEditor.edit(main, header, settings), dropIns, Optional.of(this));
   }
 
   /** Checks the program's values as far as that is possible without starting it. */

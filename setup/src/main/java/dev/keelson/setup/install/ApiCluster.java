@@ -1,0 +1,166 @@
+package dev.keelson.setup.install;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.join.KnownServers;
+import dev.keelson.gotext.Causes;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.https.LearnedServers;
+import dev.keelson.orchestrator.client.https.ServerRing;
+import dev.keelson.orchestrator.client.join.ClusterDiscovery;
+import dev.keelson.orchestrator.client.join.DiscoveredCluster;
+import dev.keelson.orchestrator.client.join.JoinTicket;
+import dev.keelson.orchestrator.client.join.JoinToken;
+import dev.keelson.orchestrator.client.join.JoinTokens;
+import dev.keelson.orchestrator.client.join.ServerJoinClient;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The real cluster: on a server as its administrator, on a node with the node's credentials. */
+final class ApiCluster implements Cluster, AutoCloseable {
+  /** Covers a server that is restarting, or has not yet signed a new token. */
+  private static final Duration DISCOVERY_PATIENCE = Duration.ofSeconds(8);
+  private static final List<String> UNREADY_TAINTS =
+      List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");
+
+  private @Nullable ServerRing connection;
+  /** The kubeconfigs that {@link #connection} was opened with. The programs write them while we wait. */
+  private String credentials = "";
+
+  @Override
+  public Verified verify(JoinTicket ticket) throws InterruptedException {
+    var found = ClusterDiscovery.verify(ticket, SystemTime.CLOCK, DISCOVERY_PATIENCE);
+    if (ticket.token().isForServers()) {
+      new ServerJoinClient(found, new SecureRandom()).checkKey();
+    }
+    return new Verified(ticket.token(), found.server(), found.authorities(), found.settings());
+  }
+
+  @Override
+  public Optional<List<String>> nodeAddresses(Verified cluster, String name) {
+    try (var transport = new DiscoveredCluster(cluster.token(), cluster.server(), cluster.authorities()).connect()) {
+      return new RestClient(transport).find(ResourceTypes.NODES, ObjectKey.of(name))
+          .map(node -> node.path("status").path("addresses").valueStream()
+              .filter(address -> address.path("type").asText().equals("InternalIP"))
+              .map(address -> address.path("address").asText()).toList());
+    } catch (Refusal refused) {
+      if (refused.reason() == Reason.FORBIDDEN) {
+        return Optional.empty(); // a token that an earlier release has made
+      }
+      throw refused;
+    }
+  }
+
+  @Override
+  public Optional<String> serverPending(MachineFiles files) {
+    return pending(files, transport -> {
+      int status = transport.send(new Transport.Request("GET", "/readyz", "", new byte[0])).status();
+      return status == 200 ? Optional.empty() : Optional.of("/readyz answers with status " + status);
+    });
+  }
+
+  @Override
+  public Optional<String> nodePending(MachineFiles files, String name, Instant since) {
+    return pending(files, transport -> new RestClient(transport).find(ResourceTypes.NODES, ObjectKey.of(name))
+        .map(node -> unready(node, since)).orElse(Optional.of("the node is not registered yet")));
+  }
+
+  /** The agent writes the heartbeat's time with this machine's clock, so it can be compared with {@code since}. */
+  static Optional<String> unready(JsonNode node, Instant since) {
+    var ready = node.path("status").path("conditions").valueStream()
+        .filter(condition -> condition.path("type").asText().equals("Ready")).findFirst();
+    if (ready.isEmpty() || Instant.parse(ready.get().path("lastHeartbeatTime").asText(Instant.EPOCH.toString()))
+        .isBefore(since.truncatedTo(ChronoUnit.SECONDS))) {
+      return Optional.of("the agent has not reported since its start");
+    }
+    if (!ready.get().path("status").asText().equals("True")) {
+      return Optional.of(ready.get().path("message").asText("the node is not Ready"));
+    }
+    return node.path("spec").path("taints").valueStream().map(taint -> taint.path("key").asText())
+        .filter(UNREADY_TAINTS::contains).findFirst().map(taint -> "the node still has the taint " + taint);
+  }
+
+  @Override
+  public Optional<String> podsPending(MachineFiles files) {
+    return pending(files, transport ->
+        new RestClient(transport).find(ResourceTypes.SERVICE_ACCOUNTS, new ObjectKey("default", "default")).isPresent()
+            ? Optional.empty() : Optional.of("the default service account does not exist yet"));
+  }
+
+  private Optional<String> pending(MachineFiles files, Function<Transport, Optional<String>> query) {
+    try {
+      return kubeconfigs(files).isEmpty()
+          ? Optional.of(files.isServer() ? "it does not serve the API yet" : "the node has no certificate yet")
+          : query.apply(connect(files));
+    } catch (IOException | Unreachable failed) {
+      return Optional.of(Causes.of(failed));
+    } catch (Refusal refused) {
+      return Optional.of(refused.text());
+    }
+  }
+
+  @Override
+  public Optional<Instant> expiry(MachineFiles files, JoinToken token) throws IOException {
+    return new RestClient(connect(files))
+        .find(ResourceTypes.SECRETS, new ObjectKey("kube-system", "bootstrap-token-" + token.id()))
+        .map(secret -> secret.path("data").path("expiration").asText("")).filter(encoded -> !encoded.isEmpty())
+        .map(encoded -> Instant.parse(new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8)));
+  }
+
+  @Override
+  public JoinToken createNodeToken(MachineFiles files, String server) throws IOException {
+    var token = JoinToken.forNodes(new SecureRandom());
+    new JoinTokens(new RestClient(connect(files)), server, files.serverAuthorities(), SystemTime.CLOCK)
+        .register(token, JoinLines.NODE_TOKEN_LIFETIME);
+    return token;
+  }
+
+  private static List<Path> kubeconfigs(MachineFiles files) throws IOException {
+    return files.isServer() ? Stream.of(files.adminKubeconfig()).filter(Files::exists).toList()
+        : files.nodeKubeconfigs();
+  }
+
+  private Transport connect(MachineFiles files) throws IOException {
+    var kubeconfigs = files.isServer() ? List.of(files.adminKubeconfig()) : files.nodeKubeconfigs();
+    var current = new StringBuilder();
+    for (var file : kubeconfigs) {
+      current.append(Files.readString(file));
+    }
+    var open = connection;
+    if (open == null || !credentials.contentEquals(current)) {
+      close();
+      // The server that a node has joined through may be gone.
+      var learned = files.isServer() ? new LearnedServers()
+          : KnownServers.open(files.agentData(), kubeconfigs, List.of()).learned();
+      open = ServerRing.read(kubeconfigs, learned, "keelson");
+      connection = open;
+      credentials = current.toString();
+    }
+    return open;
+  }
+
+  @Override
+  public void close() {
+    if (connection != null) {
+      connection.close();
+      connection = null;
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package dev.keelson.setup.install;
+
+import dev.keelson.orchestrator.client.join.JoinTicket;
+import dev.keelson.orchestrator.client.join.JoinToken;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What init and join ask of the cluster's API. */
+interface Cluster {
+  /**
+   * A cluster that has accepted a ticket.
+   *
+   * @param server the URL that answered
+   * @param settings the flags that are equal on all its servers
+   */
+  record Verified(JoinToken token, String server, List<X509Certificate> authorities, Map<String, String> settings) {}
+
+  /** Changes nothing. Throws a UserError for a wrong token, a server that does not answer, or a clock that is off. */
+  Verified verify(JoinTicket ticket) throws InterruptedException;
+
+  /** The addresses of the node of that name; empty if there is none, or if the token may not see it. */
+  Optional<List<String>> nodeAddresses(Verified cluster, String name);
+
+  /** What this machine's server is waiting for; empty when it is a voting member and serves the API. */
+  Optional<String> serverPending(MachineFiles files);
+
+  /** What the node is waiting for; empty when its agent has reported Ready at or after {@code since}. */
+  Optional<String> nodePending(MachineFiles files, String name, Instant since);
+
+  /** Why a pod would be refused in the default namespace; empty if it would not. */
+  Optional<String> podsPending(MachineFiles files);
+
+  /** When a token expires; empty if this machine's server does not know it. */
+  Optional<Instant> expiry(MachineFiles files, JoinToken token) throws IOException;
+
+  /** Registers a new node token, which is valid for {@link JoinLines#NODE_TOKEN_LIFETIME}. */
+  JoinToken createNodeToken(MachineFiles files, String server) throws IOException, InterruptedException;
+}

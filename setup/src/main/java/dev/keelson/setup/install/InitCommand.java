@@ -1,0 +1,62 @@
+package dev.keelson.setup.install;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code keelson init}: the first machine of a cluster. */
+@Command(
+    name = "init",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    abbreviateSynopsis = true,
+    preprocessor = SetupFlags.AllKeys.class,
+    description = {
+        "Creates a cluster with this machine as its first server and node.",
+        "Checks the machine, writes /etc/keelson/config.yaml, starts the systemd units, waits until the node is Ready,"
+            + " and prints the commands with which other machines join. It is safe to run it again."
+    },
+    footer = {"", SetupFlags.FOOTER, "", "Example: sudo keelson init --tls-san=k8s.example.com"})
+public final class InitCommand implements Callable<Integer> {
+  @Spec
+  private @Nullable CommandSpec spec;
+
+  @Mixin
+  SetupFlags flags = new SetupFlags();
+
+  @Option(names = "--" + Plan.VIRTUAL_ADDRESS, paramLabel = "ADDRESS",
+      description = "Free address in the servers' network at which one of them always serves the API (default: none).")
+  @Nullable String virtualAddress;
+
+  @Option(names = "--cluster-cidr", paramLabel = "CIDR",
+      description = "Address range of pods (default: " + Checks.DEFAULT_POD_RANGE + ").")
+  List<String> podRanges = List.of();
+
+  @Option(names = "--" + ConfigPlan.SERVICE_RANGE, paramLabel = "CIDR",
+      description = "Address range of services; DNS gets the tenth address (default: " + Checks.DEFAULT_SERVICE_RANGE
+          + ").")
+  List<String> serviceRanges = List.of();
+
+  @Option(names = "--load-balancer-pool", paramLabel = "RANGE",
+      description = "Free addresses for services of type LoadBalancer, such as 10.0.0.200-10.0.0.250 (default: none).")
+  List<String> balancers = List.of();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Installer.runOnThisMachine(request(), requireNonNull(spec).commandLine().getOut());
+    return 0;
+  }
+
+  Request request() {
+    return flags.request(requireNonNull(spec), Role.FIRST_SERVER, Optional.empty());
+  }
+}

@@ -1,0 +1,163 @@
+package dev.keelson.setup.install;
+
+import dev.keelson.api.log.Logs;
+import dev.keelson.gotext.TextFile;
+import dev.keelson.gotext.UserError;
+import dev.keelson.setup.config.Program;
+import dev.keelson.setup.machine.MachineLayout;
+import dev.keelson.setup.machine.MachineLock;
+import dev.keelson.setup.machine.Systemctl;
+import dev.keelson.setup.machine.Systemd;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * The steps of init and join: plan, check, write, start, wait. Nothing is changed before all checks have passed. A
+ * program with outdated settings is stopped before its fingerprint is written, so after a kill at any point it either
+ * runs with the settings of its fingerprint or is stopped, and the next run can finish.
+ */
+final class Installer {
+  private final MachineLayout layout;
+  private final Host host;
+  private final Systemd systemd;
+  private final Cluster cluster;
+  private final Progress progress;
+
+  Installer(MachineLayout layout, Host host, Systemd systemd, Cluster cluster, PrintWriter out) {
+    this.layout = layout;
+    this.host = host;
+    this.systemd = systemd;
+    this.cluster = cluster;
+    this.progress = new Progress(out, host);
+  }
+
+  static void runOnThisMachine(Request request, PrintWriter out) throws IOException, InterruptedException {
+    Logs.start("off", List.of(), false); // the API client logs its retries, which are expected here
+    try (var cluster = new ApiCluster()) {
+      new Installer(MachineLayout.SYSTEM, new LinuxHost(), new Systemctl(), cluster, out).run(request);
+    }
+  }
+
+  void run(Request request) throws IOException, InterruptedException {
+    if (!host.isRoot()) {
+      throw new UserError("only root can set up this machine: run the command with sudo");
+    }
+    try (var _ = MachineLock.acquire(layout, () -> progress.step("Waiting for another init, join or reset to end"))) {
+      progress.step("Checking this machine");
+      var plan = new Planner(layout, host, cluster, progress).plan(request);
+      new Checks(layout, host, systemd, cluster, plan).run();
+      if (systemd.isRunning()) {
+        start(plan, request);
+      } else {
+        prepare(plan);
+      }
+    }
+  }
+
+  private void start(Plan plan, Request request) throws IOException, InterruptedException {
+    var units = new Units(systemd, progress);
+    for (var program : plan.role().programs().reversed()) {
+      units.stopIfStale(program, hasChanged(plan, program));
+    }
+    write(plan, plan.role().isServer() && !systemd.state(Units.of(Program.SERVER)).isStopped());
+    if (plan.role().isServer()) {
+      var _ = units.start(Program.SERVER);
+    }
+    var now = host.now();
+    var agentStart = units.start(Program.AGENT) ? now : Instant.EPOCH;
+    new Readiness(plan, cluster, units, progress, request.timeout()).await(agentStart);
+    summarize(plan, true);
+  }
+
+  /** Without systemd, the user starts the programs. */
+  private void prepare(Plan plan) throws IOException, InterruptedException {
+    boolean serverRuns = plan.role().isServer() && host.listener(plan.apiListener()).isPresent();
+    write(plan, serverRuns);
+    progress.print("\nsystemd is not running, so nothing was started. Unless already running with these settings, run "
+        + (plan.role().isServer() ? "both commands, each in its own terminal or" : "this command in a terminal or")
+        + " as a service:\n");
+    for (var program : plan.role().programs()) {
+      progress.print("  sudo keelson " + program.command() + " --config=" + layout.config());
+    }
+    summarize(plan, serverRuns);
+  }
+
+  private void write(Plan plan, boolean serverRuns) throws IOException {
+    var files = plan.files();
+    Files.createDirectories(layout.configDirectory());
+    Files.createDirectories(files.agentData());
+    if (plan.role().isServer()) {
+      createPrivate(files.serverData());
+    }
+    if (plan.role() == Role.FIRST_SERVER) {
+      createPrivate(files.pki());
+      new JoinLines(plan, host, cluster).writeTokens(serverRuns);
+    }
+    if (plan.config().text().equals(plan.stored().text())) {
+      progress.step(layout.config() + " is up to date");
+    } else {
+      host.write(layout.config(), plan.config().text());
+      progress.step("Wrote " + layout.config() + " (node " + plan.identity().name() + ", address "
+          + plan.identity().address() + ")");
+    }
+    for (var program : plan.role().programs()) {
+      if (hasChanged(plan, program)) {
+        host.write(files.fingerprint(program), fingerprint(plan, program));
+      }
+    }
+  }
+
+  private static void createPrivate(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectories(directory.resolveSibling("."));
+      Files.createDirectory(
+          directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+  }
+
+  private static boolean hasChanged(Plan plan, Program program) throws IOException {
+    return !TextFile.textIfExists(plan.files().fingerprint(program)).equals(fingerprint(plan, program));
+  }
+
+  private static String fingerprint(Plan plan, Program program) {
+    // Sorted by key only: the order of a list's items matters.
+    var flags = plan.config().values(program).values().stream()
+        .map(value -> value.key().name() + "=" + value.text()).sorted().toList();
+    try {
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256")
+          .digest(String.join("\n", flags).getBytes(StandardCharsets.UTF_8))) + "\n";
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException("every Java has SHA-256", impossible);
+    }
+  }
+
+  private void summarize(Plan plan, boolean serverRuns) throws IOException, InterruptedException {
+    if (!plan.role().isServer()) {
+      progress.print("\nOn a server, \"sudo keelson status\" lists the nodes.");
+      return;
+    }
+    var kubeconfig = plan.files().adminKubeconfig();
+    progress.print("""
+
+        To use the cluster as root:
+
+          export KUBECONFIG=%s
+          kubectl get nodes
+
+        As another user, copy that file first: mkdir -p ~/.kube && sudo install -m 600 -o "$USER" %s ~/.kube/config\
+        """.formatted(kubeconfig, kubeconfig));
+    if (plan.role() == Role.FIRST_SERVER) {
+      var lines = new JoinLines(plan, host, cluster);
+      progress.print("\n" + (serverRuns ? lines.current() : lines.beforeStart()).stripTrailing());
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package dev.keelson.setup.install;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.keelson.gotext.UserError;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code keelson join}: a further machine of a cluster. */
+@Command(
+    name = "join",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    abbreviateSynopsis = true,
+    preprocessor = SetupFlags.AllKeys.class,
+    description = {
+        "Adds this machine to a cluster, as a node or as a server and node.",
+        "Checks the machine and the token, writes /etc/keelson/config.yaml, starts the systemd units, and waits until"
+            + " the node is Ready. It is safe to run it again, also with a new token or to make a node a server."
+    },
+    footer = {"", SetupFlags.FOOTER, "", "Example: sudo keelson join abcdef.0123456789abcdef@https://10.0.0.1:6443"})
+public final class JoinCommand implements Callable<Integer> {
+  @Spec
+  private @Nullable CommandSpec spec;
+
+  @Parameters(paramLabel = "TOKEN@URL", arity = "0..1",
+      description = "What \"keelson init\" or \"keelson token\" has printed (default: the variable KEELSON_JOIN, else"
+          + " the key \"join\" of the configuration file).")
+  private @Nullable String ticket;
+
+  @Option(names = "--as", paramLabel = "ROLE", defaultValue = "node",
+      description = "Role of this machine: node or server (default: ${DEFAULT-VALUE}).")
+  private String as = "";
+
+  @Mixin
+  SetupFlags flags = new SetupFlags();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Installer.runOnThisMachine(request(System.getenv()), requireNonNull(spec).commandLine().getOut());
+    return 0;
+  }
+
+  Request request(Map<String, String> environment) {
+    var role = switch (as) {
+      case "node" -> Role.NODE;
+      case "server" -> Role.JOINING_SERVER;
+      default -> throw new UserError("--as takes node or server"); // the value may be a misplaced token
+    };
+    var given = Optional.ofNullable(ticket)
+        .or(() -> Optional.ofNullable(environment.get("KEELSON_JOIN")).filter(text -> !text.isEmpty()));
+    return flags.request(requireNonNull(spec), role, given);
+  }
+}

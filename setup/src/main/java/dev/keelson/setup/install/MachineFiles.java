@@ -1,0 +1,92 @@
+package dev.keelson.setup.install;
+
+import dev.keelson.agent.join.Membership;
+import dev.keelson.orchestrator.client.join.JoinToken;
+import dev.keelson.orchestrator.pki.Certificates;
+import dev.keelson.orchestrator.pki.Kubeconfig;
+import dev.keelson.setup.config.Keys;
+import dev.keelson.setup.config.MachineConfig;
+import dev.keelson.setup.config.Program;
+import dev.keelson.setup.machine.MachineLayout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+
+/** Where the programs of a configuration keep their files, and what is there now. */
+record MachineFiles(Path serverData, Path pki, Path adminKubeconfig, Path agentData) {
+  static MachineFiles of(MachineLayout layout, MachineConfig config) {
+    var serverData = config.server(Keys.DATA_DIR).map(Path::of).orElse(layout.serverData());
+    var pki = config.server("cert-dir").map(Path::of).orElse(serverData.resolve("pki"));
+    return new MachineFiles(serverData, pki,
+        config.server("write-kubeconfig").map(Path::of).orElse(pki.resolve("admin.conf")),
+        config.agent(Keys.DATA_DIR).map(Path::of).orElse(layout.agentData()));
+  }
+
+  Path data(Program program) {
+    return program == Program.SERVER ? serverData : agentData;
+  }
+
+  /** A hash of the settings with which init or join last started the program. */
+  Path fingerprint(Program program) {
+    return data(program).resolve("settings.sha256");
+  }
+
+  Path serverToken() {
+    return pki.resolve(JoinToken.SERVER_FILE);
+  }
+
+  Path initialNodeToken() {
+    return pki.resolve(JoinToken.INITIAL_NODE_FILE);
+  }
+
+  /** The node token that init printed last. */
+  Path nodeToken() {
+    return pki.resolve("node-token");
+  }
+
+  /** Whether a member of the store has been created here. */
+  boolean hasMember() {
+    return Files.exists(serverData.resolve("member"));
+  }
+
+  /** Whether this machine is a server, or has begun to become one. */
+  boolean isServer() {
+    return hasMember() || Files.exists(fingerprint(Program.SERVER)) || Files.exists(serverToken());
+  }
+
+  /** Whether the agent has learned that {@code keelson remove} took this machine out. */
+  boolean wasRemoved() {
+    return Files.exists(agentData.resolve("removed"));
+  }
+
+  /** Empty before the server has its keys. */
+  List<X509Certificate> serverAuthorities() throws IOException {
+    var admin = Kubeconfig.read(adminKubeconfig);
+    if (admin.isPresent()) {
+      return admin.get().authorities();
+    }
+    return Files.exists(pki.resolve("ca.crt")) ? Certificates.read(pki.resolve("ca.crt")) : List.of();
+  }
+
+  List<Path> nodeKubeconfigs() throws IOException {
+    return membership().kubeconfigs();
+  }
+
+  /** Empty before the agent has joined. */
+  Optional<Kubeconfig> nodeCredentials() throws IOException {
+    var files = nodeKubeconfigs();
+    return files.isEmpty() ? Optional.empty() : Kubeconfig.read(files.getFirst());
+  }
+
+  /** The name in the node's certificate. */
+  Optional<String> joinedName() throws IOException {
+    return nodeCredentials().map(credentials -> credentials.user().replaceFirst("^system:node:", ""));
+  }
+
+  private Membership membership() {
+    return new Membership(agentData.resolve("pki"), "", SystemTime.CLOCK); // reading needs no name
+  }
+}

@@ -1,0 +1,32 @@
+package dev.keelson.setup.install;
+
+import dev.keelson.orchestrator.client.join.JoinToken;
+import dev.keelson.setup.config.MachineConfig;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+
+/**
+ * What a machine will be after the command. It is complete and checked before anything is changed.
+ *
+ * @param stored the configuration on disk
+ * @param config the configuration to write
+ * @param cluster the cluster to join; empty for init, and when the same join is repeated
+ * @param serverToken of a server
+ */
+record Plan(Role role, Identity identity, MachineConfig stored, MachineConfig config, MachineFiles files,
+    Optional<Cluster.Verified> cluster, Optional<JoinToken> serverToken) {
+  static final String VIRTUAL_ADDRESS = "api-virtual-address";
+
+  static String apiPort(MachineConfig config) {
+    return config.server("secure-port").orElse("6443");
+  }
+
+  InetSocketAddress apiListener() {
+    return new InetSocketAddress(config.server("bind-address").orElse("0.0.0.0"), Integer.parseInt(apiPort(config)));
+  }
+
+  /** Where other machines join: the virtual address if there is one. */
+  String joinUrl() {
+    return Identity.url(config.server(VIRTUAL_ADDRESS).orElse(identity.advertised()), apiPort(config));
+  }
+}

@@ -1,0 +1,84 @@
+package dev.keelson.setup.install;
+
+import dev.keelson.gotext.GoDuration;
+import dev.keelson.gotext.UserError;
+import dev.keelson.setup.config.Program;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Waits until the started programs can run pods. */
+final class Readiness {
+  private static final Duration POLL = Duration.ofMillis(100);
+  /** Each look at a unit runs systemctl, and the programs need the processors. */
+  private static final Duration UNIT_POLL = Duration.ofSeconds(1);
+  private static final Duration REMINDER = Duration.ofSeconds(15);
+
+  private final Plan plan;
+  private final Cluster cluster;
+  private final Units units;
+  private final Progress progress;
+  private final Host host;
+  private final Duration timeout;
+  private final Duration deadline;
+
+  Readiness(Plan plan, Cluster cluster, Units units, Progress progress, Duration timeout) {
+    this.plan = plan;
+    this.cluster = cluster;
+    this.units = units;
+    this.progress = progress;
+    this.host = progress.host();
+    this.timeout = timeout;
+    this.deadline = host.elapsed().plus(timeout);
+  }
+
+  /** @param agentStart earlier reports of the node do not count, because they are those of another process */
+  void await(Instant agentStart) throws IOException, InterruptedException {
+    var files = plan.files();
+    var name = plan.identity().name();
+    if (plan.role().isServer()) {
+      await("the server", List.of(Program.SERVER), () -> cluster.serverPending(files));
+      progress.step(plan.role() == Role.FIRST_SERVER ? "The server is ready"
+          : "The server is ready, and is a voting member");
+      units.forgetFailures(Program.AGENT); // it may have given up on a server that was slow to start
+    }
+    await("node " + name, plan.role().programs(), () -> cluster.nodePending(files, name, agentStart));
+    if (plan.role().isServer()) {
+      await("the controllers", List.of(Program.SERVER), () -> cluster.podsPending(files));
+    }
+    progress.step("Node " + name + " is Ready");
+  }
+
+  private void await(String what, List<Program> needed, Supplier<Optional<String>> pending)
+      throws IOException, InterruptedException {
+    var unitsDue = host.elapsed().plus(UNIT_POLL);
+    var reminderDue = host.elapsed().plus(REMINDER);
+    for (var reason = pending.get(); reason.isPresent(); reason = pending.get()) {
+      var now = host.elapsed();
+      if (now.compareTo(unitsDue) >= 0) {
+        for (var program : needed) {
+          units.check(program, plan.role());
+        }
+        unitsDue = host.elapsed().plus(UNIT_POLL);
+      }
+      var program = needed.getLast();
+      if (now.compareTo(deadline) >= 0) {
+        throw new UserError("timed out after " + GoDuration.format(timeout) + " waiting for " + what + ": "
+            + explain(reason.get(), program) + "; see \"journalctl -u " + Units.of(program) + "\", or run \""
+            + plan.role().command() + "\" again to keep waiting");
+      }
+      if (now.compareTo(reminderDue) >= 0) {
+        progress.step("Still waiting for " + what + ": " + explain(reason.get(), program));
+        reminderDue = now.plus(REMINDER);
+      }
+      host.sleep(POLL);
+    }
+  }
+
+  private String explain(String reason, Program program) throws InterruptedException {
+    return reason + units.lastComplaint(program).map(complaint -> " (last warning: " + complaint + ")").orElse("");
+  }
+}

@@ -1,0 +1,123 @@
+package dev.keelson.setup.install;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.gotext.UserError;
+import dev.keelson.setup.config.Program;
+import dev.keelson.setup.machine.Systemd;
+import dev.keelson.setup.machine.Unit;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Starts the units of the programs, and notices when one fails. */
+final class Units {
+  /** systemd restarts a program, and one failure may be chance. */
+  private static final int FAILURES_MAX = 2;
+  /** Enough to reach back over the start of a restarted program. */
+  private static final int LOG_LINES = 200;
+
+  private final Systemd systemd;
+  private final Progress progress;
+  private final Map<Program, Integer> restartsBefore = new EnumMap<>(Program.class);
+  private final Set<Program> seenRunning = EnumSet.noneOf(Program.class);
+
+  Units(Systemd systemd, Progress progress) {
+    this.systemd = systemd;
+    this.progress = progress;
+  }
+
+  static Unit of(Program program) {
+    return program == Program.SERVER ? Unit.SERVER : Unit.AGENT;
+  }
+
+  /** Stops the unit if its settings have changed, or if it keeps failing. */
+  void stopIfStale(Program program, boolean changed) throws IOException, InterruptedException {
+    var state = systemd.state(of(program));
+    if (!state.isStopped() && (changed || state.hasFailed())) {
+      progress.step("Stopping " + of(program) + (changed ? ", because its settings have changed" : ""));
+      systemd.stop(of(program));
+    }
+  }
+
+  /** Returns false if the unit was running already. */
+  boolean start(Program program) throws IOException, InterruptedException {
+    var state = systemd.state(of(program));
+    boolean stopped = state.isStopped() || state.active().equals("deactivating");
+    restartsBefore.put(program, stopped ? 0 : state.restarts());
+    if (!state.enabled()) {
+      systemd.enable(of(program));
+    }
+    if (stopped) {
+      systemd.start(of(program));
+    }
+    progress.step(stopped ? "Started " + of(program) : of(program) + " is already running");
+    return stopped;
+  }
+
+  /** Counts the unit's failures from now on. */
+  void forgetFailures(Program program) throws IOException, InterruptedException {
+    var state = systemd.state(of(program));
+    restartsBefore.put(program, state.restarts() + (state.hasFailed() ? 1 : 0));
+  }
+
+  /** Throws a UserError with the program's own error if it keeps failing, or was stopped. */
+  void check(Program program, Role role) throws IOException, InterruptedException {
+    var unit = of(program);
+    var state = systemd.state(unit);
+    int failures = state.restarts() - restartsBefore.getOrDefault(program, 0) + (state.hasFailed() ? 1 : 0);
+    if (failures >= FAILURES_MAX || state.active().equals("failed")) {
+      throw new UserError(unit + " failed: " + lastMessage(program, Set.of("error", "fatal"), true)
+          .orElse("it has logged no error") + " (its log: journalctl -u " + unit + "; then run \"" + role.command()
+          + "\" again, or \"keelson reset\")");
+    }
+    // Before that, it may be waiting for the network.
+    if (state.isStopped() && seenRunning.contains(program)) {
+      throw new UserError(unit + " was stopped: run \"" + role.command() + "\" again");
+    }
+    if (!state.isStopped()) {
+      seenRunning.add(program);
+    }
+  }
+
+  /** The program's last warning or error. */
+  Optional<String> lastComplaint(Program program) throws InterruptedException {
+    return lastMessage(program, Set.of("warn", "error", "fatal"), false);
+  }
+
+  private Optional<String> lastMessage(Program program, Set<String> levels, boolean orPlainLine)
+      throws InterruptedException {
+    return lastMessage(systemd.lastLog(of(program), LOG_LINES), levels, orPlainLine);
+  }
+
+  /** Log lines are JSON. The launcher, Java and the command line print plain lines before they exit. */
+  static Optional<String> lastMessage(List<String> lines, Set<String> levels, boolean orPlainLine) {
+    var json = new ObjectMapper();
+    Optional<String> plain = Optional.empty();
+    for (var line : lines.reversed()) {
+      if (line.startsWith("keelson") && line.contains(": ")) {
+        return Optional.of(line.substring(line.indexOf(": ") + 2));
+      }
+      if (!line.startsWith("{")) {
+        boolean telling = orPlainLine && !line.isBlank() && !Character.isWhitespace(line.charAt(0));
+        plain = plain.or(() -> Optional.of(line).filter(_ -> telling));
+        continue;
+      }
+      try {
+        var entry = json.readTree(line);
+        var message = entry.path("msg").asText();
+        // Ratis warns of every pause on a slow machine, which explains no failure.
+        if (levels.contains(entry.path("level").asText()) && !message.startsWith("JvmPauseMonitor")) {
+          return plain.or(() -> Optional.of(message.replace('\n', ' ')));
+        }
+      } catch (JsonProcessingException _) {
+        // The journal splits very long lines.
+      }
+    }
+    return plain;
+  }
+}

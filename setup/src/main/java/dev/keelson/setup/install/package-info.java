@@ -1,0 +1,10 @@
+/**
+ * {@code keelson init} and {@code keelson join}. {@link dev.keelson.setup.install.Installer} has the steps. They keep
+ * no record of their progress: each run compares the machine with what it should be. One thread.
+ *
+ * <p>Must not know: how a server joins the store, and how an agent gets its certificate. The programs do that.
+ */
+@NullMarked
+package dev.keelson.setup.install;
+
+import org.jspecify.annotations.NullMarked;
