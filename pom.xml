@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.keelson</groupId>
   <artifactId>keelson</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Keelson</name>
   <description>A replicated key-value store that speaks etcd's APIs.</description>
@@ -44,6 +44,8 @@
 
   <!-- Why these versions: docs/decisions/0002-dependencies.md. -->
   <properties>
+    <!-- The only place with Keelson's version. Programs and packages show it without -SNAPSHOT. -->
+    <revision>0.1.0-SNAPSHOT</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
