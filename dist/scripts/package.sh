@@ -90,7 +90,7 @@ write_tar() {
   install -m 755 $sources/install.sh "$root"
   install -m 644 $sources/purge.sh "$root/lib"
   tar -C "$work/tar" --create --format=gnu --sort=name --owner=0 --group=0 --numeric-owner \
-    --mtime="@$SOURCE_DATE_EPOCH" "$name" | gzip -n >"$work/$name.tar.gz"
+    --mtime="@$SOURCE_DATE_EPOCH" "$name" | gzip -4n >"$work/$name.tar.gz"
 }
 
 # lay_out_deb ROOT: what the system looks for moves from the tree to its usual places.
@@ -132,7 +132,7 @@ write_deb() {
   chmod -R g-s "$root"
   set_dates "$root"
   # Most of the size is jars, which xz takes minutes to shrink by a few percent.
-  dpkg-deb --root-owner-group -Zgzip -z6 --build "$root" "$work/$name.deb" >/dev/null
+  dpkg-deb --root-owner-group -Zgzip -z4 --build "$root" "$work/$name.deb" >/dev/null
 }
 
 copy_programs

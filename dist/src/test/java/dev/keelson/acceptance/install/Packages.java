@@ -55,13 +55,17 @@ public final class Packages {
     var text = new StringBuilder();
     for (var directory : List.of(PRODUCT, DIST.resolve("scripts"), DIST.resolve("src/main"))) {
       try (var files = Files.walk(directory)) {
-        for (var file : files.filter(Files::isRegularFile).sorted().toList()) {
+        for (var file : files.filter(Packages::isInput).sorted().toList()) {
           text.append(file).append(' ').append(Files.size(file)).append(' ').append(Files.getLastModifiedTime(file))
               .append('\n');
         }
       }
     }
     return text.toString();
+  }
+
+  private static boolean isInput(Path file) {
+    return Files.isRegularFile(file) && !file.getFileName().toString().contains(".aot");
   }
 
   private static List<Path> find(String ending) throws IOException {

@@ -1,0 +1,265 @@
+package dev.keelson.acceptance.install;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.keelson.acceptance.cluster.OutOfTime;
+import dev.keelson.acceptance.cluster.Ports;
+import dev.keelson.acceptance.cluster.ServerProcess;
+import dev.keelson.gotext.Product;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the packages contain, and that their programs run when they are only unpacked. Installs nothing. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class PackagesIT {
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final long BYTES_MAX = 120_000_000;
+  private static final String NOTICE = "is not used because";
+
+  private Path work = Path.of("");
+
+  @BeforeAll
+  void unpack(@TempDir Path directory) {
+    work = directory;
+    shell("""
+        mkdir 'the tree' && tar xf "$TAR" -C 'the tree' --strip-components=1
+        ln -s "$PWD/the tree/bin/etcdctl" linked-etcdctl
+        dpkg-deb --raw-extract "$DEB" deb
+        """);
+  }
+
+  @Test
+  void names_have_the_version_of_the_pom_and_sizes_are_within_the_limit() throws IOException {
+    var pom = Files.readString(Packages.deb().resolve("../../../../pom.xml").normalize());
+    var version = pom.replaceFirst("(?s).*<revision>(.*?)(-SNAPSHOT)?</revision>.*", "$1");
+    var name = "keelson_" + version + "_" + Product.architecture();
+    assertEquals(name + ".deb", Packages.deb().getFileName().toString());
+    assertEquals(name + ".tar.gz", Packages.tar().getFileName().toString());
+    assertEquals("keelson\n" + version + "\n" + Product.architecture(),
+        shell("for field in Package Version Architecture; do dpkg-deb --field \"$DEB\" $field; done"));
+    assertTrue(shell("deb/usr/bin/keelson --version").startsWith("keelson " + version + ","));
+    assertTrue(Files.size(Packages.deb()) <= BYTES_MAX && Files.size(Packages.tar()) <= BYTES_MAX);
+  }
+
+  @Test
+  void the_deb_depends_on_what_a_node_needs_and_on_no_java() {
+    var depends = shell("dpkg-deb --field \"$DEB\" Depends");
+    var first = List.of(depends.replaceAll(" [(|][^,]*", "").split(", ", -1));
+    assertTrue(first.containsAll(
+        List.of("containerd", "runc", "containernetworking-plugins", "nftables", "conntrack", "iproute2")), depends);
+    assertFalse(depends.matches(".*(jre|jdk|java).*"), depends);
+    assertTrue(shell("dpkg-deb --field \"$DEB\" Recommends").startsWith("kubectl"));
+  }
+
+  @Test
+  void the_deb_has_no_path_of_debians_etcd_no_cache_and_only_files_of_root() {
+    assertEquals("", shell("""
+        dpkg -L etcd-server etcd-client >theirs
+        grep -qx /usr/bin/etcd theirs
+        while read -r path; do
+          for ours in "deb$path" "deb/usr$path"; do
+            if [ -n "$path" ] && { [ -f "$ours" ] || [ -L "$ours" ]; }; then echo "$path"; fi
+          done
+        done <theirs
+        find deb 'the tree' -name '*.aot*' -o -name cacerts -o -xtype l -o ! -type l ! -perm -444
+        dpkg-deb --contents "$DEB" | awk '$2 != "root/root"'
+        cd deb && md5sum --quiet --check DEBIAN/md5sums
+        for script in postinst prerm postrm; do sh -n DEBIAN/$script; done
+        """));
+  }
+
+  @Test
+  void each_unit_runs_a_program_of_the_package() {
+    assertEquals("keelson-agent.service keelson-aot.service keelson-etcd.service keelson-server.service", shell("""
+        cd deb/usr/lib/systemd/system
+        for unit in *.service; do
+          test -x "../../../..$(sed -n 's/^ExecStart=-\\?\\([^ ]*\\).*/\\1/p' $unit)"
+        done
+        echo *.service
+        """));
+  }
+
+  @Test
+  void man_pages_and_completions_know_the_commands_and_their_flags() {
+    assertTrue(shell("zcat deb/usr/share/man/man1/keelson-server.1.gz").contains("\\-\\-secure\\-port"));
+    assertTrue(shell("zcat deb/usr/share/man/man1/keelson-etcd.1.gz").contains("\\-\\-initial\\-cluster"));
+    assertEquals("server\n--secure-port", shell("""
+        set +e
+        source deb/usr/share/bash-completion/completions/keelson
+        for COMP_LINE in 'keelson serv' 'keelson server --secure-p'; do
+          COMP_WORDS=($COMP_LINE) && COMP_CWORD=$((${#COMP_WORDS[@]} - 1))
+          _complete_keelson 2>/dev/null # compopt complains outside a terminal
+          echo "${COMPREPLY[@]}"
+        done
+        """));
+    assertTrue(shell("cat deb/usr/share/zsh/vendor-completions/_keelson").contains("'--secure-port=["));
+  }
+
+  @Test
+  void the_notices_name_every_library_and_have_the_licenses() {
+    assertEquals("", shell("""
+        notices=$PWD/deb/usr/share/doc/keelson/THIRD-PARTY-NOTICES
+        cd deb/usr/lib/keelson
+        for text in $(ls lib/*.jar | grep -v lib/keelson-) 'Apache License' 'CLASSPATH" EXCEPTION' 'LESSER GENERAL'; do
+          grep -qF "$text" "$notices" || echo "$text"
+        done
+        """));
+  }
+
+  /** A missing module would show only when the class that needs it is first used. */
+  @Test
+  void the_runtime_has_every_module_that_our_classes_use() {
+    assertEquals("", shell("""
+        "$JDK/bin/jdeps" -J-XX:TieredStopAtLevel=1 -summary 'the tree'/lib/keelson-*.jar |
+          sed -n 's/.* -> \\(\\(java\\|jdk\\)\\..*\\)/\\1/p' | sort -u >used
+        grep -qx java.base used
+        'the tree/runtime/bin/java' --list-modules | sed 's/@.*//' | sort | comm -23 used -
+        """));
+  }
+
+  @Test
+  void a_server_runs_on_the_bundled_runtime() throws IOException {
+    int port = Ports.free();
+    var server = start("the tree", plain(Ports.free()), "keelson", "server", "--bind-address=127.0.0.1",
+        "--secure-port=" + port, "--cert-dir=" + work.resolve("pki"));
+    try {
+      assertEquals(work.resolve("the tree/runtime/bin/java").toRealPath(),
+          Path.of("/proc/" + server.pid() + "/exe").toRealPath());
+      assertTrue(shell("curl -sS --cacert pki/ca.crt https://127.0.0.1:" + port + "/version").contains("gitVersion"));
+    } finally {
+      server.kill();
+    }
+  }
+
+  @Test
+  void the_runtime_trusts_the_certificate_authorities_of_the_machine() {
+    int port = Ports.free();
+    shell("""
+        openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=etcd \\
+          -addext subjectAltName=IP:127.0.0.1 -keyout tls.key -out tls.crt
+        """);
+    var url = "https://127.0.0.1:" + port;
+    var etcd = start("the tree", url, "etcd", "--cert-file=tls.crt", "--key-file=tls.key");
+    try {
+      var list = "./linked-etcdctl member list --endpoints=" + url;
+      assertTrue(shell("SSL_CERT_FILE=tls.crt " + list + " --command-timeout=60s --dial-timeout=60s").contains(url));
+      assertFalse(shell("! " + list + " --command-timeout=2s").contains(", started, "));
+    } finally {
+      etcd.kill();
+    }
+  }
+
+  @Test
+  void etcd_and_its_tools_run_from_any_directory() {
+    int port = Ports.free();
+    var etcd = start("the tree", plain(port), "etcd");
+    try {
+      assertEquals("OK\nblue\nblue\n1", shell("""
+          export ETCDCTL_ENDPOINTS=127.0.0.1:%d ETCDCTL_COMMAND_TIMEOUT=60s ETCDCTL_DIAL_TIMEOUT=60s
+          ./linked-etcdctl put sky blue
+          (cd / && "$OLDPWD/linked-etcdctl" get sky --print-value-only)
+          KEELSON_QUICK=no ./linked-etcdctl get sky --print-value-only
+          ./linked-etcdctl snapshot save snapshot >/dev/null 2>&1
+          deb/usr/bin/keelson-etcdutl snapshot status snapshot -w json | grep -c '"revision":2'
+          """.formatted(port)));
+      assertEquals(1, count(etcd.log(), "it does not exist yet"), etcd::tail);
+    } finally {
+      etcd.kill();
+    }
+  }
+
+  @Test
+  void a_cache_is_portable_and_is_used_while_the_jars_have_the_same_content() {
+    var regions = shell("""
+        cp -r 'the tree' trained
+        KEELSON_AOT_TRAINING=$PWD/trained/lib/etcd.aot trained/bin/etcd --version >/dev/null
+        cp -r trained copy && rm -r trained
+        export KEELSON_JAVA_OPTS='-XX:AOTMode=on -XX:+AOTAdapterCaching -Xlog:aot=info' # maps the code, if there is any
+        copy/bin/etcd --version | grep 'Mapped static'
+        """);
+    assertFalse(regions.contains("(Code)"), regions);
+    assertEquals(0, count(logOfAStart(), "AOT"));
+
+    shell("""
+        jar=$(echo copy/lib/jsr305-*.jar)
+        cp -p $jar saved.jar && cp copy/lib/jspecify-*.jar $jar && touch -r saved.jar $jar
+        """);
+    var outdated = logOfAStart();
+    assertEquals(1, count(outdated, "AOT"), outdated);
+    assertEquals(1, count(outdated, NOTICE + " it was made for other jars"), outdated);
+
+    shell("cp saved.jar copy/lib/jsr305-*.jar && truncate --size=1M copy/lib/etcd.aot");
+    var damaged = logOfAStart();
+    assertEquals(1, count(damaged, "AOT"), damaged);
+    assertEquals(1, count(damaged, NOTICE + " Java rejected it"), damaged);
+  }
+
+  @Test
+  void tokens_of_server_and_join_are_not_in_the_arguments_of_java() {
+    var token = "abcdef.0123456789abcdef.key@https://10.0.0.1:6443";
+    assertEquals("server --name=a / %s\njoin --as server / %1$s\njoin mistake /".formatted(token), shell("""
+        mkdir -p fake/bin && echo 'JAVA_VERSION="25"' >fake/release
+        cat >fake/bin/java <<'END'
+        #!/bin/sh
+        echo "$* / ${KEELSON_JOIN:-}" | sed 's/.*dist.Main //'
+        END
+        chmod +x fake/bin/java
+        export KEELSON_JAVA_HOME=$PWD/fake
+        deb/usr/bin/keelson server --join=%s --name=a
+        deb/usr/bin/keelson join --as server %1$s
+        deb/usr/bin/keelson join mistake
+        """.formatted(token)));
+  }
+
+  private String logOfAStart() {
+    var etcd = start("copy", plain(Ports.free()), "etcd");
+    etcd.kill();
+    return etcd.log();
+  }
+
+  private static long count(String log, String text) {
+    return log.lines().filter(line -> line.contains(text)).count();
+  }
+
+  private static String plain(int port) {
+    return "http://127.0.0.1:" + port;
+  }
+
+  private ServerProcess start(String tree, String client, String program, String... arguments) {
+    int peerPort = Ports.free();
+    var peer = plain(peerPort);
+    var command = new ArrayList<>(List.of("env", "-i", "PATH=/usr/bin:/bin",
+        "KEELSON_JAVA_OPTS=-XX:TieredStopAtLevel=1", work.resolve(tree + "/bin/" + program).toString()));
+    command.addAll(List.of(arguments));
+    command.addAll(List.of("--name=m", "--data-dir=data-" + peerPort, "--initial-cluster=m=" + peer,
+        "--listen-client-urls=" + client, "--advertise-client-urls=" + client, "--listen-peer-urls=" + peer,
+        "--initial-advertise-peer-urls=" + peer));
+    var server = ServerProcess.start(command, Map.of(), work);
+    if (!server.awaitReady(LIMIT)) {
+      boolean slow = server.isAlive();
+      server.kill();
+      var message = program + " did not become ready:\n" + server.tail();
+      throw slow ? new OutOfTime(message) : new AssertionError(message);
+    }
+    return server;
+  }
+
+  /** Runs a script that must succeed, without the variables that name the test's Java. */
+  private String shell(String script) {
+    var process = ServerProcess.start(List.of("env", "-i", "PATH=/usr/bin:/bin", "DEB=" + Packages.deb(),
+        "TAR=" + Packages.tar(), "JDK=" + System.getProperty("java.home"), "bash", "-e", "-c", script), Map.of(), work);
+    assertEquals(0, process.awaitExit(LIMIT), () -> script + "\n" + process.tail());
+    return process.log().strip();
+  }
+}
