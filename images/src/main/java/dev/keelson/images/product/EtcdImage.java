@@ -87,7 +87,7 @@ final class EtcdImage {
       if (name.startsWith("netty-transport-native-epoll")) {
         unpackNatives(file, root);
       }
-      if (name.endsWith(".sh") || (name.endsWith(".jar") && isForTheStore(name))) {
+      if (name.equals("java.sh") || (name.endsWith(".jar") && isForTheStore(name))) {
         copy(root, file);
       }
     }

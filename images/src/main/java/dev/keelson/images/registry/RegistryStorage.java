@@ -84,9 +84,13 @@ public record RegistryStorage(Path directory) {
     if (blob.isEmpty()) {
       return blob;
     }
-    var document = Json.read(blob.get().file());
-    var usual = document.has("manifests") ? Blob.INDEX : Blob.MANIFEST;
-    return Optional.of(blob.get().as(document.path("mediaType").asText(usual)));
+    try {
+      var document = Json.read(blob.get().file());
+      var usual = document.has("manifests") ? Blob.INDEX : Blob.MANIFEST;
+      return Optional.of(blob.get().as(document.path("mediaType").asText(usual)));
+    } catch (IOException notAManifest) {
+      return Optional.empty();
+    }
   }
 
   /** Empty also for an image with several platforms. */
