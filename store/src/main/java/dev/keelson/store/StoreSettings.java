@@ -11,4 +11,9 @@ package dev.keelson.store;
  */
 public record StoreSettings(long blockCacheBytes, long memtableBytes, long recentBytes, long writeBytes) {
   public static final StoreSettings DEFAULT = new StoreSettings(64L << 20, 64L << 20, 32L << 20, 16L << 20);
+
+  /** Divides memory among the three caches in the proportions of the default, which has 160 MiB. */
+  public static StoreSettings withCaches(long bytes) {
+    return new StoreSettings(bytes * 2 / 5, bytes * 2 / 5, bytes / 5, DEFAULT.writeBytes);
+  }
 }

@@ -127,7 +127,9 @@ final class Wiring {
     var commits = new CommitListeners();
     var leadership = new LeadershipListeners();
     var queries = new QueryRouter();
-    Store store = parts.add(Store.open(directory.store(), StoreSettings.DEFAULT, commits));
+    Long cacheMib = Long.getLong("keelson.store.cache.mib"); // the container image sets it under a low memory limit
+    var sizes = cacheMib == null ? StoreSettings.DEFAULT : StoreSettings.withCaches(cacheMib << 20);
+    Store store = parts.add(Store.open(directory.store(), sizes, commits));
     var applier = new TimedApplier(store, time, work);
     RatisReplica replica = replica(store, new ReplicaDependencies(
         applier, queries, leadership, exitCauses, peerPages(store, readers), secure.peers().map(tls -> tls)));

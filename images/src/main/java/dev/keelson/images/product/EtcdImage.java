@@ -1,5 +1,8 @@
 package dev.keelson.images.product;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
 import dev.keelson.gotext.UserError;
 import dev.keelson.images.build.ImageSettings;
 import dev.keelson.images.build.Layer;
@@ -50,8 +53,7 @@ final class EtcdImage {
     var store = store();
     var binaries = Stream.concat(runtime.sources().stream(), store.sources().stream())
         .filter(file -> file.toString().endsWith(".so") || Files.isExecutable(file)).toList();
-    return new ImageSettings().env("KEELSON_JAVA_HOME=" + HOME + "/runtime")
-        .cmd("/usr/local/bin/etcd").workdir("/var/lib/etcd").expose(2379).expose(2380)
+    return new ImageSettings().cmd("/usr/local/bin/etcd").workdir("/var/lib/etcd").expose(2379).expose(2380)
         .label("org.opencontainers.image.title", "Keelson etcd").label("org.opencontainers.image.version", version)
         .build(List.of(system(binaries), runtime.toLayer(scratch), store.toLayer(scratch)), scratch);
   }
@@ -81,6 +83,9 @@ final class EtcdImage {
     for (var program : PROGRAMS) {
       copy(root, tree.resolve("bin").resolve(program));
       root.link("/usr/local/bin/" + program, HOME + "/bin/" + program);
+    }
+    try (var wrapper = requireNonNull(EtcdImage.class.getResourceAsStream("etcd"))) {
+      root.text("/usr/local/bin/etcd", RootDirectory.PROGRAM, new String(wrapper.readAllBytes(), UTF_8));
     }
     for (var file : list(tree.resolve("lib"))) {
       var name = file.getFileName().toString();
