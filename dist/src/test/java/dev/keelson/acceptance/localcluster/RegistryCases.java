@@ -39,6 +39,38 @@ abstract class RegistryCases {
         "what the machine has is not asked for outside");
   }
 
+  /** A real docker-registry in node 3 serves the sample images, with TLS and the password "sesame". */
+  @Test
+  void registries_yaml_gives_a_mirror_its_login_and_its_authority() {
+    nodes.succeeds("""
+        set -e
+        ./dev node 3 mkdir -p /etc/keelson
+        put() { ./dev node 3 sh -c 'printf "%s\\n" "$2" >/etc/keelson/$1' - "$@"; }
+        ./dev node 3 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=mirror \\
+          -addext subjectAltName=IP:127.0.0.1 -keyout /etc/keelson/mirror.key -out /etc/keelson/mirror.crt
+        put users 'ann:$2b$04$j0l/LWkOKQVkR22F5.ZCDuJZ9xXk.Ir4Od1odoH4Y/5A.ULi/FcWy'
+        put mirror.yaml "version: 0.1
+        storage: {filesystem: {rootdirectory: $PWD/dist/target/images}}
+        auth: {htpasswd: {realm: mirror, path: /etc/keelson/users}}
+        http: {addr: '127.0.0.1:5443', tls: {certificate: /etc/keelson/mirror.crt, key: /etc/keelson/mirror.key}}"
+        put registries.yaml "mirrors: {private.test: {endpoint: ['https://127.0.0.1:5443/v2/library']}}
+        configs: {'127.0.0.1:5443': {auth: {username: ann, password: sesame}, tls: {ca_file: mirror.crt}}}"
+        ./dev node 3 setsid -f sh -c 'echo $$ >/run/mirror.pid; exec docker-registry serve /etc/keelson/mirror.yaml' \\
+          >$KEELSON_RUN/mirror.log 2>&1""");
+    try {
+      // Its containerd survives this, and has to be restarted for the login.
+      nodes.succeeds("./dev node 3 kill -9 $(./dev node 3 pgrep -of 'Main agent')");
+      nodes.succeeds("kubectl run mirrored --restart=Never --image=private.test/busybox"
+          + " --overrides='{\"spec\": {\"nodeName\": \"node3\"}}' -- echo pulled");
+      nodes.until("pulled", "kubectl logs mirrored");
+      nodes.untilContains("auth.user.name=ann", "cat $KEELSON_RUN/mirror.log");
+      nodes.succeeds("kubectl delete pod mirrored && ! grep sesame $KEELSON_RUN/node3/log/agent.log"
+          + " $KEELSON_RUN/node3/lib/keelson-agent/containerd.log");
+    } finally {
+      nodes.succeeds("./dev node 3 sh -c 'rm /etc/keelson/registries.yaml; kill $(cat /run/mirror.pid)'");
+    }
+  }
+
   @Test
   void the_way_to_registries_is_for_nodes_only() {
     // In its node's network, a pod has the address that the proxy listens to.
