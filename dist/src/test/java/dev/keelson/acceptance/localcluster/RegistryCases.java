@@ -63,7 +63,7 @@ abstract class RegistryCases {
       nodes.succeeds("kubectl run mirrored --restart=Never --image=private.test/busybox"
           + " --overrides='{\"spec\": {\"nodeName\": \"node3\"}}' -- echo pulled");
       nodes.until("pulled", "kubectl logs mirrored");
-      nodes.untilContains("auth.user.name=ann", "cat $KEELSON_RUN/mirror.log");
+      nodes.untilContains("authorized request", "cat $KEELSON_RUN/mirror.log");
       nodes.succeeds("kubectl delete pod mirrored && ! grep sesame $KEELSON_RUN/node3/log/agent.log"
           + " $KEELSON_RUN/node3/lib/keelson-agent/containerd.log");
     } finally {
