@@ -58,6 +58,25 @@ class PkiDirectoryTest {
   }
 
   @Test
+  void an_extra_name_leaves_the_certificate_when_it_is_no_longer_given() throws Exception {
+    for (var hosts : List.of(List.of("a.example"), List.of("a.example", "b.example"), List.of("b.example"))) {
+      var extra = new ServingNames(hosts, List.of());
+      at(START).setExtraNames(extra);
+      var serving = at(START).ensure(KeyFlags.NONE, NAMES.and(extra)).serving();
+      assertEquals(NAMES.and(extra).hosts(), Certificates.names(serving.certificate()).hosts());
+      at(START).setExtraNames(extra);
+      assertEquals(serving, at(START).ensure(KeyFlags.NONE, NAMES.and(extra)).serving());
+    }
+  }
+
+  @Test
+  void a_missing_public_key_is_derived_from_the_private_one() throws Exception {
+    var before = at(START).ensure(KeyFlags.NONE, NAMES).tokens();
+    Files.delete(directory.resolve("sa.pub"));
+    assertEquals(before, at(START).ensure(KeyFlags.NONE, NAMES).tokens());
+  }
+
+  @Test
   void keys_are_for_the_owner_only() throws Exception {
     removeTokenKeys();
     at(START).ensure(KeyFlags.NONE, NAMES);
