@@ -25,6 +25,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +39,7 @@ final class ServerStart {
   private static final Logger LOG = LoggerFactory.getLogger(ServerStart.class);
 
   private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration HINT_PERIOD = Duration.ofSeconds(30);
 
   private final Options options;
   private final Settings settings;
@@ -79,7 +81,9 @@ final class ServerStart {
     keyCheck.remember();
     retry(started, "read the cluster's settings",
         () -> options.shared().inherit(started.store(), options.replacesSettings()));
-    options.api().names.inherit(join.inheritedTlsNames());
+    if (options.api().tlsCertFile == null) {
+      options.api().names.inherit(join.inheritedTlsNames());
+    }
     awaitsPromotion.set(join.awaitsPromotion());
     return started;
   }
@@ -95,7 +99,8 @@ final class ServerStart {
       var ended = new CompletableFuture<Ending>();
       var member = closing.add(RunningMember.start(settings, StoreExposure.reservation(options.insecureClientUrls()),
           (what, cause) -> ended.complete(Ending.of(what, cause, settings.member().dataDirectory()))));
-      CompletableFuture.anyOf(member.ready(), ended).join();
+      // A member that stops before it is ready reports why, unless the process is exiting anyway.
+      awaitLeader(CompletableFuture.anyOf(member.ready().exceptionallyCompose(_ -> ended.thenAccept(_ -> {})), ended));
       if (!ended.isDone()) {
         return new Started(member, new LocalStore(member.kv(), SystemTime.CLOCK, () -> !awaitsPromotion.get()), ended);
       }
@@ -104,6 +109,19 @@ final class ServerStart {
         throw new UserError(ended.join().sentence());
       }
     }
+  }
+
+  /** The join itself uses only the API's port, so a firewall in front of the peer port shows here. */
+  private void awaitLeader(CompletableFuture<?> outcome) throws IOException {
+    boolean isJoining = join.awaitsPromotion();
+    while (isJoining && !outcome.isDone()) {
+      outcome.copy().completeOnTimeout(null, HINT_PERIOD.toSeconds(), TimeUnit.SECONDS).join();
+      if (!outcome.isDone()) {
+        LOG.warn("This server has not caught up with the cluster yet; unless the store is large, check that the servers"
+            + " reach each other at their peer URLs, such as {}", String.join(",", settings.cluster().peerUrls()));
+      }
+    }
+    outcome.join();
   }
 
   /** The server of a full store has to start, so that objects can be deleted. */

@@ -20,11 +20,11 @@ import org.slf4j.LoggerFactory;
 final class LearnerAdmission {
   private static final Logger LOG = LoggerFactory.getLogger(LearnerAdmission.class);
 
-  /** A learner starts within seconds. One that is removed too early joins again by itself. */
-  private static final Duration DOWN_MAX = Duration.ofSeconds(20);
+  /** A slow machine needs half a minute to start. A learner that is removed too early joins again by itself. */
+  private static final Duration DOWN_MAX = Duration.ofMinutes(1);
 
   /** Slow servers that wait for each other must not keep removing each other, so each removal doubles the limit. */
-  private static final int DOUBLINGS_MAX = 4;
+  private static final int DOUBLINGS_MAX = 3;
 
   private final StoreMembers members;
   private final int learnersMax;
