@@ -117,6 +117,14 @@ final class PodsIT {
 
   @Nested
   @Order(8)
+  final class Images extends ImageCases {
+    Images() {
+      super(cluster);
+    }
+  }
+
+  @Nested
+  @Order(9)
   final class Bystander extends BystanderCases {
     Bystander() {
       super(cluster);
@@ -124,7 +132,7 @@ final class PodsIT {
   }
 
   @Nested
-  @Order(9)
+  @Order(10)
   final class Outages extends OutageCases {
     Outages() {
       super(cluster);
@@ -132,7 +140,7 @@ final class PodsIT {
   }
 
   @Nested
-  @Order(10)
+  @Order(11)
   final class Crashes extends CrashCases {
     Crashes() {
       super(cluster);
@@ -140,7 +148,7 @@ final class PodsIT {
   }
 
   @Nested
-  @Order(11)
+  @Order(12)
   final class Teardown extends TeardownCases {
     Teardown() {
       super(cluster);
