@@ -181,10 +181,10 @@ isolate() {
     ! chrt --idle 0 true 2>/dev/null || wrap+=(chrt --idle 0)
     ! ionice -c 3 true 2>/dev/null || wrap+=(ionice -c 3)
   fi
-  if unshare --net ip link set lo up 2>/dev/null; then
-    # shellcheck disable=SC2016 # for the inner shell
-    wrap+=(unshare --net sh -c 'ip link set lo up && exec "$@"' sh)
-  fi
+  # Without a network, only a name in /etc/hosts resolves.
+  # shellcheck disable=SC2016 # for the inner shell
+  local private=(unshare --net --uts sh -c 'ip link set lo up && hostname localhost && exec "$@"' sh)
+  ! "${private[@]}" true 2>/dev/null || wrap+=("${private[@]}")
   # Variables such as ETCD_DATA_DIR and KEELSON_JOIN would lead the training to a real cluster.
   exec env -i PATH="$PATH" KEELSON_JAVA_HOME="$java_home" KEELSON_JAVA_OPTS="${KEELSON_JAVA_OPTS:-}" isolated=yes \
     timeout --foreground $limit_seconds "${wrap[@]}" bash "$script" ${mode:+"$mode"}

@@ -21,7 +21,7 @@ record ManPage(String version, String date) {
         .formatted(name.toUpperCase(Locale.ROOT), date, version)
         + section("NAME", name + " \\- " + escape(Manual.summary(command)))
         + section("SYNOPSIS", ".B " + command.qualifiedName(" ") + "\n"
-            + escape("[OPTIONS] " + operands + (commands.isEmpty() ? "" : " COMMAND")))
+            + escape("[OPTIONS] " + (commands.isEmpty() ? operands : "COMMAND")))
         + section("DESCRIPTION", escape(Manual.plain(command.usageMessage().description())))
         + section("COMMANDS", commands.stream().map(each -> item(each.name(), Manual.summary(each) + "."))
             .collect(joining()))
