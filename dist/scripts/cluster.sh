@@ -106,7 +106,7 @@ cluster_down() {
 
 wipe() {
   rm -rf "${run:?}"/{m,node}[123]{,.etcd,.log,.pid,.kubeconfig} "${run:?}"/{registry,forwarder,hollow}.* \
-    "${run:?}"/{pki,images,join,node.sh,contexts,network,port-base,up.conf,.lock,.draft}
+    "${run:?}"/{pki,images,join,node.sh,contexts,network,port-base,up.conf,.lock,.draft,.stopping,.wiping}
   rmdir "$run" 2>/dev/null || true
   say "removed their data"
 }

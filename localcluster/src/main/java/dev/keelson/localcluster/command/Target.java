@@ -9,11 +9,16 @@ import dev.keelson.localcluster.machine.StateLock;
 import dev.keelson.localcluster.plan.Caller;
 import dev.keelson.localcluster.plan.Scripts;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The cluster that {@code up} or {@code down} changes. */
 final class Target {
+  /** Nodes have their own of these, or they belong to a machine's own server and agent. */
+  private static final Pattern RESERVED = Pattern.compile(
+      "/|/run|/dev/shm|/var/(lib|log)|(/etc|/var/lib/(keelson|keelson-agent|cni))(/.*)?");
+
   @Mixin
   private final DirectoryOption option = new DirectoryOption();
 
@@ -27,7 +32,7 @@ final class Target {
       throw new UserError("the path of the cluster's directory contains a comma, colon, backslash or control character,"
           + " which mounts do not accept: choose another with --dir");
     }
-    if (directory.getNameCount() == 0 || directory.startsWith("/etc")) {
+    if (RESERVED.matcher(directory.toString()).matches()) {
       throw new UserError("nodes cannot keep their files in " + directory + ": choose another directory with --dir");
     }
     return directory;

@@ -31,6 +31,10 @@ record Up(Path directory, Caller caller, Executor executor, boolean acceptsHollo
 
   /** Returns the cluster that runs. */
   Layout run(Map<Setting, String> given) throws IOException {
+    if (DownPlan.isHalfWiped(Observer.running(saved()))) {
+      executor.say("completing an interrupted \"" + caller.command("down") + " --wipe\" ...");
+      executor.execute(DownPlan.wipe(saved()));
+    }
     var running = Observer.running(saved());
     var layout = new Layout(directory, Changes.apply(SavedSettings.read(directory), given, running, caller));
     boolean mayFallBack = acceptsHollow && layout.hasContainers() && !running.hasMembers();

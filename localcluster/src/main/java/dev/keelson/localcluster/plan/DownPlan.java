@@ -2,6 +2,7 @@ package dev.keelson.localcluster.plan;
 
 import dev.keelson.localcluster.plan.Step.Delete;
 import dev.keelson.localcluster.plan.Step.RemoveGroup;
+import dev.keelson.localcluster.plan.Step.Run;
 import dev.keelson.localcluster.plan.Step.Say;
 import dev.keelson.localcluster.plan.Step.Stop;
 import java.util.ArrayList;
@@ -10,10 +11,17 @@ import java.util.stream.Stream;
 
 /** Stops a local cluster, or what an {@code up} that was killed has left of one. It needs none of the settings. */
 public final class DownPlan {
+  /** These files exist while the step is under way, so that the next {@code up} completes one that was killed. */
+  static final String STOPPING = ".stopping";
+  private static final String WIPING = ".wiping";
+
   private DownPlan() {}
 
   public static List<Step> stop(Layout layout, Running running, boolean isRoot, Host.Firewall firewall) {
     var steps = new ArrayList<Step>();
+    if (running.hasMembers()) {
+      steps.add(mark(layout, STOPPING));
+    }
     if (running.processes().contains(Layout.HOLLOW)) {
       steps.addAll(List.of(new Stop(List.of(Layout.HOLLOW)), new Say("ended the hollow nodes")));
     }
@@ -30,12 +38,17 @@ public final class DownPlan {
       steps.addAll(EgressPlan.remove(layout, firewall));
     }
     if (running.files().contains("port-base") || running.files().contains("up.conf")) {
-      steps.add(new Delete(processes().map(layout::pidFile).toList()));
+      steps.add(new Delete(Stream.concat(processes().map(layout::pidFile), Stream.of(layout.file(STOPPING))).toList()));
     }
     if (!running.nodes().isEmpty()) {
       steps.add(ended(running.nodes(), "node"));
     }
     return steps;
+  }
+
+  /** A full disk must not prevent {@code down}. */
+  private static Step mark(Layout layout, String file) {
+    return Run.of("touch", layout.file(file).toString()).optional();
   }
 
   private static Say ended(List<String> names, String noun) {
@@ -48,8 +61,13 @@ public final class DownPlan {
         Running.MEMBERS.stream().flatMap(member -> Stream.of(member + ".etcd", member + ".kubeconfig")),
         processes().map(process -> process + ".log"),
         Stream.of("pki", "images", "join", "join.new", "node.sh", "registry.key", "registry.yml", "forwarder.conf",
-            "contexts", ".draft", "network", "port-base", "up.conf")).flatMap(names -> names);
-    return List.of(new Delete(data.map(layout::file).toList()), new Say("removed their data"));
+            "contexts", ".draft", "network", "port-base", "up.conf", WIPING)).flatMap(names -> names);
+    return List.of(mark(layout, WIPING), new Delete(data.map(layout::file).toList()), new Say("removed their data"));
+  }
+
+  /** Whether a {@link #wipe} was killed, and has left a part of the data. */
+  public static boolean isHalfWiped(Running running) {
+    return running.files().contains(WIPING);
   }
 
   /** Every process that a cluster may have. */

@@ -29,8 +29,9 @@ public record UpPlan(Layout layout, Host host) {
    */
   public List<Step> clear(Settings before, Running running) {
     var changed = Changes.needingRestart(before, layout.settings());
-    boolean isBroken = !running.nodes().isEmpty() && !(running.hasLink() && running.namespaces().contains(Layout.HUB)
-        && running.namespaces().containsAll(running.nodes()));
+    boolean hasNetwork = running.hasLink() && running.namespaces().contains(Layout.HUB)
+        && running.namespaces().containsAll(running.nodes());
+    boolean isBroken = running.files().contains(DownPlan.STOPPING) || (!running.nodes().isEmpty() && !hasNetwork);
     var steps = new ArrayList<Step>();
     if (running.hasMembers() && changed.isEmpty() && !isBroken) {
       if (running.processes().contains(Layout.HOLLOW) && layout.settings().differs(before, Setting.HOLLOW)) {
@@ -39,7 +40,7 @@ public record UpPlan(Layout layout, Host host) {
       return steps;
     }
     if (running.hasMembers()) {
-      steps.add(new Say(changed.isEmpty() ? "restarting the cluster, whose network is incomplete ..."
+      steps.add(new Say(changed.isEmpty() ? "restarting the cluster, which was stopped in part ..."
           : "restarting the cluster to change " + Services.list(changed, Setting::key).replace(",", ", ") + " ..."));
     }
     steps.addAll(DownPlan.stop(layout, running, host.isRoot(), host.firewall()));
@@ -68,7 +69,8 @@ public record UpPlan(Layout layout, Host host) {
     steps.addAll(networks(running));
     steps.addAll(hubPrograms(running));
     absent.forEach(i -> steps.addAll(node(i)));
-    absent.forEach(i -> steps.add(new ClearGroup(Layout.node(i))));
+    // Also for those that run: the command that started them may have been killed before this step.
+    layout.indexes().forEach(i -> steps.add(new ClearGroup(Layout.node(i))));
     return steps;
   }
 

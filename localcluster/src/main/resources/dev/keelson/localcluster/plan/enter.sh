@@ -8,7 +8,7 @@ shift 4
 init='' pid=''
 {
   read -r pid <"$directory/$node.pid" && while read -r line; do
-    case $line in *":/$cluster-$node" | *":/$cluster-$node/"*) read -r init _ <"/proc/$pid/task/$pid/children" ;; esac
+    case $line/ in *"/$cluster-$node/"*) read -r init _ <"/proc/$pid/task/$pid/children" ;; esac
   done <"/proc/$pid/cgroup"
 } 2>/dev/null
 if [ -z "$init" ]; then

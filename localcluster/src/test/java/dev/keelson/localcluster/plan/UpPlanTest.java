@@ -70,6 +70,14 @@ final class UpPlanTest {
   }
 
   @Test
+  void nodes_that_a_killed_down_has_told_to_stop_are_not_relied_on() {
+    var stopping = new Running(COMPLETE.processes(), COMPLETE.namespaces(), true, Set.of("up.conf", ".stopping"));
+    var steps = USUAL.clear(Settings.DEFAULT, stopping);
+    assertEquals(List.of(new Step.Stop(Running.NODES)), all(Step.Stop.class, steps));
+    assertTrue(all(Step.Delete.class, steps).getLast().paths().contains(USUAL.layout().file(".stopping")));
+  }
+
+  @Test
   void a_changed_flag_restarts_the_nodes() {
     var changed = plan(Map.of(Setting.PROXY_MODE, "iptables", Setting.CLASSIC_NAMES, "true"));
     assertEquals(List.of(new Step.Stop(Running.NODES)),
@@ -139,6 +147,7 @@ final class UpPlanTest {
     var writes = Stream.of(plan.start(NOTHING, SECRETS), plan.invite(SECRETS))
         .flatMap(steps -> all(Step.Write.class, steps).stream()).map(Step.Write::file);
     assertEquals(List.of(), writes.filter(file -> deleted.stream().noneMatch(file::startsWith)).toList());
-    assertEquals(plan.layout().file("up.conf"), deleted.getLast());
+    assertEquals(List.of(plan.layout().file("up.conf"), plan.layout().file(".wiping")),
+        deleted.subList(deleted.size() - 2, deleted.size()));
   }
 }
