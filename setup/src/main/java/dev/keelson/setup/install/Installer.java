@@ -68,7 +68,7 @@ final class Installer {
     for (var program : plan.role().programs().reversed()) {
       units.stopIfStale(program, hasChanged(plan, program));
     }
-    write(plan, plan.role().isServer() && !systemd.state(Units.of(Program.SERVER)).isStopped());
+    write(plan, !plan.files().hasMember() && systemd.state(Units.of(Program.SERVER)).isStopped());
     if (plan.role().isServer()) {
       var _ = units.start(Program.SERVER);
     }
@@ -81,7 +81,7 @@ final class Installer {
   /** Without systemd, the user starts the programs. */
   private void prepare(Plan plan) throws IOException, InterruptedException {
     boolean serverRuns = plan.role().isServer() && host.listener(plan.apiListener()).isPresent();
-    write(plan, serverRuns);
+    write(plan, !serverRuns);
     progress.print("\nsystemd is not running, so nothing was started. Unless already running with these settings, run "
         + (plan.role().isServer() ? "both commands, each in its own terminal or" : "this command in a terminal or")
         + " as a service:\n");
@@ -91,7 +91,8 @@ final class Installer {
     summarize(plan, serverRuns);
   }
 
-  private void write(Plan plan, boolean serverRuns) throws IOException {
+  /** @param withNodeToken whether the next start of the server must register a node token */
+  private void write(Plan plan, boolean withNodeToken) throws IOException {
     var files = plan.files();
     Files.createDirectories(layout.configDirectory());
     Files.createDirectories(files.agentData());
@@ -100,7 +101,7 @@ final class Installer {
     }
     if (plan.role() == Role.FIRST_SERVER) {
       createPrivate(files.pki());
-      new JoinLines(plan, host, cluster).writeTokens(serverRuns);
+      new JoinLines(plan, host, cluster).writeTokens(withNodeToken);
     }
     if (plan.config().text().equals(plan.stored().text())) {
       progress.step(layout.config() + " is up to date");

@@ -31,13 +31,13 @@ final class JoinLines {
     this.cluster = cluster;
   }
 
-  /** Writes the files from which the server registers both tokens when it starts. */
-  void writeTokens(boolean serverRuns) throws IOException {
+  /** Writes the files from which the server registers tokens when it starts. */
+  void writeTokens(boolean withNodeToken) throws IOException {
     var files = plan.files();
     if (JoinToken.read(files.serverToken()).isEmpty()) {
       host.write(files.serverToken(), plan.serverToken().orElseThrow().text() + "\n");
     }
-    if (!serverRuns) {
+    if (withNodeToken) {
       var token = JoinToken.read(files.initialNodeToken()).orElseGet(() -> JoinToken.forNodes(new SecureRandom()));
       host.write(files.initialNodeToken(), token.text() + "\n");
       host.write(files.nodeToken(), token.text() + "\n");

@@ -15,7 +15,8 @@ final class Readiness {
   private static final Duration POLL = Duration.ofMillis(100);
   /** Each look at a unit runs systemctl, and the programs need the processors. */
   private static final Duration UNIT_POLL = Duration.ofSeconds(1);
-  private static final Duration REMINDER = Duration.ofSeconds(15);
+  private static final Duration FIRST_REMINDER = Duration.ofSeconds(15);
+  private static final Duration REMINDER = Duration.ofSeconds(30);
 
   private final Plan plan;
   private final Cluster cluster;
@@ -55,7 +56,7 @@ final class Readiness {
   private void await(String what, List<Program> needed, Supplier<Optional<String>> pending)
       throws IOException, InterruptedException {
     var unitsDue = host.elapsed().plus(UNIT_POLL);
-    var reminderDue = host.elapsed().plus(REMINDER);
+    var reminderDue = host.elapsed().plus(FIRST_REMINDER);
     for (var reason = pending.get(); reason.isPresent(); reason = pending.get()) {
       var now = host.elapsed();
       if (now.compareTo(unitsDue) >= 0) {

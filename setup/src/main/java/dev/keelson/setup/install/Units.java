@@ -7,6 +7,7 @@ import dev.keelson.setup.config.Program;
 import dev.keelson.setup.machine.Systemd;
 import dev.keelson.setup.machine.Unit;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -23,12 +24,15 @@ final class Units {
 
   private final Systemd systemd;
   private final Progress progress;
+  /** Older log lines are about earlier problems. */
+  private Instant since;
   private final Map<Program, Integer> restartsBefore = new EnumMap<>(Program.class);
   private final Set<Program> seenRunning = EnumSet.noneOf(Program.class);
 
   Units(Systemd systemd, Progress progress) {
     this.systemd = systemd;
     this.progress = progress;
+    this.since = progress.host().now();
   }
 
   static Unit of(Program program) {
@@ -41,6 +45,7 @@ final class Units {
     if (!state.isStopped() && (changed || state.hasFailed())) {
       progress.step("Stopping " + of(program) + (changed ? ", because its settings have changed" : ""));
       systemd.stop(of(program));
+      since = progress.host().now().plusSeconds(1); // a program warns when it stops; the journal is queried by seconds
     }
   }
 
@@ -91,7 +96,7 @@ final class Units {
 
   private Optional<String> lastMessage(Program program, Set<String> levels, boolean orPlainLine)
       throws InterruptedException {
-    return lastMessage(systemd.lastLog(of(program), LOG_LINES), levels, orPlainLine);
+    return lastMessage(systemd.lastLog(of(program), since, LOG_LINES), levels, orPlainLine);
   }
 
   /** Log lines are JSON. The launcher, Java and the command line print plain lines before they exit. */

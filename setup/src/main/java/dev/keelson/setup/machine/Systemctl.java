@@ -5,6 +5,7 @@ import dev.keelson.agent.tool.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 
@@ -62,10 +63,12 @@ public final class Systemctl implements Systemd {
   }
 
   @Override
-  public List<String> lastLog(Unit unit, int lines) throws InterruptedException {
+  public List<String> lastLog(Unit unit, Instant since, int lines) throws InterruptedException {
     try {
-      return Tools.HERE.run("journalctl", "--quiet", "--no-pager", "--all", "--output=cat", "--lines=" + lines,
-          "_SYSTEMD_UNIT=" + unit.fileName()).lines().toList();
+      // With --reverse, the limit counts from the newest line, whatever --since selects.
+      return Tools.HERE.run("journalctl", "--quiet", "--no-pager", "--all", "--output=cat", "--reverse",
+          "--lines=" + lines, "--since=@" + since.getEpochSecond(), "_SYSTEMD_UNIT=" + unit.fileName())
+          .lines().toList().reversed();
     } catch (ToolFailure noJournal) {
       return List.of();
     }

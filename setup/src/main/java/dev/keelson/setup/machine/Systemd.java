@@ -1,6 +1,7 @@
 package dev.keelson.setup.machine;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 
 /** The service manager of a machine. The message of an IOException has the command and what it printed. */
@@ -22,5 +23,5 @@ public interface Systemd {
   void stop(Unit unit) throws IOException, InterruptedException;
 
   /** The unit's last lines in the journal, oldest first, without systemd's own. Empty if there is no journal. */
-  List<String> lastLog(Unit unit, int lines) throws InterruptedException;
+  List<String> lastLog(Unit unit, Instant since, int lines) throws InterruptedException;
 }

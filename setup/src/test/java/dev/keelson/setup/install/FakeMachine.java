@@ -222,7 +222,7 @@ final class FakeMachine implements Host, Systemd, Cluster {
   }
 
   @Override
-  public List<String> lastLog(Unit unit, int lines) {
+  public List<String> lastLog(Unit unit, Instant since, int lines) {
     return failing.getOrDefault(unit, List.of());
   }
 

@@ -117,6 +117,11 @@ final class InstallerTest {
     assertEquals(first, joinLines(machine.run("init")));
     assertEquals(first, joinLines(machine.run("init", "--max-pods=50")));
     assertEquals(List.of(), machine.changes);
+
+    machine.running.clear();
+    machine.listeners.clear();
+    assertEquals(first, joinLines(machine.run("init")));
+    assertEquals(List.of("start " + Unit.SERVER, "start " + Unit.AGENT), machine.changes);
   }
 
   @Test
@@ -262,6 +267,15 @@ final class InstallerTest {
     machine.addresses = List.of("fd00::2", "10.0.0.5");
     machine.run("init");
     assertEquals(Optional.of("10.0.0.5"), machine.config().server("advertise-address"));
+  }
+
+  @Test
+  void a_virtual_address_is_in_the_join_lines_and_is_checked_only_once() throws Exception {
+    var lines = joinLines(machine.run("init", "--api-virtual-address=10.0.0.100"));
+    assertTrue(lines.stream().allMatch(line -> line.endsWith("@https://10.0.0.100:6443")), lines::toString);
+    assertTrue(machine.config().agent("join").orElseThrow().endsWith("@https://10.0.0.2:6443"));
+    assertEquals(lines, joinLines(machine.run("init", "--api-virtual-address=10.0.0.100")));
+    refused("10.0.0.101 is in use", "init", "--api-virtual-address=10.0.0.101");
   }
 
   @Test
