@@ -36,7 +36,9 @@ record PeerKeys(Path directory) {
 
   /** Members of earlier releases began without TLS, and a cluster keeps the kind of its URLs. */
   private boolean isPlain(Path dataDirectory) {
-    return NewMember.exists(dataDirectory) && !Files.exists(Path.of(certificate()));
+    var member = dataDirectory.resolve("member");
+    boolean isLeftByFailedJoin = Files.exists(member.resolve("lock")) && !NewMember.exists(dataDirectory);
+    return Files.exists(member) && !isLeftByFailedJoin && !Files.exists(Path.of(certificate()));
   }
 
   private String certificate() {
