@@ -59,6 +59,7 @@ public final class ApiAddress implements VirtualAddresses {
         throw VirtualAddressCheck.inUse(address, user.get());
       }
     }
+    EtherSocket.load();
     var holding = new Holding(address, IpSyntax.parse(own).map(IpSyntax::text).orElse(own));
     // The identity outlasts a restart, so that a holder need not wait for its own Lease to expire.
     return Election.start(client, lease, own, TIMES, clock, () -> holding::release, holding::renew);

@@ -36,6 +36,11 @@ public final class EtherSocket {
     static final Runtime RUNTIME = Runtime.getRuntime(SOCKETS);
   }
 
+  /** Loads the C library now, for callers whose first frame is urgent: on a busy machine, loading takes seconds. */
+  public static void load() {
+    int _ = LastError.getLastError(Library.RUNTIME);
+  }
+
   /**
    * Sends one.
    *
