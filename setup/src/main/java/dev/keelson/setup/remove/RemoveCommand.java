@@ -56,8 +56,8 @@ public final class RemoveCommand implements Callable<Integer> {
 
   private static Servers open(Target target) throws IOException {
     return switch (target) {
-      case Target.Kubeconfigs cluster -> Servers.of(cluster.files(), List.of());
-      case Target.Server server -> server.open();
+      case Target.Kubeconfigs cluster -> Servers.of(cluster.files(), List.of(), Servers.PATIENT);
+      case Target.Server server -> server.open(Servers.PATIENT);
       case Target.Node _ -> open(Target.named(System.getenv()).orElseThrow(() -> new UserError("this machine is not a"
           + " server, so it cannot remove machines; run the command on a server, or give --kubeconfig")));
     };

@@ -32,6 +32,10 @@ record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> 
   void deleteServer(Installation installation) throws IOException {
     var data = installation.serverData();
     var certDir = installation.certDir();
+    if (Files.exists(data.resolve("member")) && !Files.exists(certDir) && !Files.exists(layout.config())) {
+      report(data); // a server would have keys, so this is the member of a plain etcd
+      return;
+    }
     if (installation.walDirectory().isPresent()) {
       files.empty(installation.walDirectory().get(), entry -> matches(LOG, entry));
     }

@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.pki.Kubeconfig;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.setup.remove.Removal;
 import dev.keelson.setup.status.Installation;
+import dev.keelson.setup.status.Servers;
 import dev.keelson.setup.status.SystemTime;
 import dev.keelson.setup.status.Target;
 import java.io.IOException;
@@ -46,7 +47,7 @@ record Departure(Installation installation, Consumer<String> progress) {
 
   private void leave(String memberId) throws InterruptedException {
     var uid = installation.agentData().resolve(StoredRegistration.UID_FILE);
-    try (var servers = new Target.Server(installation).open()) {
+    try (var servers = new Target.Server(installation).open(Servers.PATIENT)) {
       new Removal(servers, SystemTime.CLOCK, progress)
           .leave(memberId, Files.exists(uid) ? Files.readString(uid).strip() : "");
     } catch (IOException | UserError | Refusal | Unreachable failed) {

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.pki.Kubeconfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 
@@ -15,16 +16,17 @@ final class ClusterCheck {
 
   private ClusterCheck() {}
 
-  static void run(Report report, Target.Kubeconfigs cluster) throws IOException, InterruptedException {
-    try (var servers = Servers.of(cluster.files(), List.of())) {
+  static void run(Report report, Target.Kubeconfigs cluster, Duration timeout)
+      throws IOException, InterruptedException {
+    try (var servers = Servers.of(cluster.files(), List.of(), timeout)) {
       run(report, servers, cluster.files().getFirst());
     }
     cluster.problems().forEach(problem -> report.problem(Health.DEGRADED, problem));
   }
 
-  static void run(Report report, Target.Server server) throws IOException, InterruptedException {
+  static void run(Report report, Target.Server server, Duration timeout) throws IOException, InterruptedException {
     var installation = server.installation();
-    try (var servers = server.open()) {
+    try (var servers = server.open(timeout)) {
       run(report, servers, installation.adminKubeconfig());
     }
     if (Files.exists(installation.agentData().resolve(StoredRegistration.REMOVED_FILE))) {
@@ -40,7 +42,7 @@ final class ClusterCheck {
       MemberFindings.add(report, view);
       var client = servers.client(view.url());
       try {
-        report.nodes(Servers.start(view.url(), () -> client.read(NODES)).join().path("items"));
+        report.nodes(servers.start(view.url(), () -> client.read(NODES)).join().path("items"));
       } catch (CompletionException failed) {
         report.problem(Health.DEGRADED, "Cannot list the nodes: " + Servers.failure(failed) + ".");
       }

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.pki.Kubeconfig;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,14 +22,14 @@ final class NodeCheck {
 
   private NodeCheck() {}
 
-  static void run(Report report, Installation installation) throws IOException {
+  static void run(Report report, Installation installation, Duration timeout) throws IOException {
     var name = agent(report, installation);
     var queries = new LinkedHashMap<String, CompletableFuture<Optional<ObjectNode>>>();
     var answers = new ArrayList<Optional<ObjectNode>>();
-    try (var servers = Servers.of(installation.membership().kubeconfigs(), installation.knownServers())) {
+    try (var servers = Servers.of(installation.membership().kubeconfigs(), installation.knownServers(), timeout)) {
       for (var url : servers.urls()) {
         var client = servers.client(url);
-        queries.put(url, Servers.start(url, () -> client.find(ResourceTypes.NODES, ObjectKey.of(name))));
+        queries.put(url, servers.start(url, () -> client.find(ResourceTypes.NODES, ObjectKey.of(name))));
       }
       queries.forEach((url, query) -> {
         var row = report.list("servers").addObject().put("url", url);

@@ -28,10 +28,11 @@ import java.util.function.Supplier;
 
 /** The servers of one cluster. They are queried at the same time, so one that hangs delays nothing. One thread. */
 public final class Servers implements AutoCloseable {
-  /** A server waits three seconds for the other members; the rest is for the connection. */
-  static final Duration ANSWER_MAX = Duration.ofSeconds(8);
+  /** For commands that change the cluster. A cold JVM on a busy machine needs seconds for its first connection. */
+  public static final Duration PATIENT = Duration.ofSeconds(30);
 
   private final Kubeconfig credentials;
+  private final Duration timeout;
   private final Map<String, HttpsTransport> transports = new LinkedHashMap<>();
 
   /**
@@ -42,13 +43,14 @@ public final class Servers implements AutoCloseable {
    */
   public record Answer(Optional<ServerView> view, List<String> failures) {}
 
-  private Servers(Kubeconfig credentials) {
+  private Servers(Kubeconfig credentials, Duration timeout) {
+    this.timeout = timeout;
     this.credentials = credentials;
   }
 
   /** The servers of these files, which are at least one, and those at further URLs with the first one's user. */
-  public static Servers of(List<Path> kubeconfigs, Collection<String> urls) throws IOException {
-    var servers = new Servers(Kubeconfig.read(kubeconfigs.getFirst()));
+  public static Servers of(List<Path> kubeconfigs, Collection<String> urls, Duration timeout) throws IOException {
+    var servers = new Servers(Kubeconfig.read(kubeconfigs.getFirst()), timeout);
     for (var file : kubeconfigs) {
       var config = Kubeconfig.read(file);
       servers.transports.computeIfAbsent(config.server(), _ -> new HttpsTransport(config, "keelson"));
@@ -112,13 +114,13 @@ public final class Servers implements AutoCloseable {
   }
 
   /** Runs a request with a time limit. {@link #failure} words the reason if it fails. */
-  static <T> CompletableFuture<T> start(String url, Supplier<T> request) {
+  <T> CompletableFuture<T> start(String url, Supplier<T> request) {
     return CompletableFuture.supplyAsync(request, Thread::startVirtualThread)
-        .orTimeout(ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS).exceptionally(failed -> {
+        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).exceptionally(failed -> {
           var cause = failed instanceof CompletionException wrapped ? wrapped.getCause() : failed;
           throw switch (cause) {
             case TimeoutException _ ->
-                new Unreachable(url + ": no response within " + ANSWER_MAX.toSeconds() + " s", failed);
+                new Unreachable(url + ": no response within " + timeout.toSeconds() + " s", failed);
             case Refusal refusal -> new Unreachable(url + ": " + refusal.text(), refusal);
             case null, default -> new CompletionException(cause);
           };

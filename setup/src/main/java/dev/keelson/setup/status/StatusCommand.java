@@ -2,9 +2,11 @@ package dev.keelson.setup.status;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.keelson.agent.program.DurationConverter;
 import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -35,6 +37,11 @@ public abstract class StatusCommand implements Callable<Integer> {
   @Option(names = {"-o", "--output"}, paramLabel = "FORMAT", description = "text or json (default: text).")
   private String format = "text";
 
+  /** A server itself waits up to three seconds for the other members. */
+  @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "10s", converter = DurationConverter.class,
+      description = "How long to wait for a server's response (default: ${DEFAULT-VALUE}).")
+  private Duration timeout = Duration.ZERO;
+
   /** The cluster of {@code keelson up}, if there is one. */
   protected abstract Optional<Target.Kubeconfigs> localCluster();
 
@@ -52,9 +59,9 @@ public abstract class StatusCommand implements Callable<Integer> {
     }
     var report = new Report(SystemTime.CLOCK.instant());
     switch (target()) {
-      case Target.Kubeconfigs cluster -> ClusterCheck.run(report, cluster);
-      case Target.Server server -> ClusterCheck.run(report, server);
-      case Target.Node(var installation) -> NodeCheck.run(report, installation);
+      case Target.Kubeconfigs cluster -> ClusterCheck.run(report, cluster, timeout);
+      case Target.Server server -> ClusterCheck.run(report, server, timeout);
+      case Target.Node(var installation) -> NodeCheck.run(report, installation, timeout);
     }
     command.getOut().print(
         format.equals("json") ? report.document().toPrettyString() + "\n" : ReportText.of(report.document()));

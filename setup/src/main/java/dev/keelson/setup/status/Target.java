@@ -5,6 +5,7 @@ import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,8 +27,8 @@ public sealed interface Target {
 
   /** This machine is a server. */
   record Server(Installation installation) implements Target {
-    public Servers open() throws IOException {
-      return Servers.of(List.of(installation.adminKubeconfig()), installation.knownServers());
+    public Servers open(Duration timeout) throws IOException {
+      return Servers.of(List.of(installation.adminKubeconfig()), installation.knownServers(), timeout);
     }
   }
 
@@ -52,7 +53,9 @@ public sealed interface Target {
     if (cluster.isPresent() && cluster.get().files().stream().allMatch(Files::isReadable)) {
       return cluster.get();
     }
-    return named(environment).orElseThrow(() -> new UserError(missing(hidden || cluster.isPresent(), layout)));
+    boolean denied = hidden || cluster.stream().flatMap(each -> each.files().stream())
+        .anyMatch(file -> !Files.notExists(file) && !Files.isReadable(file));
+    return named(environment).orElseThrow(() -> new UserError(missing(denied, layout)));
   }
 
   /** The first file of KUBECONFIG that exists, or else its first, so that the error names it. */
