@@ -12,6 +12,7 @@ import dev.keelson.agent.network.PodNetwork;
 import dev.keelson.agent.proxy.IptablesRemoval;
 import dev.keelson.agent.tool.ToolFailure;
 import dev.keelson.agent.tool.Tools;
+import dev.keelson.gotext.Causes;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What an agent records at its start for {@link NodeReset}. */
 record NodeBaseline(Baseline stored) {
@@ -33,6 +36,7 @@ record NodeBaseline(Baseline stored) {
   static final List<Path> SHARED = Stream.of(LOG_DIRECTORIES, NetworkRemoval.SHARED_DIRECTORIES,
       ContainerdRemoval.SHARED_DIRECTORIES, List.of(Connections.NETWORKS, Path.of("/etc/cni"), IptablesRemoval.LOCK))
       .flatMap(List::stream).toList();
+  private static final Logger LOG = LoggerFactory.getLogger(NodeBaseline.class);
   private static final String PATHS = "paths";
   private static final String KERNEL = "kernelSettings";
   private static final String RULES = "rules";
@@ -58,7 +62,12 @@ record NodeBaseline(Baseline stored) {
     }
     IpSyntax.parse(settings.cluster().dns()).ifPresent(address -> baseline.add(DNS, address.getHostAddress()));
     settings.runtime().ifPresent(socket -> baseline.add(RUNTIMES, socket.toString()));
-    stored.write(settings.data());
+    try {
+      stored.write(settings.data());
+    } catch (IOException full) {
+      // The agent must start on a full disk, because it is what frees space.
+      LOG.warn("Failed to record the machine's state for \"keelson reset\": {}", Causes.of(full));
+    }
     Files.createDirectories(RUN);
     Files.deleteIfExists(DATA_LINK);
     Files.createSymbolicLink(DATA_LINK, settings.data());
