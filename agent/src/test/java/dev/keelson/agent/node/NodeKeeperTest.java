@@ -9,6 +9,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.NodeInfo.Machine;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.status.Refusal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class NodeKeeperTest {
   private static final Instant START = Instant.parse("2026-11-21T22:00:00Z");
@@ -47,11 +51,15 @@ final class NodeKeeperTest {
   };
 
   private NodeKeeper keeper() {
+    return keeper(Registration.ALWAYS);
+  }
+
+  private NodeKeeper keeper(Registration registration) {
     var info = new NodeInfo("n1", List.of("10.0.0.1"), Map.of("cpu", "2"), Map.of(),
         new Machine("amd64", "6.1", "Debian", "containerd://1.6.20", "v1.32.0"));
     EventRecorder recorder = (_, _, reason, _) -> events.add(reason);
     return new NodeKeeper(api, new LiveNode(info, Map.of("cpu", "1"), new MachineIds("m", "s", boot),
-        10250, nodeHealth, recorder), () -> now);
+        10250, nodeHealth, recorder), registration, () -> now);
   }
 
   private void beatAfter(NodeKeeper keeper, Duration time) {
@@ -184,5 +192,27 @@ final class NodeKeeperTest {
 
     keeper().reportDue();
     assertTrue(api.node.isPresent());
+  }
+
+  @Test
+  void a_removed_node_stays_away_and_yields_its_name(@TempDir Path data, @TempDir Path fresh) throws IOException {
+    var exits = new ArrayList<IOException>();
+    var keeper = keeper(new StoredRegistration(data, new RemovedNodes(api), exits::add));
+    keeper.reportDue();
+    api.configMap.putObject("data").put("uid-of-n1", "2026-11-21T22:00:00Z n1");
+    api.node = Optional.empty();
+    beatAfter(keeper, Duration.ofSeconds(10));
+    assertTrue(Files.exists(data.resolve(StoredRegistration.REMOVED_FILE)));
+    assertEquals(List.of(), exits);
+
+    keeper(new StoredRegistration(data, new RemovedNodes(api), exits::add)).reportDue();
+    assertEquals(Optional.empty(), api.node);
+
+    keeper(new StoredRegistration(fresh, new RemovedNodes(api), exits::add)).reportDue();
+    api.node.orElseThrow().withObject("/metadata").put("uid", "uid-of-the-successor");
+    int renewals = api.renewals;
+    beatAfter(keeper, Duration.ofSeconds(10));
+    assertEquals(1, exits.size());
+    assertEquals(renewals, api.renewals);
   }
 }

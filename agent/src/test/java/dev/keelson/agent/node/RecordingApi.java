@@ -20,6 +20,7 @@ final class RecordingApi extends UnsupportedApi {
   final List<ObjectNode> statuses = new ArrayList<>();
 
   Optional<ObjectNode> node = Optional.empty();
+  final ObjectNode configMap = JsonNodeFactory.instance.objectNode();
   boolean refusesStatus;
   int renewals;
 
@@ -67,7 +68,7 @@ final class RecordingApi extends UnsupportedApi {
     if (type.equals(ResourceTypes.NODES)) {
       return node.orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "nodes \"n1\" not found"));
     }
-    return JsonNodeFactory.instance.objectNode();
+    return type.equals(ResourceTypes.CONFIG_MAPS) ? configMap : JsonNodeFactory.instance.objectNode();
   }
 
   @Override

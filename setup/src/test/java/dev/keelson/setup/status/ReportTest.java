@@ -1,0 +1,113 @@
+package dev.keelson.setup.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class ReportTest {
+  private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final ObjectNode status = JSON.createObjectNode().put("self", "1").put("quorum", true);
+  private final Report report = new Report(NOW);
+
+  @BeforeEach
+  void three_healthy_members() {
+    for (int i = 1; i <= 3; i++) {
+      var member = status.withArrayProperty("members").addObject().put("id", "" + i).put("name", "m" + i);
+      member.putArray("peerURLs").add("https://10.0.0." + i + ":2380");
+      member.putObject("report").put("leader", "2").put("term", 3).put("commitIndex", 9_000).put("appliedIndex", 9_000)
+          .put("version", "1.0").put("dbSizeBytes", 1 << 20).put("quotaBytes", 1_000).putArray("certificates")
+          .addObject().put("name", "apiserver").put("expires", "2027-12-0" + i + "T00:00:00Z");
+    }
+  }
+
+  private ObjectNode at(String pointer) {
+    return status.withObject("/members/" + pointer);
+  }
+
+  private String text() {
+    MemberFindings.add(report, new ServerView("https://10.0.0.1:6443", status));
+    return ReportText.of(report.document());
+  }
+
+  private static ObjectNode node(String name, String ready) {
+    var node = JSON.createObjectNode();
+    node.putObject("metadata").put("name", name);
+    node.withObject("/status/nodeInfo").put("kubeletVersion", "v1.32.0");
+    node.withArray("/status/conditions").addObject().put("type", "Ready").put("status", ready);
+    return node;
+  }
+
+  @Test
+  void a_healthy_cluster_is_shown_whole() {
+    at("2").put("learner", true);
+    at("2/report").put("appliedIndex", 8_990);
+    report.nodes(List.of(node("n1", "True")));
+    assertEquals("""
+        Cluster: healthy
+
+        MEMBER  ROLE      STATE    ADDRESS   LAG  STORE    VERSION
+        m1      follower  healthy  10.0.0.1  0    1.0 MiB  1.0
+        m2      leader    healthy  10.0.0.2  0    1.0 MiB  1.0
+        m3      learner   healthy  10.0.0.3  10   1.0 MiB  1.0
+
+        NODE  STATUS  ADDRESS  VERSION
+        n1    Ready   -        v1.32.0
+
+        Nodes:         1 of 1 Ready
+        Certificates:  the first of 3 expires on 2027-12-01, in 334 days (apiserver of m1)
+        Alarms:        none
+        """, text());
+    assertEquals(0, report.health().exitCode);
+  }
+
+  @Test
+  void a_dead_member_has_the_lag_that_the_leader_knows() {
+    at("2").put("error", "Connection refused").remove("report");
+    at("1/report/matchIndexes").put("3", 8_000);
+    assertTrue(text().contains("Member m3 (10.0.0.3) does not respond: Connection refused; start it, or run"));
+    assertEquals(1_000, report.document().at("/members/2/lag").asInt());
+    assertEquals(Health.DEGRADED, report.health());
+  }
+
+  @Test
+  void the_lost_quorum_is_the_first_problem_and_nobody_leads() {
+    status.put("quorum", false);
+    List.of("1", "2").forEach(index -> at(index).put("error", "Connection refused").remove("report"));
+    assertTrue(text().startsWith("Cluster: down\n  - The cluster has no quorum: 1 of 3 voting members respond and 2"));
+    assertTrue(report.document().path("leader").isNull());
+    assertEquals(Health.DOWN, report.health());
+  }
+
+  @Test
+  void alarms_lag_clocks_quota_and_expiry_are_problems() {
+    at("0/report").withArrayProperty("alarms").addObject().put("member", "2").put("type", "NOSPACE");
+    at("0/report/certificates/0").put("expires", "2027-01-11T00:00:00Z");
+    at("1").put("clockOffsetSeconds", -600);
+    at("1/report").put("dbSizeInUseBytes", 950);
+    at("2/report").put("appliedIndex", 1);
+    var text = text();
+    for (var expected : List.of("Alarm NOSPACE on m2", "apiserver of m1 expires in 10 days", "m2 is 600 s behind",
+        "m2 has used over 90 %", "is 8999 entries behind")) {
+      assertTrue(text.contains(expected), text);
+    }
+    assertEquals(Health.DEGRADED, report.health());
+  }
+
+  @Test
+  void five_hundred_nodes_fit_on_a_screen_with_the_broken_one() {
+    report.nodes(IntStream.range(0, 500).mapToObj(i -> node("n" + i, i == 333 ? "Unknown" : "True")).toList());
+    var text = text();
+    assertTrue(text.lines().count() <= 24, text);
+    assertTrue(text.contains("n333  NotReady") && text.contains("499 of 500 Ready"), text);
+    assertEquals(500, report.document().path("nodes").size());
+  }
+}
