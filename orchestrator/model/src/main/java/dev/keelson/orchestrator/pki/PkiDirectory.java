@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -181,6 +182,12 @@ public final class PkiDirectory {
           + " authority, nobody would be believed whom the old one has signed for");
     }
     var there = read(file);
+    if (there.isPresent() && isEarly(there.get())) {
+      throw new IOException(directory.resolve(file + ".crt") + " is not valid until "
+          + there.get().certificate().getNotBefore().toInstant() + ", but the clock of this machine says "
+          + clock.instant().truncatedTo(ChronoUnit.SECONDS) + "; set the clock, for example with \"timedatectl set-ntp"
+          + " true\", or create the cluster again if the clock was wrong then");
+    }
     return there.isPresent() ? there.get() : write(file, issuer.authority(name, PkiLimits.AUTHORITY_LIFETIME));
   }
 
@@ -201,8 +208,13 @@ public final class PkiDirectory {
   }
 
   private boolean isSound(Identity identity, X509Certificate authority) {
-    return Certificates.isSignedBy(identity.certificate(), authority)
+    return Certificates.isSignedBy(identity.certificate(), authority) && !isEarly(identity)
         && Certificates.lastsUntil(identity.certificate(), clock.instant().plus(PkiLimits.RENEWAL_BEFORE));
+  }
+
+  /** The clock is behind, or was ahead when the certificate was issued. */
+  private boolean isEarly(Identity identity) {
+    return clock.instant().isBefore(identity.certificate().getNotBefore().toInstant());
   }
 
   /** Empty also when a start was cut off between the two files. */

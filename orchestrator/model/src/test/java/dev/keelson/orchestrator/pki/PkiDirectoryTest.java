@@ -77,6 +77,17 @@ class PkiDirectoryTest {
   }
 
   @Test
+  void a_clock_before_the_authority_is_refused_and_an_early_certificate_is_replaced() throws Exception {
+    at(START).ensure(KeyFlags.NONE, NAMES);
+    var refused = assertThrows(IOException.class, () -> at(START.minusSeconds(3_600)).ensure(KeyFlags.NONE, NAMES));
+    assertTrue(String.valueOf(refused.getMessage()).contains("says 2026-11-21T11:00:00Z; set the clock"));
+
+    at(START.plus(PkiLimits.LIFETIME)).ensure(KeyFlags.NONE, NAMES);
+    var certificate = at(START).ensure(KeyFlags.NONE, NAMES).serving().certificate();
+    assertTrue(certificate.getNotBefore().toInstant().isBefore(START));
+  }
+
+  @Test
   void keys_are_for_the_owner_only() throws Exception {
     removeTokenKeys();
     at(START).ensure(KeyFlags.NONE, NAMES);
