@@ -3,11 +3,13 @@ package dev.keelson.agent.cgroup;
 import dev.keelson.agent.linux.Mount;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Removes the control groups of pods from every hierarchy, including those that only the container runtime uses.
@@ -30,52 +32,50 @@ public record CgroupRemoval(List<Path> tops) {
   public List<ProcessHandle> processes(Set<String> podUids) throws IOException {
     var pids = new ArrayList<Long>();
     for (var top : tops) {
-      for (var quality : QosClass.values()) {
-        var parent = top.resolve(quality.directory());
-        for (var name : ControlFiles.children(parent)) {
-          if (name.startsWith(PodCgroups.POD) && podUids.contains(name.substring(PodCgroups.POD.length()))) {
-            collect(parent.resolve(name), pids);
-          }
-        }
+      for (var group : groups(top, podUids)) {
+        pids.addAll(pids(group));
       }
     }
     return pids.stream().distinct().filter(pid -> pid > 0).flatMap(pid -> ProcessHandle.of(pid).stream()).toList();
   }
 
-  private static void collect(Path group, List<Long> pids) throws IOException {
-    pids.addAll(ControlFiles.processes(group));
-    for (var child : ControlFiles.groups(group)) {
-      collect(child, pids);
-    }
+  private static List<Path> groups(Path top, Set<String> podUids) {
+    return Stream.of(QosClass.values()).flatMap(quality -> podUids.stream()
+        .map(uid -> top.resolve(quality.directory()).resolve(PodCgroups.POD + uid))).filter(Files::exists).toList();
   }
 
-  /** Removes all groups that have no processes. Returns whether none is left. */
-  public boolean remove() throws IOException, InterruptedException {
+  private static List<Long> pids(Path group) throws IOException {
+    var pids = new ArrayList<>(ControlFiles.processes(group));
+    for (var child : ControlFiles.groups(group)) {
+      pids.addAll(pids(child));
+    }
+    return pids;
+  }
+
+  /**
+   * Removes the groups of these pods, whose processes must have exited, and then each tree in which nothing else runs.
+   * Returns whether no tree is left.
+   */
+  public boolean remove(Set<String> podUids) throws IOException, InterruptedException {
+    boolean gone = true;
+    for (var top : tops) {
+      for (var group : groups(top, podUids)) {
+        gone &= remove(group);
+      }
+      gone &= pids(top).isEmpty() && remove(top);
+    }
+    return gone;
+  }
+
+  private static boolean remove(Path group) throws IOException, InterruptedException {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      boolean gone = true;
-      for (var top : tops) {
-        gone &= remove(top);
-      }
-      if (gone) {
+      try {
+        ControlFiles.remove(group);
         return true;
+      } catch (FileSystemException busy) {
+        Thread.sleep(PAUSE);
       }
-      Thread.sleep(PAUSE);
     }
     return false;
-  }
-
-  private static boolean remove(Path group) throws IOException {
-    boolean gone = true;
-    for (var child : ControlFiles.groups(group)) {
-      gone &= remove(child);
-    }
-    try {
-      if (gone) {
-        ControlFiles.remove(group);
-      }
-      return gone;
-    } catch (FileSystemException busy) {
-      return false;
-    }
   }
 }

@@ -19,6 +19,7 @@ import dev.keelson.agent.node.StoredRegistration;
 import dev.keelson.agent.proxy.IptablesRemoval;
 import dev.keelson.agent.tool.Tools;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,7 +97,7 @@ public final class NodeReset {
       MachineProcesses.terminate(processes, grace);
     }
     containerd.removeShims(linux);
-    if (!groups.remove()) {
+    if (!groups.remove(pods)) {
       notices.accept("Kept the cgroup kubepods: it has processes that are not from pods of this node.");
     }
     files.unmountBelow(NodeAgent.CONTAINERD_STATE);
@@ -161,10 +162,10 @@ public final class NodeReset {
     NetworkRemoval.removeFiles(files, Connections.NETWORKS, containerd.resources());
     for (var path : NodeBaseline.SHARED) {
       if (baseline.isRecorded(path) && !baseline.had(path)) {
-        if (Files.isRegularFile(path)) {
-          files.delete(path);
-        } else {
-          files.deleteIfEmpty(path);
+        try {
+          Files.deleteIfExists(path);
+        } catch (FileSystemException used) {
+          // Another program has put files into the directory, or has mounted it.
         }
       }
     }

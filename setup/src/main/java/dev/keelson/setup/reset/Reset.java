@@ -10,6 +10,7 @@ import dev.keelson.setup.machine.Systemd;
 import dev.keelson.setup.machine.Unit;
 import dev.keelson.setup.status.Installation;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,6 +78,7 @@ final class Reset {
       node.removeNetwork();
       node.removeFiles();
     }
+    removeUnitGroups();
     progress.accept("Deleting data and configuration");
     var data = new DataDirectories(layout, new OwnedFiles(new NativeLinux()), progress);
     for (var directory : agentDirectories) {
@@ -85,6 +87,19 @@ final class Reset {
     node.forget();
     data.deleteServer(installation);
     data.deleteConfiguration();
+  }
+
+  /** With cgroup v1, systemd may miss that the group of a stopped unit has become empty. */
+  private void removeUnitGroups() throws IOException {
+    for (var hierarchy : OwnedFiles.entries(layout.root().resolve("sys/fs/cgroup"))) {
+      for (var unit : List.of(Unit.SERVER, Unit.AGENT)) {
+        try {
+          Files.deleteIfExists(hierarchy.resolve("system.slice").resolve(unit.fileName()));
+        } catch (FileSystemException _) {
+          // It is no hierarchy, or systemd still uses the group.
+        }
+      }
+    }
   }
 
   /** Also stops a program that was started by hand, with this machine's configuration or data. */
