@@ -76,10 +76,12 @@ final class OperateIT {
       members.get(1).restart();
       awaitRemoved(members.getFirst(), "m3");
 
-      // The leader is removed through its own API.
+      // The leader is removed through its own API. That may be gone when the command is repeated.
       int leader = awaitStatus(members.getFirst(), -1).path("leader").asText().equals("m1") ? 0 : 1;
       var last = members.get(1 - leader);
-      awaitRemoved(members.get(leader), "m" + (leader + 1));
+      var first = keelson("remove", "m" + (leader + 1), flag(members.get(leader)));
+      assertFalse(first.output().contains("Exception"), first.output());
+      awaitRemoved(last, "m" + (leader + 1));
       assertEquals(List.of("m" + (2 - leader)), awaitStatus(last, -1).path("members").findValuesAsText("name"));
       awaitRefusal("is the last server", last, "m" + (2 - leader));
     }

@@ -34,13 +34,18 @@ public record ClusterMember(JsonNode entry) {
 
   /** The address that it advertises for the API, or else the host of its peer URL. */
   public String address() {
-    return report().path("address").asText(
-        entry.at("/peerURLs/0").asText().replaceFirst("^\\w+://\\[?([^\\]]*)\\]?:\\d+$", "$1"));
+    return report().path("address").asText(peerHost());
+  }
+
+  private String peerHost() {
+    return entry.at("/peerURLs/0").asText().replaceFirst("^\\w+://\\[?([^\\]]*)\\]?:\\d+$", "$1");
   }
 
   /** Empty unless it serves the API. */
   Optional<String> apiUrl() {
-    var host = address().contains(":") ? "[" + address() + "]" : address();
+    // Servers that share a machine listen on loopback, whatever they advertise.
+    var address = peerHost().startsWith("127.") ? peerHost() : address();
+    var host = address.contains(":") ? "[" + address + "]" : address;
     return Optional.of("https://" + host + ":" + report().path("port").asInt()).filter(_ -> report().has("port"));
   }
 }
