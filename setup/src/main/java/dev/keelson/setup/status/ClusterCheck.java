@@ -19,7 +19,7 @@ final class ClusterCheck {
   static void run(Report report, Target.Kubeconfigs cluster, Duration timeout)
       throws IOException, InterruptedException {
     try (var servers = Servers.of(cluster.files(), List.of(), timeout)) {
-      run(report, servers, cluster.files().getFirst());
+      run(report, servers, cluster.files().getFirst(), "start the servers, or see their logs");
     }
     cluster.problems().forEach(problem -> report.problem(Health.DEGRADED, problem));
   }
@@ -27,7 +27,7 @@ final class ClusterCheck {
   static void run(Report report, Target.Server server, Duration timeout) throws IOException, InterruptedException {
     var installation = server.installation();
     try (var servers = server.open(timeout)) {
-      run(report, servers, installation.adminKubeconfig());
+      run(report, servers, installation.adminKubeconfig(), "see \"systemctl status keelson-server\" on each");
     }
     if (Files.exists(installation.agentData().resolve(StoredRegistration.REMOVED_FILE))) {
       report.problem(Health.DEGRADED, NodeCheck.REMOVED);
@@ -36,7 +36,8 @@ final class ClusterCheck {
     }
   }
 
-  private static void run(Report report, Servers servers, Path kubeconfig) throws IOException, InterruptedException {
+  private static void run(Report report, Servers servers, Path kubeconfig, String remedy)
+      throws IOException, InterruptedException {
     var answer = servers.ask(ServerView::hasQuorum);
     answer.view().ifPresentOrElse(view -> {
       MemberFindings.add(report, view);
@@ -47,7 +48,7 @@ final class ClusterCheck {
         report.problem(Health.DEGRADED, "Cannot list the nodes: " + Servers.failure(failed) + ".");
       }
     }, () -> report.problem(Health.DOWN, "No server responds (" + String.join("; ", answer.failures())
-        + "); see \"systemctl status keelson-server\" on each. A server that starts waits for a quorum."));
+        + "); " + remedy + ". A server that starts waits for a quorum."));
     // The reader takes the first user of a file, who may be of another cluster if there are several.
     Kubeconfig.read(kubeconfig).filter(config -> servers.urls().contains(config.server())).ifPresent(config ->
         report.certificate("this client", kubeconfig.getFileName().toString(),
