@@ -177,7 +177,7 @@ final class RatisNode implements LeaderLog, AutoCloseable {
   /** Completes when it is in force; members that it adds have caught up then. */
   CompletableFuture<Void> configure(Configuration next) {
     SetConfigurationRequest request = new SetConfigurationRequest(client, division.getId(),
-        division.getGroup().getGroupId(), nextCall.getAndIncrement(), SetConfigurationRequest.Arguments.newBuilder()
+        groupId(), nextCall.getAndIncrement(), SetConfigurationRequest.Arguments.newBuilder()
             .setServersInNewConf(peers(next.voters(), RaftPeerRole.FOLLOWER))
             .setListenersInNewConf(peers(next.learners(), RaftPeerRole.LISTENER))
             .build());
@@ -196,7 +196,7 @@ final class RatisNode implements LeaderLog, AutoCloseable {
     CompletableFuture<Void> settled = submit(RaftClientRequest.newBuilder()
         .setClientId(client)
         .setServerId(division.getId())
-        .setGroupId(division.getGroup().getGroupId())
+        .setGroupId(groupId())
         .setCallId(call)
         .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
         .setType(RaftClientRequest.writeRequestType())
@@ -205,10 +205,15 @@ final class RatisNode implements LeaderLog, AutoCloseable {
     return new Appending(boundEntry.isAppended(), settled);
   }
 
+  /** Not by {@code getGroup}, which throws while a learner is promoted: the joint configuration names it twice. */
+  private RaftGroupId groupId() {
+    return division.getMemberId().getGroupId();
+  }
+
   /** Completes when the other member leads, fails when it does not in time. */
   CompletableFuture<Void> transferLeadership(long memberId, Duration timeout) {
     TransferLeadershipRequest request = new TransferLeadershipRequest(client, division.getId(),
-        division.getGroup().getGroupId(), nextCall.getAndIncrement(), MemberIds.of(memberId), timeout.toMillis());
+        groupId(), nextCall.getAndIncrement(), MemberIds.of(memberId), timeout.toMillis());
     try {
       return server.transferLeadershipAsync(request).thenAccept(RatisNode::requireSuccess);
     } catch (IOException refused) {
@@ -236,7 +241,7 @@ final class RatisNode implements LeaderLog, AutoCloseable {
           .setServerRequest(RaftRpcRequestProto.newBuilder()
               .setRequestorId(MemberIds.of(leader).toByteString())
               .setReplyId(division.getId().toByteString())
-              .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(division.getGroup().getGroupId())))
+              .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(groupId())))
           .setLeaderTerm(term)
           .setNotification(NotificationProto.newBuilder().setFirstAvailableTermIndex(first.get().toProto()))
           .build());
