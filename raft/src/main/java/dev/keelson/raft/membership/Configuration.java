@@ -22,21 +22,24 @@ public record Configuration(Set<Long> voters, Set<Long> learners, boolean settle
   }
 
   /**
-   * One step towards the list of members: first removed members leave, then promoted learners become voters, then one
-   * running member joins. One at a time, so that a slow new member does not delay others.
+   * One step towards the list of members: first removed members and promoted learners leave, then one running member
+   * joins. One at a time, so that a slow new member does not delay others.
+   *
+   * <p>A promoted learner leaves and joins again as a voter, because Ratis cannot elect a leader while the same member
+   * is a learner in the old configuration and a voter in the new one.
    *
    * @param present running members outside of the configuration
    * @return this one if there is nothing to do
    */
   Configuration towards(Collection<Member> members, Set<Long> present) {
     Set<Long> wanted = members.stream().map(Member::id).collect(Collectors.toSet());
-    Configuration fewer = new Configuration(both(voters, wanted), both(learners, wanted), settled);
+    Set<Long> learning = members.stream().filter(Member::learner).map(Member::id).collect(Collectors.toSet());
+    Configuration fewer = new Configuration(both(voters, wanted), both(learners, learning), settled);
     if (!fewer.equals(this)) {
       return fewer;
     }
     for (Member member : members) {
-      boolean promoted = learners.contains(member.id()) && !member.learner();
-      if (promoted || (!has(member.id()) && present.contains(member.id()))) {
+      if (!has(member.id()) && present.contains(member.id())) {
         return with(member);
       }
     }
@@ -46,7 +49,6 @@ public record Configuration(Set<Long> voters, Set<Long> learners, boolean settle
   private Configuration with(Member member) {
     Set<Long> nextVoters = new TreeSet<>(voters);
     Set<Long> nextLearners = new TreeSet<>(learners);
-    nextLearners.remove(member.id());
     (member.learner() ? nextLearners : nextVoters).add(member.id());
     return new Configuration(nextVoters, nextLearners, settled);
   }

@@ -58,6 +58,7 @@ final class RatisNode implements LeaderLog, AutoCloseable {
   private final PeerRpc.Parts parts;
   private final Path directory;
   private final ClientId client = ClientId.randomId();
+  private final ElectionPause electionPause;
   private final AtomicLong nextCall = new AtomicLong(1);
 
   private RatisNode(
@@ -67,6 +68,7 @@ final class RatisNode implements LeaderLog, AutoCloseable {
     this.machine = machine;
     this.parts = parts;
     this.directory = directory;
+    this.electionPause = new ElectionPause(division);
   }
 
   /** It neither opens its log nor calls the machine before {@link #start}. */
@@ -166,6 +168,11 @@ final class RatisNode implements LeaderLog, AutoCloseable {
 
   boolean isVoter(long memberId) {
     return configuration().voters().contains(memberId);
+  }
+
+  /** The loop only. */
+  void pauseElectionsUnlessVoter() {
+    electionPause.turn(division.getRaftConf().getPeer(division.getId(), RaftPeerRole.FOLLOWER) != null);
   }
 
   Configuration configuration() {

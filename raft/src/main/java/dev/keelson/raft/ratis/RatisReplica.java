@@ -229,7 +229,7 @@ public final class RatisReplica implements Replica {
     if (!now.leads()) {
       return failed(Kind.NOT_LEADER, "only the leader can hand leadership over");
     }
-    if (!node.isVoter(memberId)) {
+    if (!isVoter(memberId)) {
       return failed(Kind.BAD_TRANSFEREE, "member %x does not vote".formatted(memberId));
     }
     if (memberId == parts.selfId) {
@@ -237,6 +237,11 @@ public final class RatisReplica implements Replica {
     }
     return ticker.group.moveTo(Set.of(memberId), timeout).exceptionallyCompose(
         _ -> failed(Kind.TIMED_OUT, "member %x did not take over in time".formatted(memberId)));
+  }
+
+  /** By the newest configuration in this member's log, committed or not. */
+  boolean isVoter(long memberId) {
+    return node.isVoter(memberId);
   }
 
   @Override

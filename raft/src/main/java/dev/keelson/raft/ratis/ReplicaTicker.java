@@ -90,6 +90,7 @@ final class ReplicaTicker {
     finishInstall();
     transport.links.sweep();
     reconcileMembers();
+    node.pauseElectionsUnlessVoter();
     livenessCheck.turn(node.isAlive());
     if (leads()) {
       handOverIfLogStalls();

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -116,6 +117,25 @@ final class TestCluster implements AutoCloseable {
     Running member = new Running(id, replica, applier);
     running.put(id, member);
     return member;
+  }
+
+  /** Starts a further member, tells all that it is a learner, and returns its id. */
+  long addLearner() throws IOException {
+    long id = members.getLast().id() + 1;
+    members.add(new Member(id, "", List.of("http://127.0.0.1:" + ports.next().getPort()), List.of(), true));
+    start(id, ReplicaSettings.Start.JOINS);
+    announceMembers();
+    return id;
+  }
+
+  void promote(long learner) {
+    members.replaceAll(each ->
+        each.id() == learner ? new Member(learner, "", each.peerUrls(), List.of(), false) : each);
+    announceMembers();
+  }
+
+  private void announceMembers() {
+    all().forEach(member -> member.replica().members(List.copyOf(members), Set.of()));
   }
 
   ReplicaSettings settings(long id) {

@@ -4,13 +4,21 @@ import dev.keelson.raft.wire.PeerListener;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** Loses every message from or to members that are cut off. Connections stay up: the worst kind of partition. */
 final class TestNetwork implements PeerListener.Admission {
   private final AtomicReference<Set<Long>> cutOff = new AtomicReference<>(Set.of());
+  private volatile BooleanSupplier condition = () -> true;
 
   void cut(long... members) {
+    cutWhile(() -> true, members);
+  }
+
+  /** The condition is checked for each message when it arrives. */
+  void cutWhile(BooleanSupplier condition, long... members) {
+    this.condition = condition;
     cutOff.set(Arrays.stream(members).boxed().collect(Collectors.toSet()));
   }
 
@@ -21,6 +29,6 @@ final class TestNetwork implements PeerListener.Admission {
   @Override
   public boolean admits(long from, long to) {
     Set<Long> cut = cutOff.get();
-    return !cut.contains(from) && !cut.contains(to);
+    return (!cut.contains(from) && !cut.contains(to)) || !condition.getAsBoolean();
   }
 }

@@ -1,0 +1,64 @@
+package dev.keelson.raft.ratis;
+
+import dev.keelson.raft.ReplicaSettings;
+import dev.keelson.raft.ratis.TestCluster.Running;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Learners, and their promotion, while the leader changes. */
+final class PromotionTest {
+  @TempDir
+  private Path directory;
+
+  /** Ratis gives a learner that has restarted another role than one that has just joined. */
+  @ParameterizedTest(name = "learner restarted: {0}")
+  @ValueSource(booleans = {false, true})
+  void a_leader_that_is_deposed_before_the_learner_hears_of_its_promotion_is_elected_again(boolean restarts)
+      throws Exception {
+    try (TestCluster cluster = TestCluster.hasty(1, directory)) {
+      Running first = cluster.leader();
+      long learner = cluster.addLearner();
+      cluster.putOnAll(first, "before", "1");
+      if (restarts) {
+        cluster.stop(learner);
+        cluster.start(learner, ReplicaSettings.Start.JOINS);
+        cluster.leader();
+      }
+
+      cluster.network.cutWhile(() -> first.replica().isVoter(learner), learner);
+      cluster.promote(learner);
+      Await.until("the leader is deposed for want of the new voter", () -> {
+        var _ = first.replica().propose(TestCluster.putCommand("during", "1"), Duration.ofMillis(100));
+        return first.replica().isVoter(learner) && !first.replica().status().leads();
+      }, () -> first.replica().status().toString());
+      long term = first.replica().status().term();
+      Await.until("it has started an election", () -> first.replica().status().term() > term);
+
+      cluster.network.heal();
+      cluster.putOnAll(cluster.leader(), "after", "1");
+    }
+  }
+
+  @Test
+  void a_learner_outlives_a_silent_leader() throws Exception {
+    try (TestCluster cluster = TestCluster.hasty(2, directory)) {
+      long learner = cluster.addLearner();
+      cluster.putOnAll(cluster.leader(), "before", "1");
+      cluster.stop(learner);
+      cluster.start(learner, ReplicaSettings.Start.JOINS);
+      for (int round = 0; round < 3; round++) {
+        Running leader = cluster.leader();
+        cluster.network.cut(leader.id());
+        Await.until("the leader is deposed", () -> !leader.replica().status().leads());
+        cluster.network.heal();
+      }
+      cluster.promote(learner);
+      Await.until("it votes", () -> cluster.member(learner).replica().isVoter(learner));
+      cluster.putOnAll(cluster.leader(), "after", "1");
+    }
+  }
+}
