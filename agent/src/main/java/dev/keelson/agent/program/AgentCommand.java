@@ -11,6 +11,7 @@ import dev.keelson.agent.proxy.iptables.Layout;
 import dev.keelson.agent.registry.Registries;
 import dev.keelson.api.http.HostAddress;
 import dev.keelson.api.lifecycle.Closer;
+import dev.keelson.gotext.HostName;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.ClientProgram;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -23,7 +24,6 @@ import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -180,7 +180,7 @@ public final class AgentCommand implements Callable<Integer> {
     }
     var registries = new RegistryHosts(Optional.ofNullable(mirror), registries());
     var ticket = ticket();
-    var nodeName = name == null ? InetAddress.getLocalHost().getHostName().toLowerCase(Locale.ROOT) : name;
+    var nodeName = name == null ? HostName.read().toLowerCase(Locale.ROOT) : name;
     Files.createDirectories(data);
     parts.add(lock(data));
     var membership = new Membership(data.resolve("pki"), nodeName, SystemTime.CLOCK);

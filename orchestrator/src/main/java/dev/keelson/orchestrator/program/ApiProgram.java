@@ -5,6 +5,7 @@ import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.api.log.Logs;
 import dev.keelson.gotext.Causes;
+import dev.keelson.gotext.HostName;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.HeapGrowth;
 import dev.keelson.orchestrator.pki.CertificateForm;
@@ -18,7 +19,6 @@ import dev.keelson.orchestrator.storage.ObjectStore;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -138,12 +138,7 @@ final class ApiProgram {
     addresses.add(InetAddress.getByName(host()));
     addresses.add(InetAddress.getByName(flags.advertised()));
     addresses.add(flags.firstServiceAddress());
-    return ServingNames.ofApiServer(hostName(), addresses);
-  }
-
-  /** Java's own way fails on a machine whose name does not resolve. */
-  static String hostName() throws IOException {
-    return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+    return ServingNames.ofApiServer(HostName.read(), addresses);
   }
 
   /** Where the administrator of this machine connects. */

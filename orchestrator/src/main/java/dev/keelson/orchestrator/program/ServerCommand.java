@@ -6,6 +6,7 @@ import dev.keelson.api.etcd.config.ConfigException;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.TcpAddress;
 import dev.keelson.api.lifecycle.Closer;
+import dev.keelson.gotext.HostName;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.client.join.JoinTicket;
@@ -109,7 +110,7 @@ public final class ServerCommand implements Callable<Integer> {
 
   private Settings withJoinDefaults(Settings plain) throws IOException, ConfigException {
     var arguments = new JoinDefaults(memberFlags, System.getenv())
-        .complete(plain, ticket().isPresent(), ApiProgram.hostName(), flags.reachableAddress());
+        .complete(plain, ticket().isPresent(), HostName.read(), flags.reachableAddress());
     return arguments.equals(memberFlags) ? plain
         : ((Settings.Request.Start) Settings.read(arguments, System.getenv(), this::peerKeys)).settings();
   }

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.program;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import dev.keelson.gotext.HostName;
+import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -17,17 +17,13 @@ final class SystemRandom {
   }
 
   /** What a candidate is known by in an election: no other process has it. */
-  static String identity() throws UnknownHostException {
-    return host() + "_" + unique();
+  static String identity() throws IOException {
+    return HostName.read() + "_" + unique();
   }
 
   /** The same for a member of the store, of which a host may have several: so that people see which one leads. */
-  static String identity(String member) throws UnknownHostException {
-    return host() + "_" + member + "_" + unique();
-  }
-
-  private static String host() throws UnknownHostException {
-    return InetAddress.getLocalHost().getHostName();
+  static String identity(String member) throws IOException {
+    return HostName.read() + "_" + member + "_" + unique();
   }
 
   private static UUID unique() {

@@ -2,6 +2,7 @@ package dev.keelson.setup.install;
 
 import dev.keelson.agent.balancer.VirtualAddressCheck;
 import dev.keelson.api.http.HostAddress;
+import dev.keelson.gotext.HostName;
 import dev.keelson.gotext.PortOwner;
 import dev.keelson.orchestrator.pki.WholeFile;
 import dev.keelson.orchestrator.value.IpSyntax;
@@ -39,7 +40,7 @@ final class LinuxHost implements Host {
   /** Java's own method also resolves the name, which fails or takes long without DNS. */
   @Override
   public String hostName() throws IOException {
-    return Files.readAllLines(Path.of("/proc/sys/kernel/hostname")).getFirst().strip();
+    return HostName.read();
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.keelson.api.http.server.HttpServerLimits;
 import dev.keelson.api.http.server.ListenAddress;
 import dev.keelson.api.http.tls.Tls;
 import dev.keelson.api.lifecycle.Closer;
+import dev.keelson.gotext.HostName;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.ServerRing;
@@ -156,7 +157,7 @@ public final class MonitorFlags {
     if (certificate != null && key != null) {
       return Identity.read(certificate, key);
     }
-    var host = InetAddress.getLocalHost().getHostName();
+    var host = HostName.read();
     var names = ServingNames.ofMember(List.of(host, bindAddress));
     return NodeCredentials.serving(new Issuer(clock, new SecureRandom()), host, names, PkiLimits.LIFETIME);
   }
