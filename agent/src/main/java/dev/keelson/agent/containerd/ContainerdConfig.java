@@ -40,6 +40,8 @@ public record ContainerdConfig(
         state = %s
         [grpc]
           address = %s
+        [plugins."io.containerd.internal.v1.opt"]
+          path = %s
         [plugins."io.containerd.grpc.v1.cri"]
           sandbox_image = %s
           restrict_oom_score_adj = %s
@@ -55,8 +57,8 @@ public record ContainerdConfig(
         [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
           SystemdCgroup = false
           BinaryName = %s
-        """.formatted(quoted(root), quoted(state), quoted(socket()), quoted(pauseImage), !mayFavour,
-        quoted(registries()), quoted(plugins()), quoted(networks), quoted(ociRuntime)) + logins();
+        """.formatted(quoted(root), quoted(state), quoted(socket()), quoted(root.resolve("opt")), quoted(pauseImage),
+        !mayFavour, quoted(registries()), quoted(plugins()), quoted(networks), quoted(ociRuntime)) + logins();
   }
 
   private static Path plugins() {
