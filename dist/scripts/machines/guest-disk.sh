@@ -1,0 +1,35 @@
+#!/usr/bin/env bash
+# Builds the disk of the guests of guests.sh: guest-disk.sh DIR PACKAGES. Does nothing if DIR has that disk already.
+# It is a minimal Debian 13 with systemd, sshd, curl and PACKAGES, which is written like a Depends field. So a program
+# that Keelson needs and its package does not name is missing in the guest.
+set -euo pipefail
+directory=$(realpath -m "$1") packages=$2
+root=$directory/root
+state=$({ cat "$0" && echo "$packages"; } | sha256sum)
+[[ $(cat "$directory/made" 2>/dev/null) != "$state" ]] || exit 0
+
+echo 'building the disk of a Debian 13 guest; this takes a few minutes ...' >&2
+rm -rf "$directory"
+mkdir -p "$directory"
+# shellcheck disable=SC2016 # the hook's variables
+PACKAGES=$packages mmdebstrap --quiet --variant=apt --keyring=/usr/share/keyrings/debian-archive-keyring.gpg \
+  --include=systemd,systemd-sysv,udev,dbus,procps,apparmor,openssh-server,curl,linux-image-cloud-amd64 \
+  --customize-hook='chroot "$1" apt-get satisfy -qq "$PACKAGES" >/dev/null' trixie "$root"
+
+ssh-keygen -q -t ed25519 -N '' -C guest -f "$directory/key"
+install -D -m 600 "$directory/key.pub" "$root/root/.ssh/authorized_keys"
+rm -f "$root"/etc/{hostname,resolv.conf} # the kernel's command line names each guest
+echo '127.0.0.1 localhost' >"$root/etc/hosts"
+printf '/dev/vda / ext4 defaults 0 1\n/dev/vdb /mnt ext4 ro 0 0\n' >"$root/etc/fstab"
+for number in {1..9}; do
+  printf '[Match]\nMACAddress=02:00:0a:00:00:0%s\n[Network]\nAddress=10.0.0.%s/24\nGateway=10.0.0.254\n' \
+    "$number" "$number" >"$root/etc/systemd/network/m$number.network"
+done
+printf '[Manager]\nDefaultDeviceTimeoutSec=infinity\n' | install -D /dev/stdin "$root/etc/systemd/system.conf.d/slow.conf"
+chroot "$root" systemctl --quiet enable systemd-networkd
+
+cp "$root"/boot/vmlinuz-* "$directory/kernel"
+cp "$root"/boot/initrd.img-* "$directory/initrd"
+mkfs.ext4 -q -d "$root" "$directory/disk" 16G
+rm -rf --one-file-system "$root"
+echo "$state" >"$directory/made"

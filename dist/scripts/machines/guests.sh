@@ -1,0 +1,56 @@
+#!/usr/bin/env bash
+# Debian 13 guests under qemu, with the commands of namespaces.sh. KEELSON_GUEST_DISK names what guest-disk.sh has built.
+# Their processor is emulated, and older than any that builds Keelson: code that was compiled for the builder's own
+# would crash. A guest's /mnt is a read-only copy of DIR/share as it was when the guest was started.
+set -euo pipefail
+# shellcheck source=dist/scripts/machines/hub.sh
+source "$(dirname "$(readlink -f "$0")")/hub.sh"
+readonly image=${KEELSON_GUEST_DISK:?must name the directory of guest-disk.sh}
+
+# The number in the file may belong to another process by now.
+qemu_pid() {
+  local pid
+  pid=$(cat "$directory/m$1/pid" 2>/dev/null) && grep -qsF "$prefix-$1" "/proc/$pid/cmdline" && echo "$pid"
+}
+
+has_ended() { ! qemu_pid "$1" >/dev/null; }
+
+is_booted() {
+  ! has_ended "$1" || fail "qemu has ended: see $directory/m$1/console"
+  (run "$1" systemctl is-active --quiet basic.target) </dev/null 2>/dev/null || { sleep 2 && return 1; }
+}
+
+up() {
+  local own=$directory/m$1
+  has_ended "$1" || return 0
+  cut_power "$1"
+  mkdir -p "$own"
+  [[ -e $own/disk ]] || cp --sparse=always "$image/disk" "$own/disk"
+  rm -f "$own/share"
+  mkfs.ext4 -q -d "$directory/share" "$own/share" 1G >/dev/null
+  ip -n "$prefix" tuntap add "m$1" mode tap
+  ip -n "$prefix" link set "m$1" master bridge up
+  nsenter "--net=/run/netns/$prefix" qemu-system-x86_64 -name "$prefix-$1" -daemonize -pidfile "$own/pid" \
+    -accel tcg,thread=multi -cpu qemu64,+sse4.2,+popcnt,+aes,+pclmulqdq,+ssse3,+sse4.1 -smp 2 -m 3072 \
+    -kernel "$image/kernel" -initrd "$image/initrd" \
+    -append "root=/dev/vda rw console=ttyS0 mitigations=off quiet systemd.hostname=m$1" \
+    -drive "file=$own/disk,format=raw,if=virtio,cache=unsafe" -drive "file=$own/share,format=raw,if=virtio,readonly=on" \
+    -netdev "tap,id=lan,ifname=m$1,script=no,downscript=no" -device "virtio-net-pci,netdev=lan,mac=02:00:0a:00:00:0$1" \
+    -device virtio-rng-pci -display none -serial "file:$own/console"
+  await "m$1 to boot (see $own/console)" is_booted "$1"
+}
+
+run() {
+  exec nsenter "--net=/run/netns/$prefix" ssh -F none -i "$image/key" -o BatchMode=yes -o LogLevel=error \
+    -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o ConnectTimeout=120 -o ServerAliveInterval=60 \
+    -o KexAlgorithms=curve25519-sha256 "root@10.0.0.$1" "PATH=\$PATH:/mnt/bin $(printf '%q ' "${@:2}")"
+}
+
+cut_power() {
+  local pid
+  ! pid=$(qemu_pid "$1") || kill -9 "$pid"
+  await "qemu to end" has_ended "$1"
+  ip -n "$prefix" link delete "m$1" 2>/dev/null || true
+}
+
+main "$@"
