@@ -2,6 +2,7 @@ package dev.keelson.agent.proxy;
 
 import static dev.keelson.agent.tool.Answerer.ask;
 import static dev.keelson.agent.tool.Answerer.askInVain;
+import static dev.keelson.agent.tool.Answerer.awaitAnswer;
 import static dev.keelson.orchestrator.client.ResourceTypes.NETWORK_POLICIES;
 import static dev.keelson.orchestrator.client.ResourceTypes.NODES;
 import static dev.keelson.orchestrator.client.ResourceTypes.PODS;
@@ -80,20 +81,11 @@ class OddObjectsTest {
         .endpoints(8080, "10.244.2.2").put(api);
     api.put(NETWORK_POLICIES, SampleCluster.read("""
         {metadata: {namespace: 'default', name: 'later'}, spec: {podSelector: {}, ingress: [{}]}}"""));
-    assertEquals("web to 10.244.1.3", awaitAnswer("10.96.1.2"));
-    assertEquals("guarded to 10.244.1.3", ask(network.pod(1, 3), "10.244.1.2", 8080));
+    awaitAnswer("web to 10.244.1.3", network.pod(1, 3), "10.96.1.2", 80);
+    awaitAnswer("guarded to 10.244.1.3", network.pod(1, 3), "10.244.1.2", 8080);
     api.remove(NETWORK_POLICIES, new ObjectKey("default", "later"));
-    while (!askInVain(network.pod(1, 3), "10.244.1.2", 8080).equals("silence")) {
-      Thread.onSpinWait();
-    }
+    awaitAnswer("silence", network.pod(1, 3), "10.244.1.2", 8080);
     assertBystanderWorks();
-  }
-
-  private String awaitAnswer(String address) throws Exception {
-    while (!network.machine(1).tools().run("sh", "-c", "nft list ruleset; iptables-save").contains(address)) {
-      Thread.onSpinWait();
-    }
-    return ask(network.pod(1, 3), address, 80);
   }
 
   /** A service with a pod on the second node, and on the first node a pod that a policy closes, and a client. */

@@ -1,5 +1,7 @@
 package dev.keelson.agent.tool;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.DatagramPacket;
@@ -11,11 +13,13 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
 /** Tells everybody who asks, by TCP or UDP, its own name and the address from which the question came. */
 public final class Answerer implements AutoCloseable {
   private static final int PATIENCE_MILLIS = 20_000;
   private static final int MOMENT_MILLIS = 300;
+  private static final Duration CHANGE_MAX = Duration.ofMinutes(2);
 
   private final String name;
   private final ServerSocket connections;
@@ -72,6 +76,33 @@ public final class Answerer implements AutoCloseable {
   /** The same where nobody is to answer: {@code silence} after a moment, so a slow machine changes nothing. */
   public static String askInVain(Space from, String address, int port) throws IOException {
     return ask(from, address, port, MOMENT_MILLIS);
+  }
+
+  /**
+   * Asks while rules change, until the answer is this one, which may be {@code silence}. A connection that a change
+   * catches half way may be refused, reset or never answered, so each try is a new one.
+   */
+  public static void awaitAnswer(String expected, Space from, String address, int port) {
+    long end = System.nanoTime() + CHANGE_MAX.toNanos();
+    String last;
+    do {
+      try (var connection = from.inside(() -> connected(address, port, MOMENT_MILLIS))) {
+        last = readOrExplain(connection);
+      } catch (IOException failed) {
+        last = failed instanceof SocketTimeoutException ? "silence" : failed.toString();
+      }
+    } while (!last.equals(expected) && System.nanoTime() < end);
+    assertEquals(expected, last, address + ":" + port);
+  }
+
+  /** An accepted connection is never {@code silence}, however slowly it is answered. */
+  private static String readOrExplain(Socket connection) {
+    try {
+      connection.setSoTimeout(PATIENCE_MILLIS / 10);
+      return new String(connection.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException failed) {
+      return "connected, then " + failed;
+    }
   }
 
   private static String ask(Space from, String address, int port, int millis) throws IOException {
