@@ -9,7 +9,8 @@ readonly timeouts='[.](OutOfTime|TimeoutException|SocketTimeoutException|HttpTim
 # What etcdctl prints when it gives up. In a comparison that expected something else, that is a time-out and no answer.
 readonly client_gave_up='Error: context deadline exceeded|exceeded header timeout'
 
-# One line for each test case, with tabs between: passed, failed, timeout or skipped; class; method; reason of a skip.
+# One line for each test case, with tabs between: passed, failed, timeout or skipped; class; method; the reason of a
+# skip, or the beginning of a failure's message.
 outcomes() {
   # shellcheck disable=SC2016 # awk's variables
   find . -path '*/target/*-reports/TEST-*.xml' -newer "$1" -exec awk -v timeouts="$timeouts" -v gave_up="$client_gave_up" '
@@ -27,6 +28,8 @@ outcomes() {
       late = attribute("type") ~ timeouts || attribute("message") ~ /^DEADLINE_EXCEEDED/ ||
         client_timed_out(attribute("message"))
       outcome = late && outcome != "failed" ? "timeout" : "failed"
+      reason = substr(attribute("type") " " attribute("message"), 1, 400)
+      sub(/ $/, "", reason); gsub(/&#10;/, " ", reason); gsub(/&lt;/, "<", reason); gsub(/&gt;/, ">", reason)
     }
     /^    <skipped[ >\/]/ {
       outcome = "skipped"
@@ -64,7 +67,7 @@ slowest() {
 summary() {
   outcomes "$1" | awk -F '\t' -v status="$2" -v ci="${CI:-}" '
     $1 == "passed" { passed++ }
-    $1 == "failed" || $1 == "timeout" { failed++; print "failed: " $2 " " $3 }
+    $1 == "failed" || $1 == "timeout" { failed++; print "failed: " $2 " " $3 ": " $4 }
     $1 == "skipped" { skipped++; print "skipped: " $2 " " $3 ": " $4 }
     END {
       forbidden = skipped && ci == "true"

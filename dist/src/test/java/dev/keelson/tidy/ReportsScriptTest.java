@@ -37,7 +37,15 @@ final class ReportsScriptTest {
   @Test
   void a_failure_counts_although_the_totals_of_its_report_omit_it() throws Exception {
     report("a.PodsIT", PASSED + testCase("error", "java.lang.IllegalStateException", "tear-down"));
-    assertEquals("failed: a.PodsIT case\n1 passed, 1 failed, 0 skipped\nexit 1\n", run("summary start 0"));
+    assertEquals("failed: a.PodsIT case: java.lang.IllegalStateException\n1 passed, 1 failed, 0 skipped\nexit 1\n",
+        run("summary start 0"));
+  }
+
+  @Test
+  void a_failure_is_listed_with_its_message() throws Exception {
+    report("a.GoldenIT", comparison("1", "2"));
+    assertEquals("failed: a.GoldenIT case: " + WRONG_ANSWER + " expected: <1> but was: <2>\nexit 0\n",
+        run("summary start 0 | sed -n 1p || true"));
   }
 
   @Test
