@@ -39,7 +39,7 @@ final class GoldenIT {
   @TestFactory
   Stream<DynamicTest> both_command_lines_answer_alike() {
     var groups = groups().map(group ->
-        DynamicTest.dynamicTest(group.api() + " " + group.name(), () -> compare(group)));
+        DynamicTest.dynamicTest(group.api() + " " + group.name(), () -> compare(patient(group))));
     return Stream.concat(groups, Stream.of(
         DynamicTest.dynamicTest("the list is long, and a quarter of it are errors", this::checkLength)));
   }
@@ -48,6 +48,12 @@ final class GoldenIT {
     assumeTrue(ASKED.pattern().isEmpty(), "-Dlines selects a part of the list");
     assertTrue(lines >= LINES_MIN, () -> lines + " lines, fewer than " + LINES_MIN);
     assertTrue(errors * 4 >= lines, () -> errors + " of " + lines + " lines are errors: fewer than a quarter");
+  }
+
+  /** Answers are compared, not how soon they come on a busy machine. */
+  private static Group patient(Group group) {
+    return group.api() == Group.Api.V3 ? group
+        : new Group(group.name(), group.api(), group.lines().stream().map(Line::patient).toList());
   }
 
   private void compare(Group group) {

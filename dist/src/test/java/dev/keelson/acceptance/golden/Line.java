@@ -30,6 +30,12 @@ record Line(String place, String command, List<String> input, Ending ending, Man
     return manner == Manner.IN_TERMINAL;
   }
 
+  /** With more time than the two seconds that the v2 client gives a request, unless the line sets its own. */
+  Line patient() {
+    var longer = command.replaceFirst("^etcdctl ", "etcdctl --timeout 30s --total-timeout 30s ");
+    return command.contains("timeout") ? this : new Line(place, longer, input, ending, manner, intended, server);
+  }
+
   /** What brings a command to its end. */
   sealed interface Ending {
     /** It ends by itself. */
