@@ -99,10 +99,14 @@ name_machine() {
 }
 
 cd /
+umount -R -l /run 2>/dev/null || true # it has the network namespaces of other tests
 mount -t tmpfs -o mode=755 run /run
 mount_kernel_files
 mount_devices
 mount_disk
 name_machine
 mount --make-rshared /
-exec env -i container=other /lib/systemd/systemd --unit=multi-user.target
+# With cgroup v1, systemd would also mount the real machine's v2 hierarchy, and create its units there.
+options=
+[[ -e /sys/fs/cgroup/cgroup.procs ]] || options='systemd.unified_cgroup_hierarchy=0 systemd.legacy_systemd_cgroup_controller=1'
+exec env -i container=other "SYSTEMD_PROC_CMDLINE=$options" /lib/systemd/systemd --unit=multi-user.target
