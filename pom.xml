@@ -88,7 +88,7 @@
     <nullaway.version>0.14.3</nullaway.version>
 
     <!-- The JUnit tag that a plain run leaves out; ./dev test with the flag soak includes it. -->
-    <tests.excluded>soak</tests.excluded>
+    <tests.excluded>soak,machines</tests.excluded>
     <!-- Three modules are built at a time. Each further process loads and compiles a module's classes again, so only
          modules whose tests wait much have more than one. -->
     <tests.processes>1</tests.processes>

@@ -13,7 +13,13 @@ run_tests() {
   while (($#)); do
     case $1 in
       --fast) options+=(-DskipITs) ;;
-      --soak) options+=(-Dtests.excluded=none) ;;
+      --soak) options+=(-Dtests.excluded=machines) ;;
+      --machines)
+        need_packages qemu-system-x86_64:qemu-system-x86 mmdebstrap:mmdebstrap ssh:openssh-client \
+          /usr/share/keyrings/debian-archive-keyring.gpg:debian-archive-keyring
+        options+=(-Dtests.excluded=soak)
+        names=(-Dtest=none -Dit.test=GuestsIT)
+        ;;
       -D*) options+=("$1") ;;
       -*) die "test does not know $1; ./dev help" ;;
       # A name given to Surefire would make it run integration tests too, before the product is assembled.
@@ -23,7 +29,10 @@ run_tests() {
   done
   need_packages etcd:etcd-server etcdctl:etcd-client curl:curl ip:iproute2 ps:procps cc:gcc /usr/include/stdio.h:libc6-dev \
     nft:nftables mkfs.ext4:e2fsprogs iptables:iptables conntrack:conntrack dig:bind9-dnsutils \
-    npm:npm openssl:openssl faketime:faketime shellcheck:shellcheck /usr/lib/postgresql:postgresql patroni:patroni
+    npm:npm openssl:openssl faketime:faketime shellcheck:shellcheck /usr/lib/postgresql:postgresql patroni:patroni \
+    busybox:busybox-static zstd:zstd
+  # Tests that run side by side would otherwise install these at the same time.
+  ((EUID != 0)) || need_packages "${node_packages[@]:?}" crun:crun /lib/systemd/systemd:systemd
   ((${#names[@]})) || lint_scripts || die "shellcheck found faults: see above"
   need_maven
   started=$(mktemp)

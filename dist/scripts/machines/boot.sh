@@ -99,7 +99,6 @@ name_machine() {
 }
 
 cd /
-umount -R -l /run 2>/dev/null || true # it has the network namespaces of other tests
 mount -t tmpfs -o mode=755 run /run
 mount_kernel_files
 mount_devices

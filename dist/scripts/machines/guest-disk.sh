@@ -9,10 +9,11 @@ state=$({ cat "$0" && echo "$packages"; } | sha256sum)
 [[ $(cat "$directory/made" 2>/dev/null) != "$state" ]] || exit 0
 
 echo 'building the disk of a Debian 13 guest; this takes a few minutes ...' >&2
-rm -rf "$directory"
+rm -rf --one-file-system "$directory"
 mkdir -p "$directory"
 # shellcheck disable=SC2016 # the hook's variables
-PACKAGES=$packages mmdebstrap --quiet --variant=apt --keyring=/usr/share/keyrings/debian-archive-keyring.gpg \
+PACKAGES=$packages unshare --mount mmdebstrap --quiet --variant=apt \
+  --keyring=/usr/share/keyrings/debian-archive-keyring.gpg \
   --include=systemd,systemd-sysv,udev,dbus,procps,apparmor,openssh-server,curl,linux-image-cloud-amd64 \
   --customize-hook='chroot "$1" apt-get satisfy -qq "$PACKAGES" >/dev/null' trixie "$root"
 

@@ -1,0 +1,78 @@
+package dev.keelson.acceptance.install;
+
+import static dev.keelson.acceptance.install.WebApplication.PAGE;
+import static dev.keelson.acceptance.install.WebApplication.fetchFrom;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The .deb on Debian 13 under qemu, with its own kernel, cgroup v2 and an old processor: {@code ./dev test --machines}.
+ * With {@code -Dguests=2}, a second guest joins the first.
+ */
+@Tag("machines")
+final class GuestsIT {
+  private static final String ADMIN = "export KUBECONFIG=/var/lib/keelson/pki/admin.conf\n";
+  private static final String PATIENT = " --timeout=25m";
+
+  @Test
+  void the_package_serves_a_page_also_after_a_reboot_and_leaves_nothing() {
+    Site.assumePossible();
+    var manual = new Manual();
+    try (var site = Site.ofGuests()) {
+      trainCaches(site);
+      var guest = install(site, manual, 1);
+      var installed = MachineState.of(guest);
+
+      manual.play("Without a network", guest);
+      manual.learnTokens(guest.succeeds("keelson init" + PATIENT));
+      guest.succeeds(ADMIN + WebApplication.create(1));
+      site.outside().untilContains(PAGE, fetchFrom("10.0.0.1"));
+      var log = guest.succeeds("journalctl -o cat -u keelson-server -u keelson-agent");
+      assertFalse(log.contains("AOT cache"), () -> "the caches of another processor were not used:\n" + log);
+
+      reboot(guest);
+      site.outside().untilContains(PAGE, fetchFrom("10.0.0.1"));
+      guest.until("healthy", "keelson status >&2; echo healthy");
+      if (Integer.getInteger("guests", 1) > 1) {
+        joinSecond(site, manual);
+      }
+
+      manual.play("Reset a machine", guest);
+      installed.assertUnchanged();
+      manual.play("Uninstall", guest);
+      assertEquals("", guest.succeeds("find /etc /usr /var -name '*keelson*'"));
+    }
+  }
+
+  /** Here and not in the guest: it is much faster, and shows that caches hold no code for this machine's processor. */
+  private static void trainCaches(Site site) {
+    site.locally("""
+        cd '%s'; mkdir tree caches; tar xzf keelson_*.tar.gz -C tree --strip-components=1
+        env -u KEELSON_JAVA_HOME tree/lib/train.sh; mv tree/lib/*.aot* caches; rm -r tree""".formatted(site.share()));
+  }
+
+  private static Shell install(Site site, Manual manual, int number) {
+    var guest = site.boot(number);
+    manual.play("Install the package", guest);
+    guest.succeeds("systemctl stop keelson-aot; cp /mnt/caches/* /usr/lib/keelson/lib");
+    return guest;
+  }
+
+  private static void reboot(Shell guest) {
+    var before = guest.succeeds("cat /proc/sys/kernel/random/boot_id").strip();
+    guest.succeeds("systemd-run --on-active=1 --timer-property=AccuracySec=1 systemctl reboot");
+    guest.until("rebooted", "grep -vq " + before + " /proc/sys/kernel/random/boot_id; echo rebooted");
+  }
+
+  /** The pod stays on the first guest, so the page crosses the pod network. */
+  private static void joinSecond(Site site, Manual manual) {
+    var second = install(site, manual, 2);
+    second.succeeds("keelson join " + manual.nodeToken() + "@https://10.0.0.1:6443" + PATIENT);
+    site.outside().untilContains(PAGE, fetchFrom("10.0.0.2"));
+    site.machine(1).succeeds("keelson remove m2");
+    site.cutPower(2);
+  }
+}

@@ -1,0 +1,105 @@
+package dev.keelson.acceptance.install;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.keelson.acceptance.cluster.Await;
+import dev.keelson.acceptance.cluster.Expectation;
+import dev.keelson.acceptance.cluster.OutOfTime;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs commands of bash on one machine.
+ *
+ * @param prefix the words that run a command there
+ * @param patience how long a command may take, and how long a condition may take to become true
+ */
+record Shell(String name, List<String> prefix, Map<String, String> environment, Duration patience) {
+  private static final String LOGS = "journalctl --no-pager -o cat -n 25 -u keelson-server; "
+      + "journalctl --no-pager -o cat -n 25 -u keelson-agent";
+
+  /** How a command ended. */
+  record Ran(String out, String err, int exit) {
+    @Override
+    public String toString() {
+      return "exit code " + exit + "\nstandard output:\n" + out + "\nstandard error:\n" + err;
+    }
+  }
+
+  /** Stops at the first command that fails. */
+  Ran run(String script) {
+    var words = new ArrayList<>(prefix);
+    words.addAll(List.of("bash", "-eo", "pipefail", "-c", script));
+    try {
+      var out = Files.createTempFile("keelson-shell-", ".out");
+      var err = Files.createTempFile("keelson-shell-", ".err");
+      var builder = new ProcessBuilder(words).redirectOutput(out.toFile()).redirectError(err.toFile());
+      builder.environment().putAll(environment);
+      var process = builder.start();
+      process.getOutputStream().close();
+      if (!process.waitFor(patience.toSeconds(), TimeUnit.SECONDS)) {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
+        throw new OutOfTime(name + ": " + script + " does not end:\n" + take(out) + take(err));
+      }
+      return new Ran(take(out), take(err), process.exitValue());
+    } catch (IOException failed) {
+      throw new UncheckedIOException("cannot run " + script, failed);
+    } catch (InterruptedException hurried) {
+      throw new IllegalStateException("interrupted while running " + script, hurried);
+    }
+  }
+
+  private static String take(Path file) throws IOException {
+    var text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    Files.delete(file);
+    return text;
+  }
+
+  /** Returns the standard output. */
+  String succeeds(String script) {
+    var ran = run(script);
+    assertEquals(0, ran.exit(), () -> name + ": " + script + " failed with " + ran + logs());
+    return ran.out();
+  }
+
+  /** The last line of the standard error has the phrase, and there is no stack trace. */
+  void refuses(String phrase, String script) {
+    var ran = run(script);
+    assertNotEquals(0, ran.exit(), ran::toString);
+    assertTrue(ran.err().strip().lines().toList().getLast().contains(phrase) && !ran.err().contains("\tat "),
+        () -> "no sentence with \"" + phrase + "\": " + ran);
+  }
+
+  /** Until the script succeeds and prints this text, apart from white space around it. */
+  void until(String text, String script) {
+    await(new Expectation(script, Expectation.Kind.PRINTS, text));
+  }
+
+  /** Until the script succeeds and prints a page or a table that contains the phrase. */
+  void untilContains(String phrase, String script) {
+    await(new Expectation(script, Expectation.Kind.CONTAINS, phrase));
+  }
+
+  private void await(Expectation expected) {
+    Await.until(name + ": " + expected, patience.dividedBy(2), this::logs, () -> {
+      var ran = run(expected.command());
+      assertTrue(expected.isMetBy(ran.exit(), ran.out(), ran.err()), ran::toString);
+      return true;
+    });
+  }
+
+  private String logs() {
+    return name.matches("m\\d") ? "\nlogs:\n" + run(LOGS).out() : "";
+  }
+}

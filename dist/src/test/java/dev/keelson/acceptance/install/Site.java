@@ -1,0 +1,129 @@
+package dev.keelson.acceptance.install;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.keelson.acceptance.cluster.Program;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** Throwaway machines on a network of their own, made by the scripts in dist/scripts/machines. */
+final class Site implements AutoCloseable {
+  private static final Path SCRIPTS = Path.of("scripts", "machines").toAbsolutePath();
+  private static final Path TARGET = Path.of("target").toAbsolutePath();
+  private static final Shell LOCAL = new Shell("this machine", List.of(), Map.of(), Duration.ofMinutes(20));
+
+  private static final String OBSTACLE = """
+      fail() { echo "$1" >&2; exit 1; }
+      type -P kubectl || fail 'kubectl is not on the PATH'
+      test $(id -u) = 0 || fail 'test machines need root'
+      test -x /lib/systemd/systemd || fail 'test machines need the package systemd'
+      unshare --mount --uts --ipc --cgroup --net --pid --fork mount -t proc proc /proc || fail 'there are no namespaces'
+      """;
+
+  private final Path directory;
+  private final Path script;
+  private final Map<String, String> environment;
+  private final Duration patience;
+
+  private Site(String name, String script, Map<String, String> environment, Duration patience) {
+    this.directory = TARGET.resolve(name + "-" + ProcessHandle.current().pid());
+    this.script = SCRIPTS.resolve(script);
+    this.environment = environment;
+    this.patience = patience;
+    // A test run that is interrupted must not leave machines behind.
+    Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+    fillShare();
+  }
+
+  /** Skips the test on a machine that cannot have any. */
+  static void assumePossible() {
+    var probe = LOCAL.run(OBSTACLE);
+    assumeTrue(probe.exit() == 0, probe.err().strip());
+  }
+
+  /** Machines in namespaces, which have this machine's kernel and programs. */
+  static Site inNamespaces(String name) {
+    return new Site(name, "namespaces.sh", Map.of(), Duration.ofMinutes(10));
+  }
+
+  /** Debian 13 guests with nothing installed but what the package depends on and recommends. */
+  static Site ofGuests() {
+    var disk = TARGET.resolve("guest-disk").toString();
+    LOCAL.succeeds("'%s/guest-disk.sh' '%s' \"$(for field in Depends Recommends; do dpkg-deb -f '%s' $field; done | "
+        .formatted(SCRIPTS, disk, Packages.deb()) + "paste -sd,)\"");
+    return new Site("guests", "guests.sh", Map.of("KEELSON_GUEST_DISK", disk), Duration.ofMinutes(30));
+  }
+
+  /** What an operator brings to machines without a network: packages, images and kubectl. Tests run as root. */
+  private void fillShare() {
+    LOCAL.succeeds("""
+        mkdir -p '%s/share/bin' && cd "$_/.." && cp '%s' '%s' . && cp "$(type -P kubectl)" bin &&
+        printf '#!/bin/sh\\nexec "$@"\\n' >bin/sudo && chmod +x bin/sudo &&
+        KEELSON_JAVA_HOME='%s' '%s' images save nginx:1.27 busybox:1.36 images.tar"""
+        .formatted(directory, Packages.deb(), Packages.tar(), System.getProperty("java.home"), Program.keelson()));
+  }
+
+  /** Runs a script on this machine. */
+  void locally(String script) {
+    LOCAL.succeeds(script);
+  }
+
+  /** Every machine has this directory as /mnt. */
+  Path share() {
+    return directory.resolve("share");
+  }
+
+  Shell boot(int number) {
+    control("up " + number);
+    return machine(number);
+  }
+
+  Shell machine(int number) {
+    return shellOn(Integer.toString(number), "m" + number);
+  }
+
+  /** A place on the machines' network, at 10.0.0.254, with the files and programs of this machine. */
+  Shell outside() {
+    return shellOn("hub", "outside");
+  }
+
+  /** The others get no reset of their connections, only silence. */
+  void cutPower(int number) {
+    control("cut " + number);
+  }
+
+  /** Gives a machine that is off the disk of another that is off, as from a template of a virtual machine. */
+  void copyDisk(int from, int to) {
+    LOCAL.succeeds("cd '%s' && rm -rf m%3$d && cp -a --reflink=auto m%d m%d".formatted(directory, from, to));
+  }
+
+  private Shell shellOn(String machine, String name) {
+    return new Shell(name, List.of(script.toString(), directory.toString(), "run", machine), environment, patience);
+  }
+
+  private void control(String command) {
+    new Shell("this machine", List.of(), environment, patience)
+        .succeeds("'%s' '%s' %s".formatted(script, directory, command));
+  }
+
+  /** Writes a file that the machines can read. */
+  void share(String name, String text) {
+    try {
+      Files.writeString(share().resolve(name), text);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    if (Files.exists(directory)) {
+      control("down");
+    }
+  }
+}
