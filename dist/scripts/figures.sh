@@ -1,6 +1,9 @@
 # shellcheck shell=bash
-# ./dev bench nodes: how soon pods run on nodes with containers, and what these nodes take. Sourced by ./dev, after nodes.sh.
+# ./dev bench nodes: how soon pods run on nodes with containers, and what these nodes take. Sourced by ./dev, after cluster.sh.
 # It starts a cluster of its own below the checkout and ends it, so that ./run and what is in it stay as they are.
+
+# shellcheck source=dist/scripts/install-figures.sh
+source dist/scripts/install-figures.sh
 
 readonly settle_seconds=60 idle_seconds=30 single_pods=15 pods_per_half=50
 
@@ -16,10 +19,11 @@ bench_nodes() {
   why=$(nodes_possible) || die "no nodes with containers: $why"
   [[ -n ${KEELSON_RUN:-} ]] || exec env KEELSON_RUN=target/bench KEELSON_NETWORK="${KEELSON_NETWORK:-172.30}" \
     KEELSON_PORT_BASE="${KEELSON_PORT_BASE:-28500}" KEELSON_REGISTRIES=none ./dev bench nodes
-  trap 'cluster_down --wipe' EXIT
-  say "starting three nodes; about five minutes from here on"
+  trap 'machines down; cluster_down --wipe' EXIT
+  say "about ten minutes from here on"
   figure work figure bar
   printf '|%s|%s|%s|\n' "$(printf '%58s' | tr ' ' -)" "$(printf '%14s' | tr ' ' -)" "$(printf '%10s' | tr ' ' -)"
+  installation
   first_page
   web_servers
   one_by_one

@@ -1,0 +1,64 @@
+# shellcheck shell=bash
+# The first part of ./dev bench nodes: what a user waits for who installs the package. Sourced by figures.sh.
+# The machines are namespaces that share this machine's processors. Cold is without AOT caches, as right after the
+# installation.
+
+readonly site=dist/target/bench-machines
+
+machines() { dist/scripts/machines/namespaces.sh $site "$@"; }
+
+# on N SCRIPT
+on() { machines run "$1" env KUBECONFIG=/var/lib/keelson/pki/admin.conf bash -ec "$2"; }
+
+# Machine 9 gets the package, and is the template of the others.
+install_template() {
+  ./dev package >/dev/null
+  machines up 9
+  cp dist/target/packages/keelson_*.deb "$(command -v kubectl)" $site/share
+  "${product:?}/bin/keelson" images save nginx:1.27 $site/share/images.tar 2>/dev/null
+  on 9 'ln -s /dev/null /etc/systemd/system/keelson-aot.service; KEELSON_AOT=off dpkg -i /mnt/*.deb' >/dev/null
+  machines cut 9
+}
+
+boot_new() {
+  rm -rf "${site:?}/m$1"
+  cp -a $site/m9 "$site/m$1"
+  machines up "$1"
+}
+
+# time_installation cold|warm
+time_installation() {
+  local began ticket
+  boot_new 1
+  on 1 'install -D -t /var/lib/keelson-agent/images /mnt/images.tar'
+  began=$EPOCHREALTIME
+  ticket=$(on 1 'keelson init' | sed -n 's/.*keelson join --as=server //p')
+  on 1 '/mnt/kubectl create deployment web --image=nginx:1.27; /mnt/kubectl create service nodeport web --tcp=80 --node-port=30080
+    timeout 300 sh -c "until curl -fs -m 1 10.0.0.1:30080; do sleep 0.1; done"' >/dev/null
+  figure "keelson init, until a web page answers, $1" "$(since "$began")" '15 s'
+
+  boot_new 2
+  began=$EPOCHREALTIME
+  on 2 "keelson join --as=server $ticket" >/dev/null
+  figure "keelson join --as=server, $1" "$(since "$began")" '15 s'
+  machines cut 2
+  machines cut 1
+
+  boot_new 1
+  began=$EPOCHREALTIME
+  on 1 'keelson up --no-kubeconfig --registries=none' >/dev/null 2>&1
+  figure "keelson up with three nodes, $1" "$(since "$began")" '25 s'
+  machines cut 1
+}
+
+installation() {
+  need_packages /lib/systemd/systemd:systemd zstd:zstd
+  install_template
+  figure "the .deb" "$(stat -c %s $site/share/*.deb | awk '{ printf "%.0f MB", $1 / 1e6 }')" '120 MB'
+  time_installation cold
+  machines up 9
+  on 9 /usr/lib/keelson/lib/train.sh >/dev/null 2>&1
+  machines cut 9
+  time_installation warm
+  machines down
+}
