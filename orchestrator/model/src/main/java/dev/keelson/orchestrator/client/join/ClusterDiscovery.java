@@ -9,7 +9,10 @@ import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.value.HumanDuration;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -38,7 +41,11 @@ import javax.net.ssl.SSLException;
 public final class ClusterDiscovery {
   private static final String PATH = "/api/v1/namespaces/kube-public/configmaps/cluster-info";
   private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
+  private static final int HTTPS_PORT = 443;
+
+  /** The first TLS handshake of a process takes many seconds on a slow machine. */
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(60);
+
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   /** A ConfigMap has at most 1 MiB. */
@@ -110,6 +117,7 @@ public final class ClusterDiscovery {
   private DiscoveredCluster verify(String server) throws Failure, InterruptedException {
     HttpResponse<String> answer;
     try {
+      connect(URI.create(server));
       answer = send(AnyCertificate.context(), HttpRequest.newBuilder(URI.create(server + PATH)));
     } catch (IOException failed) {
       throw silent(server, failed);
@@ -214,7 +222,7 @@ public final class ClusterDiscovery {
   private static Failure silent(String server, IOException failure) {
     var root = rootCause(failure);
     String cause;
-    if (root instanceof UnresolvedAddressException) {
+    if (root instanceof UnresolvedAddressException || root instanceof UnknownHostException) {
       cause = "unknown host";
     } else if (failure instanceof SSLException) {
       cause = "TLS handshake failed";
@@ -231,11 +239,18 @@ public final class ClusterDiscovery {
     return failure.getCause() == null ? failure : rootCause(failure.getCause());
   }
 
+  /** Fails soon for a dead machine. The HTTP client's limit for connecting would include the TLS handshake. */
+  private static void connect(URI server) throws IOException {
+    try (var socket = new Socket()) {
+      socket.connect(new InetSocketAddress(server.getHost(), server.getPort() < 0 ? HTTPS_PORT : server.getPort()),
+          (int) CONNECT_MAX.toMillis());
+    }
+  }
+
   /** Limits the size and time of the whole response, because the server may be anybody. */
   private static HttpResponse<String> send(SSLContext tls, HttpRequest.Builder request)
       throws IOException, InterruptedException {
-    var client = HttpClient.newBuilder().sslContext(tls).version(HttpClient.Version.HTTP_1_1)
-        .connectTimeout(CONNECT_MAX).build();
+    var client = HttpClient.newBuilder().sslContext(tls).version(HttpClient.Version.HTTP_1_1).build();
     try {
       return client.sendAsync(request.build(), BodyHandlers.limiting(BodyHandlers.ofString(), ANSWER_BYTES_MAX))
           .get(ANSWER_MAX.toSeconds(), TimeUnit.SECONDS);
