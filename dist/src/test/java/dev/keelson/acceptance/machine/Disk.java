@@ -87,8 +87,9 @@ public final class Disk {
         cat /dev/zero >%1$s/rest || true""".formatted(directory));
   }
 
+  /** Durably: a power cut right afterwards would bring the files back. */
   public void makeRoom() {
-    space.run("rm -f %1$s/ballast %1$s/rest".formatted(directory));
+    space.run("rm -f %1$s/ballast %1$s/rest && sync %1$s".formatted(directory));
   }
 
   private void format() {
