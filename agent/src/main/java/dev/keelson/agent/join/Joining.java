@@ -36,6 +36,9 @@ public final class Joining {
   private static final Duration KNOWN_ADDRESS_MAX = Duration.ofSeconds(3);
   private static final Duration NEW_ADDRESS_MAX = Duration.ofSeconds(15);
 
+  /** On a slow machine, a request times out while its classes are loaded, and would again in a new process. */
+  private static final int ATTEMPTS_MAX = 3;
+
   private final Membership membership;
   private final InstantSource clock;
 
@@ -73,14 +76,20 @@ public final class Joining {
   }
 
   private void join(JoinTicket ticket, DiscoveredCluster cluster) throws IOException, InterruptedException {
-    try {
-      membership.join(ticket.servers(), cluster);
-    } catch (Refusal refused) {
-      throw new UserError("the cluster refuses this node's certificate request (" + refused.text()
-          + "): get a new token with \"keelson token\" on a server", refused);
-    } catch (Unreachable lost) {
-      throw new UserError("the connection was lost while joining (" + lost.getMessage()
-          + "): check that server, and start the agent again", lost);
+    for (int attempt = 1; ; attempt++) {
+      try {
+        membership.join(ticket.servers(), cluster);
+        return;
+      } catch (Refusal refused) {
+        throw new UserError("the cluster refuses this node's certificate request (" + refused.text()
+            + "): get a new token with \"keelson token\" on a server", refused);
+      } catch (Unreachable lost) {
+        if (attempt == ATTEMPTS_MAX) {
+          throw new UserError("the connection was lost while joining (" + lost.getMessage()
+              + "): check that server, and start the agent again", lost);
+        }
+        LOG.warn("Lost the connection while joining, will retry: {}", lost.getMessage());
+      }
     }
   }
 
