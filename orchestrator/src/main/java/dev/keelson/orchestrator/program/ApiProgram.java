@@ -103,9 +103,10 @@ final class ApiProgram {
     ending.complete(reason);
   }
 
-  /** So that the reason for the exit is the last line of the log. */
+  /** So that the reason for the exit is the last line of the log: background tasks warn when the store is gone. */
   private void closeQuietly() {
     hasEnded = true;
+    Logs.errorsOnly();
     var _ = close();
   }
 

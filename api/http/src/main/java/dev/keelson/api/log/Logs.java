@@ -35,6 +35,14 @@ public final class Logs {
     AotNotice.logOnce();
   }
 
+  /** From now on, only errors are logged. */
+  public static void errorsOnly() {
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+      context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).setLevel(Level.ERROR);
+      QUIET.forEach(library -> context.getLogger(library).setLevel(Level.OFF));
+    }
+  }
+
   private static OutputStreamAppender<ILoggingEvent> appender(LoggerContext context, String output, boolean json) {
     OutputStreamAppender<ILoggingEvent> appender = switch (output) {
       case "stderr" -> console("System.err");
