@@ -81,6 +81,12 @@ public interface Replica extends AutoCloseable {
   /** How long the connection to another member has existed; empty if there is none. Cheap. */
   Optional<Duration> connectedFor(long memberId);
 
+  /**
+   * Completes when Raft's configuration, which follows the list of members, gives that member a vote; or after the
+   * timeout, also normally.
+   */
+  CompletableFuture<Void> awaitVoter(long memberId, Duration timeout);
+
   /** Hands leadership to another voter; completes when it leads. Only the leader can. */
   CompletableFuture<Void> transferLeadership(long memberId, Duration timeout);
 

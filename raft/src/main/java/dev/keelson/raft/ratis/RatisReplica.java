@@ -29,6 +29,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -41,6 +42,7 @@ public final class RatisReplica implements Replica {
 
   /** Of the two seconds that a stop may take. */
   private static final Duration HAND_OVER_MAX = Duration.ofMillis(800);
+  private static final Duration VOTER_POLL = Duration.ofMillis(20);
 
   private final LocalState state;
   private final ReplicaParts parts;
@@ -221,6 +223,21 @@ public final class RatisReplica implements Replica {
   @Override
   public Optional<Duration> connectedFor(long memberId) {
     return transport.links.connectedFor(memberId);
+  }
+
+  @Override
+  public CompletableFuture<Void> awaitVoter(long memberId, Duration timeout) {
+    CompletableFuture<Void> votes = new CompletableFuture<>();
+    transport.loop.post(() -> checkVoter(memberId, votes));
+    return votes.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).exceptionally(_ -> null);
+  }
+
+  private void checkVoter(long memberId, CompletableFuture<Void> votes) {
+    if (node.configuration().settled() && isVoter(memberId)) {
+      votes.complete(null);
+    } else if (!votes.isDone()) {
+      transport.loop.after(VOTER_POLL, () -> checkVoter(memberId, votes));
+    }
   }
 
   @Override

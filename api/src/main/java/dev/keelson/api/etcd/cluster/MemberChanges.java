@@ -16,6 +16,9 @@ import java.util.function.Function;
 
 /** Adds, removes and changes members, for both APIs. Never blocks. */
 public final class MemberChanges {
+  /** A promotion is answered when the vote counts, so that another member may go then; etcdctl waits five seconds. */
+  private static final Duration VOTE_MAX = Duration.ofSeconds(4);
+
   private final Backend backend;
   private final boolean strict;
   private final int learnersMax;
@@ -73,7 +76,9 @@ public final class MemberChanges {
         }
         return unlessObjected(id, new Command.PromoteMember(id), check::objectionToPromote);
       });
-    });
+    }).thenCompose(outcome -> outcome instanceof Outcome.Changed
+        ? backend.replica().awaitVoter(id, VOTE_MAX).thenApply(_ -> outcome)
+        : CompletableFuture.completedFuture(outcome));
   }
 
   /** Other members find it there from now on. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /** What tests' replicas have in common: no connection to any other member. */
 public abstract class ReplicaWithoutPeers implements Replica {
@@ -44,4 +45,9 @@ public abstract class ReplicaWithoutPeers implements Replica {
 
   @Override
   public void close() {}
+
+  @Override
+  public CompletableFuture<Void> awaitVoter(long memberId, Duration timeout) {
+    return CompletableFuture.completedFuture(null);
+  }
 }
