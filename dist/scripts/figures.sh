@@ -23,13 +23,14 @@ bench_nodes() {
   say "about ten minutes from here on"
   figure work figure bar
   printf '|%s|%s|%s|\n' "$(printf '%58s' | tr ' ' -)" "$(printf '%14s' | tr ' ' -)" "$(printf '%10s' | tr ' ' -)"
-  installation
   first_page
   web_servers
   one_by_one
   many_at_once
   agent_with_pods
   at_rest
+  cluster_down --wipe
+  installation
 }
 
 kube() { kubectl --kubeconfig "$run/m1.kubeconfig" "$@"; }

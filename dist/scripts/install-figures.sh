@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The first part of ./dev bench nodes: what a user waits for who installs the package. Sourced by figures.sh.
+# The last part of ./dev bench nodes: what a user waits for who installs the package. Sourced by figures.sh.
 # The machines are namespaces that share this machine's processors. Cold is without AOT caches, as right after the
 # installation.
 
