@@ -56,14 +56,14 @@ abstract class RegistryCases {
         put registries.yaml "mirrors: {private.test: {endpoint: ['https://127.0.0.1:5443/v2/library']}}
         configs: {'127.0.0.1:5443': {auth: {username: ann, password: sesame}, tls: {ca_file: mirror.crt}}}"
         ./dev node 3 setsid -f sh -c 'echo $$ >/run/mirror.pid; exec docker-registry serve /etc/keelson/mirror.yaml' \\
-          >$KEELSON_RUN/mirror.log 2>&1""");
+          >$KEELSON_RUN/node3/log/mirror.log 2>&1""");
     try {
       // Its containerd survives this, and has to be restarted for the login.
       nodes.succeeds("./dev node 3 kill -9 $(./dev node 3 pgrep -of 'Main agent')");
       nodes.succeeds("kubectl run mirrored --restart=Never --image=private.test/busybox"
           + " --overrides='{\"spec\": {\"nodeName\": \"node3\"}}' -- echo pulled");
       nodes.until("pulled", "kubectl logs mirrored");
-      nodes.untilContains("authorized request", "cat $KEELSON_RUN/mirror.log");
+      nodes.untilContains("authorized request", "cat $KEELSON_RUN/node3/log/mirror.log");
       nodes.succeeds("kubectl delete pod mirrored && ! grep sesame $KEELSON_RUN/node3/log/agent.log"
           + " $KEELSON_RUN/node3/lib/keelson-agent/containerd.log");
     } finally {
