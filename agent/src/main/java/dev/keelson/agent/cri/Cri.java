@@ -1,5 +1,7 @@
 package dev.keelson.agent.cri;
 
+import dev.keelson.agent.cri.proto.RuntimeConfigRequest;
+import dev.keelson.agent.cri.proto.RuntimeConfigResponse;
 import dev.keelson.agent.cri.proto.RuntimeServiceGrpc;
 import dev.keelson.agent.cri.proto.StatusRequest;
 import dev.keelson.agent.cri.proto.StatusResponse;
@@ -19,6 +21,7 @@ import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -90,6 +93,23 @@ public final class Cri implements AutoCloseable {
 
   public StatusResponse status() throws CriFailure {
     return call(RuntimeServiceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+  }
+
+  /** The status with the runtime's own details in {@code info}; containerd has its configuration there, as JSON. */
+  public StatusResponse verboseStatus() throws CriFailure {
+    return call(RuntimeServiceGrpc.getStatusMethod(), StatusRequest.newBuilder().setVerbose(true).build());
+  }
+
+  /** Empty if the runtime does not implement the call, as containerd before 2.0. */
+  public Optional<RuntimeConfigResponse> runtimeConfig() throws CriFailure {
+    try {
+      return Optional.of(call(RuntimeServiceGrpc.getRuntimeConfigMethod(), RuntimeConfigRequest.getDefaultInstance()));
+    } catch (CriFailure failure) {
+      if (failure.isUnimplemented()) {
+        return Optional.empty();
+      }
+      throw failure;
+    }
   }
 
   <Q, A> A call(MethodDescriptor<Q, A> method, Q request) throws CriFailure {

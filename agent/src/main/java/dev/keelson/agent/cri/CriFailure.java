@@ -37,6 +37,10 @@ public final class CriFailure extends Exception {
     return code == Status.Code.NOT_FOUND;
   }
 
+  public boolean isUnimplemented() {
+    return code == Status.Code.UNIMPLEMENTED;
+  }
+
   /** Whether the same may be answered otherwise soon: the runtime is not there, or busy. */
   public boolean isTransient() {
     return switch (code) {
