@@ -1,8 +1,6 @@
 package dev.keelson.agent.containerd;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.TreeMap;
 
 /**
@@ -14,11 +12,24 @@ import java.util.TreeMap;
  * @param pauseImage of the process that holds a pod's namespaces
  * @param ociRuntime the program that makes containers, such as runc
  * @param hosts how it reaches registries
+ * @param plugins the directory of the CNI plugins
+ * @param systemdCgroup whether systemd creates the cgroups of containers
  */
-public record ContainerdConfig(
-    Path root, Path state, Path networks, String pauseImage, String ociRuntime, RegistryHosts hosts) {
-  /** Where distributions put the network plugins. */
-  private static final List<Path> PLUGINS = List.of(Path.of("/usr/lib/cni"), Path.of("/opt/cni/bin"));
+public record ContainerdConfig(Path root, Path state, Path networks, String pauseImage, String ociRuntime,
+    RegistryHosts hosts, Path plugins, boolean systemdCgroup) {
+  /** With the standard directory of CNI plugins and the cgroupfs driver. */
+  public ContainerdConfig(
+      Path root, Path state, Path networks, String pauseImage, String ociRuntime, RegistryHosts hosts) {
+    this(root, state, networks, pauseImage, ociRuntime, hosts, CniPlugins.STANDARD, false);
+  }
+
+  public ContainerdConfig withPlugins(Path directory) {
+    return new ContainerdConfig(root, state, networks, pauseImage, ociRuntime, hosts, directory, systemdCgroup);
+  }
+
+  public ContainerdConfig withSystemdCgroup(boolean systemd) {
+    return new ContainerdConfig(root, state, networks, pauseImage, ociRuntime, hosts, plugins, systemd);
+  }
 
   public Path socket() {
     return state.resolve("containerd.sock");
@@ -55,14 +66,11 @@ public record ContainerdConfig(
         [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc]
           runtime_type = "io.containerd.runc.v2"
         [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
-          SystemdCgroup = false
+          SystemdCgroup = %s
           BinaryName = %s
         """.formatted(quoted(root), quoted(state), quoted(socket()), quoted(root.resolve("opt")), quoted(pauseImage),
-        !mayFavour, quoted(registries()), quoted(plugins()), quoted(networks), quoted(ociRuntime)) + logins();
-  }
-
-  private static Path plugins() {
-    return PLUGINS.stream().filter(Files::isDirectory).findFirst().orElse(PLUGINS.getLast());
+        !mayFavour, quoted(registries()), quoted(plugins), quoted(networks), systemdCgroup, quoted(ociRuntime))
+        + logins();
   }
 
   /** containerd sends each to its own host only, also for the pause image, unless a pull brings credentials. */

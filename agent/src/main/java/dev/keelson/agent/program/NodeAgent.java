@@ -7,6 +7,7 @@ import dev.keelson.agent.archive.CtrImageStore;
 import dev.keelson.agent.archive.ImageArchives;
 import dev.keelson.agent.archive.ImageStore;
 import dev.keelson.agent.cgroup.PodCgroups;
+import dev.keelson.agent.containerd.CniPlugins;
 import dev.keelson.agent.containerd.Containerd;
 import dev.keelson.agent.containerd.ContainerdConfig;
 import dev.keelson.agent.containerd.OldShims;
@@ -231,7 +232,8 @@ final class NodeAgent {
     }
     var root = settings.data().resolve("containerd");
     var config = new ContainerdConfig(root, CONTAINERD_STATE, Connections.NETWORKS,
-        settings.containers().pauseImage(), settings.containers().ociRuntime(), settings.containers().registries());
+        settings.containers().pauseImage(), settings.containers().ociRuntime(), settings.containers().registries())
+        .withPlugins(CniPlugins.find(CniPlugins.DIRECTORIES));
     Tools.HERE.run(config.ociRuntime(), "--version"); // containerd would only say with each pod that it is missing
     parts.add(Containerd.start(config, settings.data().resolve("containerd.log")));
     return config.socket();
