@@ -9,6 +9,9 @@ public interface Linux {
   /** Puts a file system of memory at a directory; {@code options} are the kernel's, such as {@code size=1048576}. */
   void mountMemory(Path directory, String options) throws IOException;
 
+  /** Mounts a hugetlbfs; {@code options} are the kernel's, such as {@code pagesize=2097152}. */
+  void mountHugePages(Path directory, String options) throws IOException;
+
   /** Mounts {@code source} at {@code target}; both must be directories, or both must not. */
   void bind(Path source, Path target) throws IOException;
 

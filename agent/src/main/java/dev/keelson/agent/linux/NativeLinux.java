@@ -52,6 +52,12 @@ public final class NativeLinux implements Linux {
   }
 
   @Override
+  public void mountHugePages(Path directory, String options) throws IOException {
+    Calls.check(Calls.LIBC.mount(RawPath.of("nodev").terminated(), bytes(directory), "hugetlbfs", 0, options),
+        "mount huge pages at", directory);
+  }
+
+  @Override
   public void bind(Path source, Path target) throws IOException {
     Calls.check(Calls.LIBC.mount(bytes(source), bytes(target), "", MS_BIND, ""), "mount", target);
   }

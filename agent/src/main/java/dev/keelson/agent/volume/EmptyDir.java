@@ -7,18 +7,22 @@ import dev.keelson.agent.environment.ConfigFailure;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Ownership;
 import dev.keelson.agent.volume.files.Permissions;
+import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.LongStream;
 
-/** {@code emptyDir}: a directory that exists as long as its pod, on disk or in memory. */
+/** {@code emptyDir}: a directory that exists as long as its pod, on disk, in memory or in huge pages. */
 final class EmptyDir implements VolumeKind {
   /** In names of directories. */
   static final String KIND = "empty-dir";
 
   private static final String MEMORY = "Memory";
+  private static final String HUGE_PAGES = "HugePages";
+  private static final String HUGE_PAGES_RESOURCE = "hugepages-";
   private static final int EVERYBODY = 0777;
 
   private final Mounting mounting;
@@ -40,11 +44,35 @@ final class EmptyDir implements VolumeKind {
     switch (medium) {
       case "" -> { }
       case MEMORY -> fresh = mounting.memory(place, "mode=777" + size(pod, volume));
-      default -> throw new ConfigFailure("emptyDir has no medium " + medium + " here; leave it out, or say Memory");
+      default -> fresh = mounting.hugePages(place, "mode=777,pagesize=" + pageBytes(pod, medium));
     }
     if (fresh) {
       Ownership.of(pod).share(place, false);
     }
+  }
+
+  /** The page size of {@code HugePages} or {@code HugePages-2Mi}, which must be one that the pod requests. */
+  private static long pageBytes(ObjectNode pod, String medium) throws ConfigFailure {
+    if (!medium.equals(HUGE_PAGES) && !medium.startsWith(HUGE_PAGES + "-")) {
+      throw new ConfigFailure("emptyDir has no medium " + medium + " here; leave it out, or say Memory or HugePages");
+    }
+    List<Long> sizes;
+    try {
+      sizes = Amounts.podRequests(pod).keySet().stream().filter(name -> name.startsWith(HUGE_PAGES_RESOURCE))
+          .map(name -> Quantity.parse(name.substring(HUGE_PAGES_RESOURCE.length())).value()).distinct().toList();
+      if (!medium.equals(HUGE_PAGES)) {
+        long named = Quantity.parse(medium.substring(HUGE_PAGES.length() + 1)).value();
+        sizes = sizes.contains(named) ? List.of(named) : List.of();
+      }
+    } catch (InvalidValue _) {
+      throw new ConfigFailure("emptyDir medium " + medium + " has no valid page size; write it like HugePages-2Mi");
+    }
+    if (sizes.size() != 1) {
+      throw new ConfigFailure("emptyDir medium " + medium + (sizes.isEmpty()
+          ? " needs a container that requests such huge pages; add them to its resources.limits"
+          : " is ambiguous, because the pod requests several page sizes; name one, like HugePages-2Mi"));
+    }
+    return sizes.getFirst();
   }
 
   /** The least of what the node has for pods, what this pod may use, and {@code sizeLimit}; 0 is no limit. */

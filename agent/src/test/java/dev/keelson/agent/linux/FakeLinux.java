@@ -16,6 +16,12 @@ public final class FakeLinux implements Linux {
 
   private final List<Mount> mounts = new ArrayList<>();
   private boolean refusing;
+  private boolean old;
+
+  /** From now on this is a kernel before 6.4, whose tmpfs has no option noswap. */
+  public void forgetNoswap() {
+    old = true;
+  }
 
   /** From now on the kernel unmounts nothing. */
   public void refuse() {
@@ -29,7 +35,15 @@ public final class FakeLinux implements Linux {
 
   @Override
   public void mountMemory(Path directory, String options) throws IOException {
+    if (old && options.contains("noswap")) {
+      throw new LinuxFailure("cannot mount " + directory + ": Invalid argument", INVALID);
+    }
     mount(new Mount(Path.of("/"), directory, "tmpfs", options), options);
+  }
+
+  @Override
+  public void mountHugePages(Path directory, String options) throws IOException {
+    mount(new Mount(Path.of("/"), directory, "hugetlbfs", options), options);
   }
 
   @Override

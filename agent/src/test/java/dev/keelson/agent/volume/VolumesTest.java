@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.linux.OddTrees;
 import dev.keelson.agent.volume.files.Permissions;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +56,7 @@ final class VolumesTest {
     var pod = pod("{'name': 'v', 'emptyDir': {'medium': 'Memory', 'sizeLimit': '1Mi'}}");
     var place = stage.place(pod);
     assertEquals(place, stage.place(pod));
-    assertEquals(List.of("tmpfs " + place + " mode=777,size=1048576"), stage.linux.mounted);
+    assertEquals(List.of("tmpfs " + place + " mode=777,size=1048576,noswap"), stage.linux.mounted);
     stage.volumes.remove("u1");
     assertEquals(List.of(), stage.linux.mounts());
   }
@@ -65,7 +67,38 @@ final class VolumesTest {
     var pod = pod("{'name': 'v', 'emptyDir': {'medium': 'Memory', 'sizeLimit': '" + ofVolume + "'}}");
     pod.withObject("/spec/containers/0/resources/limits").put("memory", ofPod);
     var place = stage.place(pod);
-    assertEquals(List.of("tmpfs " + place + " mode=777,size=" + bytes), stage.linux.mounted);
+    assertEquals(List.of("tmpfs " + place + " mode=777,size=" + bytes + ",noswap"), stage.linux.mounted);
+  }
+
+  @Test
+  void memory_is_mounted_on_a_kernel_without_noswap() throws Exception {
+    stage.linux.forgetNoswap();
+    var place = stage.place("{'name': 'v', 'emptyDir': {'medium': 'Memory', 'sizeLimit': '1Mi'}}");
+    assertEquals(List.of("tmpfs " + place + " mode=777,size=1048576"), stage.linux.mounted);
+  }
+
+  private ObjectNode podWithHugePages(String medium, String sizes) throws Exception {
+    var pod = pod("{'name': 'v', 'emptyDir': {'medium': '" + medium + "'}}");
+    Stream.of(sizes.split(" ")).filter(size -> !size.isEmpty())
+        .forEach(size -> pod.withObject("/spec/containers/0/resources/limits").put("hugepages-" + size, "2Gi"));
+    return pod;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HugePages, 2Mi, 2097152", "HugePages-1Gi, 2Mi 1Gi, 1073741824", "HugePages-2048Ki, 2Mi, 2097152"})
+  void huge_pages_are_mounted_with_the_requested_size(String medium, String sizes, long bytes) throws Exception {
+    var place = stage.place(podWithHugePages(medium, sizes));
+    assertEquals(List.of("hugetlbfs " + place + " mode=777,pagesize=" + bytes), stage.linux.mounted);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HugePages, '', needs a container", "HugePages-1Gi, 2Mi, needs a container",
+      "HugePages, 2Mi 1Gi, is ambiguous", "HugePages-big, 2Mi, no valid page size", "Tape, 2Mi, has no medium Tape"})
+  void an_unusable_medium_is_refused(String medium, String sizes, String cause) throws Exception {
+    var pod = podWithHugePages(medium, sizes);
+    var refusal = assertThrows(VolumeFailure.class, () -> stage.place(pod)).toString();
+    assertTrue(refusal.contains(cause), refusal);
+    assertEquals(List.of(), stage.linux.mounted);
   }
 
   @Test

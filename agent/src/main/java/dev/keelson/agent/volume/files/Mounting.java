@@ -1,20 +1,54 @@
 package dev.keelson.agent.volume.files;
 
 import dev.keelson.agent.linux.Linux;
+import dev.keelson.agent.linux.LinuxFailure;
 import dev.keelson.agent.linux.Mount;
 import dev.keelson.agent.linux.Removal;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Mounts and unmounts volumes in the pods' directories. The kernel's mount table is the only record of them. */
 public record Mounting(Linux linux) {
-  /** Puts memory at a directory, unless it is there already; whether it had to. */
+  private static final Logger LOG = LoggerFactory.getLogger(Mounting.class);
+  private static final AtomicBoolean WARNED_OF_SWAP = new AtomicBoolean();
+
+  /** Mounts a tmpfs that is never swapped out, unless one is there already; returns whether it had to. */
   public boolean memory(Path directory, String options) throws IOException {
     boolean missing = !at(directory);
     if (missing) {
-      linux.mountMemory(directory, options);
+      try {
+        linux.mountMemory(directory, options + ",noswap");
+      } catch (LinuxFailure refused) {
+        if (refused.errno() != LinuxFailure.INVALID) {
+          throw refused;
+        }
+        linux.mountMemory(directory, options);
+        warnOfSwap();
+      }
+    }
+    return missing;
+  }
+
+  private static void warnOfSwap() throws IOException {
+    var swaps = Path.of("/proc/swaps"); // a heading, and a line for each device
+    if (Files.exists(swaps) && Files.readAllLines(swaps, StandardCharsets.ISO_8859_1).size() > 1
+        && !WARNED_OF_SWAP.getAndSet(true)) {
+      LOG.warn("Secrets and emptyDir volumes in memory can be written to swap, because this kernel has no tmpfs"
+          + " option noswap; use Linux 6.4 or later, encrypt swap, or run \"swapoff -a\"");
+    }
+  }
+
+  /** Mounts a hugetlbfs, unless one is there already; returns whether it had to. */
+  public boolean hugePages(Path directory, String options) throws IOException {
+    boolean missing = !at(directory);
+    if (missing) {
+      linux.mountHugePages(directory, options);
     }
     return missing;
   }
