@@ -3,6 +3,7 @@ package dev.keelson.agent.cgroup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.value.Quantity;
+import java.util.Map;
 
 /**
  * The resource limits of a container in the form that a container runtime expects.
@@ -10,9 +11,11 @@ import dev.keelson.orchestrator.value.Quantity;
  * @param cpuQuota microseconds in each period; 0 without a limit
  * @param memoryLimitBytes 0 without a limit
  * @param oomScoreAdj who has more of it is ended first when the machine's memory is used up
+ * @param files values by the name of a file of cgroup v2
+ * @param hugePages bytes by page size, such as {@code 2MB}
  */
-public record ContainerResources(
-    long cpuShares, long cpuQuota, long cpuPeriod, long memoryLimitBytes, int oomScoreAdj) {
+public record ContainerResources(long cpuShares, long cpuQuota, long cpuPeriod, long memoryLimitBytes, int oomScoreAdj,
+    Map<String, String> files, Map<String, Long> hugePages) {
   private static final int OOM_GUARANTEED = -997;
   private static final int OOM_BEST_EFFORT = 1_000;
   private static final int OOM_BURSTABLE_MIN = 3;
@@ -32,7 +35,13 @@ public record ContainerResources(
         CpuShare.shares(requests.getOrDefault("cpu", Quantity.ZERO).milliValue()),
         cpu == null ? 0 : CpuShare.quota(cpu.milliValue()), CpuShare.PERIOD,
         limits.getOrDefault("memory", Quantity.ZERO).value(),
-        oomScoreAdj(pod, requests.getOrDefault("memory", Quantity.ZERO).value(), machineMemoryBytes));
+        oomScoreAdj(pod, requests.getOrDefault("memory", Quantity.ZERO).value(), machineMemoryBytes), Map.of(),
+        Map.of());
+  }
+
+  /** Adds the settings that depend on the machine's kernel. */
+  ContainerResources with(Map<String, String> files, Map<String, Long> hugePages) {
+    return new ContainerResources(cpuShares, cpuQuota, cpuPeriod, memoryLimitBytes, oomScoreAdj, files, hugePages);
   }
 
   private static int oomScoreAdj(ObjectNode pod, long memoryRequest, long machineMemory) {

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads and writes the files of one control group. */
 final class ControlFiles {
@@ -18,6 +20,18 @@ final class ControlFiles {
 
   static void write(Path directory, String file, Object value) throws IOException {
     Files.writeString(directory.resolve(file), value.toString());
+  }
+
+  /** For a setting that not every kernel has. */
+  static void writeIfPresent(Path directory, String file, Object value) throws IOException {
+    if (Files.exists(directory.resolve(file))) {
+      write(directory, file, value);
+    }
+  }
+
+  static Set<String> words(Path directory, String file) throws IOException {
+    return Stream.of(text(directory, file).split(" ")).filter(word -> !word.isEmpty())
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Empty when the kernel has no such file. */

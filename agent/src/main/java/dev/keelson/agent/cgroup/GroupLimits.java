@@ -1,16 +1,19 @@
 package dev.keelson.agent.cgroup;
 
+import java.util.Map;
+
 /**
  * The limits of a control group.
  *
  * @param cpuQuota microseconds in each period, or {@link #NONE}
  * @param memoryBytes or {@link #NONE}
  * @param pidsMax or {@link #NONE}
+ * @param hugePages bytes by page size; a size that is absent has no limit
  */
-record GroupLimits(long cpuShares, long cpuQuota, long memoryBytes, long pidsMax) {
+record GroupLimits(long cpuShares, long cpuQuota, long memoryBytes, long pidsMax, Map<String, Long> hugePages) {
   static final long NONE = -1;
 
   static GroupLimits ofShares(long cpuShares) {
-    return new GroupLimits(cpuShares, NONE, NONE, NONE);
+    return new GroupLimits(cpuShares, NONE, NONE, NONE, Map.of());
   }
 }

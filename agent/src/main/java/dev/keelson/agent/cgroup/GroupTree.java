@@ -2,6 +2,7 @@ package dev.keelson.agent.cgroup;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -12,6 +13,15 @@ import java.util.Set;
 sealed interface GroupTree permits SplitTree, UnifiedTree {
   /** Makes a group, if it is not there, and gives it its limits; what is above it must be there. */
   void prepare(String path, GroupLimits limits) throws IOException;
+
+  /** Sets what neither systemd nor the other limits cover: huge pages and, with version 1, swap. */
+  void prepareExtras(String path, GroupLimits limits) throws IOException;
+
+  /** The files of version 2 that the runtime must write for each container; {@code top} is the group of all pods. */
+  Map<String, String> containerFiles(String top);
+
+  /** Whether the kernel can limit huge pages. */
+  boolean hasHugePages() throws IOException;
 
   /** Removes a group and all beneath it; nothing may run there any more. */
   void remove(String path) throws IOException;

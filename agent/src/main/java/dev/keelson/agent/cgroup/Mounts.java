@@ -21,32 +21,35 @@ final class Mounts {
 
   private Mounts() {}
 
-  /** A later mount covers an earlier one. Mounts in the usual place win, because a pod's subPath may repeat them. */
   static GroupTree tree(List<Mount> mounts) throws IOException {
-    var split = new LinkedHashMap<String, Path>();
-    var unified = false;
-    for (var mount : mounts) {
-      if (mount.root().startsWith(FOREIGN)) {
-        continue;
-      }
-      if (mount.target().equals(USUAL)) {
-        unified = mount.type().equals("cgroup2");
-      }
-      if (mount.type().equals("cgroup")) {
-        Stream.of(mount.options().split(",", -1)).filter(CONTROLLERS::contains).forEach(name ->
-            split.merge(name, mount.target(), (earlier, later) -> later.startsWith(USUAL) ? later : earlier));
-      }
+    if (isUnified(mounts)) {
+      return new UnifiedTree(USUAL);
     }
-    return unified ? new UnifiedTree(USUAL) : split(split);
-  }
-
-  private static GroupTree split(Map<String, Path> places) throws IOException {
-    for (var needed : List.of("cpu", "memory", "pids")) {
+    var places = places(mounts);
+    for (var needed : CgroupCheck.REQUIRED) {
       if (!places.containsKey(needed)) {
         throw new IOException("no control groups for " + needed + ": mount them beneath " + USUAL
             + " in the namespace of this program");
       }
     }
     return new SplitTree(places);
+  }
+
+  /** Whether the machine uses version 2. A later mount covers an earlier one. */
+  static boolean isUnified(List<Mount> mounts) {
+    return mounts.stream().filter(mount -> mount.target().equals(USUAL) && !mount.root().startsWith(FOREIGN))
+        .reduce((_, later) -> later).filter(mount -> mount.type().equals("cgroup2")).isPresent();
+  }
+
+  /** The hierarchies of version 1 by controller. Those in the usual place win: a pod's subPath may repeat them. */
+  static Map<String, Path> places(List<Mount> mounts) {
+    var places = new LinkedHashMap<String, Path>();
+    for (var mount : mounts) {
+      if (mount.type().equals("cgroup") && !mount.root().startsWith(FOREIGN)) {
+        Stream.of(mount.options().split(",", -1)).filter(CONTROLLERS::contains).forEach(name ->
+            places.merge(name, mount.target(), (earlier, later) -> later.startsWith(USUAL) ? later : earlier));
+      }
+    }
+    return places;
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.agent.cgroup;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.Mount;
 import dev.keelson.orchestrator.value.Quantity;
@@ -23,11 +24,13 @@ public final class PodCgroups {
 
   private final GroupTree tree;
   private final long podPidsMax;
+  private final HugePages hugePages;
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<String, Long> burstableMillis = new HashMap<>();
 
-  private PodCgroups(GroupTree tree, long podPidsMax) {
+  private PodCgroups(GroupTree tree, long podPidsMax, HugePages hugePages) {
     this.tree = tree;
+    this.hugePages = hugePages;
     this.podPidsMax = podPidsMax > 0 ? podPidsMax : GroupLimits.NONE;
   }
 
@@ -46,11 +49,12 @@ public final class PodCgroups {
 
   static PodCgroups open(GroupTree tree, Map<String, String> allocatable, Quantity memoryFree, long podPidsMax)
       throws IOException {
-    var groups = new PodCgroups(tree, podPidsMax);
+    var groups =
+        new PodCgroups(tree, podPidsMax, HugePages.among(tree.hasHugePages() ? allocatable.keySet() : Set.of()));
     var cpu = Quantity.parse(allocatable.getOrDefault("cpu", "0"));
     var memory = Quantity.parse(allocatable.getOrDefault("memory", "0")).plus(memoryFree);
     tree.prepare(TOP, new GroupLimits(
-        CpuShare.shares(cpu.milliValue()), GroupLimits.NONE, memory.value(), GroupLimits.NONE));
+        CpuShare.shares(cpu.milliValue()), GroupLimits.NONE, memory.value(), GroupLimits.NONE, Map.of()));
     tree.prepare(path(QosClass.BEST_EFFORT), GroupLimits.ofShares(CpuShare.SHARES_MIN));
     groups.shareBurstable();
     return groups;
@@ -65,7 +69,7 @@ public final class PodCgroups {
     var quality = QosClass.of(pod);
     var uid = pod.path("metadata").path("uid").asText();
     var path = path(quality) + "/" + POD + uid;
-    tree.prepare(path, PodLimits.of(pod, quality, podPidsMax));
+    tree.prepare(path, PodLimits.of(pod, quality, podPidsMax, hugePages));
     if (quality == QosClass.BURSTABLE) {
       lock.lock();
       try {
@@ -76,6 +80,12 @@ public final class PodCgroups {
       }
     }
     return "/" + path;
+  }
+
+  /** The limits of one of a pod's containers on this machine. */
+  public ContainerResources resources(ObjectNode pod, JsonNode container, long machineMemoryBytes) {
+    return ContainerResources.of(pod, container, machineMemoryBytes)
+        .with(tree.containerFiles(TOP), hugePages.limits(Amounts.limits(container)));
   }
 
   /** Removes a pod's group; nothing of the pod may run any more. One that is not there is no failure. */

@@ -8,13 +8,14 @@ final class PodLimits {
   private PodLimits() {}
 
   /** @param pidsMax the same for every pod, or {@link GroupLimits#NONE} */
-  static GroupLimits of(JsonNode pod, QosClass quality, long pidsMax) {
+  static GroupLimits of(JsonNode pod, QosClass quality, long pidsMax, HugePages hugePages) {
+    var pages = hugePages.limits(Amounts.podRequests(pod));
     if (quality == QosClass.BEST_EFFORT) {
-      return new GroupLimits(CpuShare.SHARES_MIN, GroupLimits.NONE, GroupLimits.NONE, pidsMax);
+      return new GroupLimits(CpuShare.SHARES_MIN, GroupLimits.NONE, GroupLimits.NONE, pidsMax, pages);
     }
     return new GroupLimits(CpuShare.shares(cpuMillis(pod)),
         Amounts.podLimit(pod, "cpu").map(cpu -> CpuShare.quota(cpu.milliValue())).orElse(GroupLimits.NONE),
-        Amounts.podLimit(pod, "memory").map(Quantity::value).orElse(GroupLimits.NONE), pidsMax);
+        Amounts.podLimit(pod, "memory").map(Quantity::value).orElse(GroupLimits.NONE), pidsMax, pages);
   }
 
   static long cpuMillis(JsonNode pod) {

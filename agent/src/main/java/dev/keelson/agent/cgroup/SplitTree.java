@@ -46,6 +46,26 @@ record SplitTree(Map<String, Path> places) implements GroupTree {
     if (limits.pidsMax() != GroupLimits.NONE) {
       ControlFiles.write(group("pids", path), "pids.max", limits.pidsMax());
     }
+    prepareExtras(path, limits);
+  }
+
+  @Override
+  public void prepareExtras(String path, GroupLimits limits) throws IOException {
+    // Version 1 cannot forbid swap without a memory limit. The groups of containers inherit this value.
+    ControlFiles.writeIfPresent(group("memory", path), "memory.swappiness", 0);
+    if (hasHugePages()) {
+      HugePages.write(Files.createDirectories(group("hugetlb", path)), "limit_in_bytes", limits.hugePages());
+    }
+  }
+
+  @Override
+  public Map<String, String> containerFiles(String top) {
+    return Map.of();
+  }
+
+  @Override
+  public boolean hasHugePages() {
+    return places.containsKey("hugetlb");
   }
 
   /** A new group has no processors, and nothing could run there. */

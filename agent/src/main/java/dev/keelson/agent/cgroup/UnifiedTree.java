@@ -6,22 +6,26 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Control groups version 2: one hierarchy for all controllers. */
 record UnifiedTree(Path root) implements GroupTree {
   private static final long NANOS_PER_MICRO = 1_000;
+  private static final String SWAP = "memory.swap.max";
+  private static final String OOM_GROUP = "memory.oom.group";
 
   /** Where processes go that were at the top: a group that hands controllers on may have none of its own. */
   private static final String ASIDE = "system";
 
   @Override
   public void prepare(String path, GroupLimits limits) throws IOException {
-    handOnControllers(path);
+    moveAside();
+    enableControllers(path, _ -> true);
     var group = root.resolve(path);
     ControlFiles.write(group, "cpu.weight", CpuShare.weight(limits.cpuShares()));
     if (limits.cpuQuota() != GroupLimits.NONE) {
@@ -33,26 +37,66 @@ record UnifiedTree(Path root) implements GroupTree {
     if (limits.pidsMax() != GroupLimits.NONE) {
       ControlFiles.write(group, "pids.max", limits.pidsMax());
     }
+    ControlFiles.writeIfPresent(group, SWAP, 0);
+    HugePages.write(group, "max", limits.hugePages());
   }
 
-  private void handOnControllers(String path) throws IOException {
-    moveAside();
-    var parent = root;
-    for (var name : Path.of(path)) {
-      var known = controllers(parent, "cgroup.controllers");
-      known.removeAll(controllers(parent, "cgroup.subtree_control"));
-      if (!known.isEmpty()) {
-        ControlFiles.write(parent, "cgroup.subtree_control",
-            known.stream().map(controller -> "+" + controller).collect(Collectors.joining(" ")));
-      }
-      parent = parent.resolve(name);
-      Files.createDirectories(parent);
+  @Override
+  public void prepareExtras(String path, GroupLimits limits) throws IOException {
+    if (!limits.hugePages().isEmpty() && hasHugePages()) {
+      enableControllers(path, "hugetlb"::equals);
+      HugePages.write(root.resolve(path), "max", limits.hugePages());
     }
   }
 
-  private static Set<String> controllers(Path group, String file) throws IOException {
-    return Stream.of(ControlFiles.text(group, file).split(" ")).filter(name -> !name.isEmpty())
-        .collect(Collectors.toCollection(TreeSet::new));
+  /** As kubelet does: running out of memory kills the whole container, and containers get no swap. */
+  @Override
+  public Map<String, String> containerFiles(String top) {
+    return Files.exists(root.resolve(top).resolve(SWAP)) ? Map.of(OOM_GROUP, "1", SWAP, "0") : Map.of(OOM_GROUP, "1");
+  }
+
+  @Override
+  public boolean hasHugePages() throws IOException {
+    return ControlFiles.words(root, "cgroup.controllers").contains("hugetlb");
+  }
+
+  /** Creates a group, and enables controllers for it in all groups above it. */
+  private void enableControllers(String path, Predicate<String> wanted) throws IOException {
+    var parent = root;
+    for (var name : Path.of(path)) {
+      var missing = ControlFiles.words(parent, "cgroup.controllers");
+      missing.removeAll(ControlFiles.words(parent, "cgroup.subtree_control"));
+      missing.removeIf(wanted.negate());
+      if (!missing.isEmpty()) {
+        var group = parent;
+        enable(group, missing, change -> ControlFiles.write(group, "cgroup.subtree_control", change));
+      }
+      parent = Files.createDirectories(parent.resolve(name));
+    }
+  }
+
+  /** Writes to the file {@code cgroup.subtree_control} of a group. */
+  interface SubtreeControl {
+    void write(String change) throws IOException;
+  }
+
+  /** The kernel refuses the whole list if it refuses one controller, and pods can do without most of them. */
+  static void enable(Path group, Set<String> controllers, SubtreeControl control) throws IOException {
+    try {
+      control.write(controllers.stream().map(controller -> "+" + controller).collect(Collectors.joining(" ")));
+    } catch (IOException _) {
+      for (var controller : controllers) {
+        try {
+          control.write("+" + controller);
+        } catch (IOException refused) {
+          if (CgroupCheck.REQUIRED.contains(controller)) {
+            throw new IOException("cannot enable the " + controller + " cgroup controller in " + group + " ("
+                + refused.getMessage() + "): " + (controller.equals("cpu") ? "stop real-time processes, and " : "")
+                + "make sure that the agent runs as root and may write there", refused);
+          }
+        }
+      }
+    }
   }
 
   /** Only the machine's own top, which has no type, may have both processes and controllers to hand on. */
@@ -116,8 +160,12 @@ record UnifiedTree(Path root) implements GroupTree {
 
   private static Memory memory(Path group) throws IOException {
     var figures = ControlFiles.table(group, "memory.stat");
-    return new Memory(ControlFiles.number(group, "memory.current"), figures.getOrDefault("inactive_file", 0L),
-        figures.getOrDefault("anon", 0L), figures.getOrDefault("file", 0L), figures.getOrDefault("pgfault", 0L),
+    long anonymous = figures.getOrDefault("anon", 0L);
+    long files = figures.getOrDefault("file", 0L);
+    // The root group of a machine has no memory.current.
+    var current = ControlFiles.text(group, "memory.current");
+    return new Memory(current.isEmpty() ? anonymous + files : Long.parseLong(current),
+        figures.getOrDefault("inactive_file", 0L), anonymous, files, figures.getOrDefault("pgfault", 0L),
         figures.getOrDefault("pgmajfault", 0L), ControlFiles.number(group, "memory.max"));
   }
 }

@@ -15,13 +15,19 @@ final class Allocatable {
       var all = Quantity.parse(text);
       var given = all.minus(reserve.quantities().getOrDefault(resource, Quantity.ZERO));
       var left = switch (resource) {
-        case "memory" -> given.minus(reserve.memoryFree());
+        case "memory" -> given.minus(reserve.memoryFree()).minus(hugePages(capacity));
         case "ephemeral-storage" -> inBytes(given.minus(reserve.diskFree()));
         default -> given;
       };
       allocatable.put(resource, left.amount().signum() < 0 ? "0" : left.text());
     });
     return allocatable;
+  }
+
+  /** The kernel counts them as memory, but only pods that request them can use them. */
+  private static Quantity hugePages(Map<String, String> capacity) {
+    return capacity.entrySet().stream().filter(entry -> entry.getKey().startsWith("hugepages-"))
+        .map(entry -> Quantity.parse(entry.getValue())).reduce(Quantity.ZERO, Quantity::plus);
   }
 
   /** As kubelet writes it. */

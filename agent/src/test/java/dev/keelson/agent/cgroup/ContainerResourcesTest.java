@@ -2,6 +2,7 @@ package dev.keelson.agent.cgroup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,7 +25,7 @@ final class ContainerResourcesTest {
       """)
   void a_container_gets_what_kubelet_gives_it(String resources, long shares, long quota, long memory, int oom) {
     var pod = Pods.of("p", resources);
-    assertEquals(new ContainerResources(shares, quota, 100_000, memory, oom),
+    assertEquals(new ContainerResources(shares, quota, 100_000, memory, oom, Map.of(), Map.of()),
         ContainerResources.of(pod, pod.at("/spec/containers/0"), MACHINE));
   }
 

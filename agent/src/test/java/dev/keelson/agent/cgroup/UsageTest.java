@@ -48,6 +48,12 @@ final class UsageTest {
   }
 
   @Test
+  void the_root_group_of_version_2_has_only_memory_stat() throws IOException {
+    write("memory.stat", "anon 200", "file 800", "inactive_file 300");
+    assertEquals(700, new UnifiedTree(directory).usage("").orElseThrow().memory().workingSetBytes());
+  }
+
+  @Test
   void of_the_second_version() throws IOException {
     write("g/cpu.stat", "usage_usec 5000000", "nr_periods 10", "nr_throttled 2", "throttled_usec 3000");
     write("g/memory.current", "1000");

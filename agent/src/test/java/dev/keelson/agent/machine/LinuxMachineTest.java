@@ -66,6 +66,14 @@ final class LinuxMachineTest {
   }
 
   @Test
+  void huge_pages_are_not_allocatable_as_memory() throws IOException {
+    var allocatable = LinuxMachine.open(places(), directory)
+        .allocatable(110, new Reserve(Map.of(), Quantity.ZERO, Quantity.ZERO));
+    assertEquals((24_684_096 - 3 * 2_048) + "Ki", allocatable.get("memory"));
+    assertEquals("6291456", allocatable.get("hugepages-2Mi"));
+  }
+
+  @Test
   void what_is_free_comes_from_the_kernel_too() throws IOException {
     var files = new SystemFiles(places());
     assertEquals(new Capacity(23_979_268L * 1024, 24_684_096L * 1024), files.memory());

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.keelson.agent.cgroup.ContainerResources;
 import dev.keelson.agent.cri.proto.ContainerConfig;
 import dev.keelson.agent.cri.proto.ContainerMetadata;
+import dev.keelson.agent.cri.proto.HugepageLimit;
 import dev.keelson.agent.cri.proto.ImageSpec;
 import dev.keelson.agent.cri.proto.KeyValue;
 import dev.keelson.agent.cri.proto.LinuxContainerConfig;
@@ -76,9 +77,13 @@ public record ContainerRequest(
   }
 
   private static LinuxContainerResources limits(ContainerResources resources) {
-    return LinuxContainerResources.newBuilder()
+    var limits = LinuxContainerResources.newBuilder()
         .setCpuShares(resources.cpuShares()).setCpuQuota(resources.cpuQuota()).setCpuPeriod(resources.cpuPeriod())
-        .setMemoryLimitInBytes(resources.memoryLimitBytes()).setOomScoreAdj(resources.oomScoreAdj()).build();
+        .setMemoryLimitInBytes(resources.memoryLimitBytes()).setOomScoreAdj(resources.oomScoreAdj())
+        .putAllUnified(resources.files());
+    resources.hugePages().forEach((size, bytes) ->
+        limits.addHugepageLimits(HugepageLimit.newBuilder().setPageSize(size).setLimit(bytes)));
+    return limits.build();
   }
 
   private static Mount mount(MountPoint point) {

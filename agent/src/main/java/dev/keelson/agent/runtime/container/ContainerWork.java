@@ -2,7 +2,6 @@ package dev.keelson.agent.runtime.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.cgroup.ContainerResources;
 import dev.keelson.agent.collect.LogLinks;
 import dev.keelson.agent.cri.CriFailure;
 import dev.keelson.agent.cri.proto.ContainerState;
@@ -182,7 +181,7 @@ public final class ContainerWork {
       var order = new ContainerRequest(pod, container, place.attempt(), image.getId(), environment, mounts);
       var config = order.config(
           SecurityContext.of(Namespaces.of(pod.path("spec"), place.target()), pod, container, image),
-          ContainerResources.of(pod, container, settings.memoryBytes()));
+          podDependencies.cgroups().resources(pod, container, settings.memoryBytes()));
       return podDependencies.cri().containers()
           .create(sandbox.id(), config, SandboxConfig.current(sandbox.config(), pod));
     } catch (ConfigFailure failed) {

@@ -1,0 +1,99 @@
+package dev.keelson.agent.cgroup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.keelson.agent.cri.proto.LinuxContainerResources;
+import dev.keelson.agent.cri.proto.LinuxContainerSecurityContext;
+import dev.keelson.agent.environment.ConfigFailure;
+import dev.keelson.agent.runtime.config.ContainerRequest;
+import dev.keelson.orchestrator.value.Quantity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Cgroup v2, on directories with the files of Linux 6.12. */
+final class UnifiedTreeTest {
+  private static final Map<String, String> ALLOCATABLE =
+      Map.of("cpu", "2", "memory", "1Gi", "hugepages-2Mi", "8388608", "hugepages-1Gi", "0");
+  private static final String LIMITS = "{'limits': {'cpu': '1', 'memory': '64Mi', 'hugepages-2Mi': '4Mi'}}";
+
+  @TempDir
+  private Path root;
+
+  private void group(String path, String... files) throws IOException {
+    var group = Files.createDirectories(root.resolve(path));
+    for (var file : files) {
+      Files.writeString(group.resolve(file), "max\n");
+    }
+  }
+
+  private String read(String file) throws IOException {
+    return Files.readString(root.resolve(file)).strip();
+  }
+
+  private PodCgroups open(String controllers) throws IOException {
+    Files.writeString(root.resolve("cgroup.controllers"), controllers + "\n");
+    return PodCgroups.open(new UnifiedTree(root), ALLOCATABLE, Quantity.ZERO, -1);
+  }
+
+  private static LinuxContainerResources sentToRuntime(PodCgroups groups) throws ConfigFailure {
+    var pod = Pods.of("g", LIMITS);
+    var container = pod.at("/spec/containers/0");
+    return new ContainerRequest(pod, container, 0, "sha256:1", Map.of(), List.of())
+        .config(LinuxContainerSecurityContext.getDefaultInstance(), groups.resources(pod, container, 1 << 30))
+        .getLinux().getResources();
+  }
+
+  @Test
+  void a_container_is_killed_as_a_whole_and_gets_no_swap() throws Exception {
+    group("kubepods", "memory.swap.max");
+    assertEquals(Map.of("memory.oom.group", "1", "memory.swap.max", "0"),
+        sentToRuntime(open("cpu memory pids")).getUnifiedMap());
+    assertEquals("0", read("kubepods/memory.swap.max"));
+  }
+
+  @Test
+  void the_runtime_gets_no_setting_that_the_kernel_lacks() throws Exception {
+    var sent = sentToRuntime(open("cpu memory pids"));
+    assertEquals(Map.of("memory.oom.group", "1"), sent.getUnifiedMap());
+    assertEquals(List.of(), sent.getHugepageLimitsList());
+  }
+
+  @Test
+  void a_pod_gets_the_huge_pages_that_it_requests_and_no_others() throws Exception {
+    group("kubepods/podg", "hugetlb.2MB.max", "hugetlb.2MB.rsvd.max", "hugetlb.1GB.max");
+    var groups = open("cpuset cpu io memory hugetlb pids rdma misc");
+    groups.prepare(Pods.of("g", LIMITS));
+    assertEquals("4194304", read("kubepods/podg/hugetlb.2MB.max"));
+    assertEquals("4194304", read("kubepods/podg/hugetlb.2MB.rsvd.max"));
+    assertEquals("0", read("kubepods/podg/hugetlb.1GB.max"));
+    assertEquals(List.of("1GB=0", "2MB=4194304"), sentToRuntime(groups).getHugepageLimitsList().stream()
+        .map(limit -> limit.getPageSize() + "=" + limit.getLimit()).toList());
+  }
+
+  private List<String> enableAllBut(String refused) throws IOException {
+    var accepted = new ArrayList<String>();
+    UnifiedTree.enable(root, new TreeSet<>(List.of("cpu", "io", "memory", "pids")), change -> {
+      if (change.contains(refused)) {
+        throw new IOException("Invalid argument");
+      }
+      accepted.add(change);
+    });
+    return accepted;
+  }
+
+  @Test
+  void only_required_controllers_must_be_enabled() throws IOException {
+    assertEquals(List.of("+cpu", "+memory", "+pids"), enableAllBut("+io"));
+    var failure = assertThrows(IOException.class, () -> enableAllBut("+memory")).toString();
+    assertTrue(failure.contains("cannot enable the memory cgroup controller in " + root), failure);
+  }
+}
