@@ -2,12 +2,14 @@ package dev.keelson.agent.containerd;
 
 import dev.keelson.agent.linux.OomScore;
 import dev.keelson.agent.readiness.Worker;
+import dev.keelson.agent.systemd.Scopes;
 import dev.keelson.gotext.TextFile;
 import dev.keelson.orchestrator.pki.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -16,8 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a containerd as long as the agent runs, and restarts it when it exits. It takes over one that an earlier agent
- * has started.
+ * Runs a containerd, and restarts it when it exits. It takes over one that an earlier agent has started.
  */
 public final class Containerd implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Containerd.class);
@@ -52,8 +53,9 @@ public final class Containerd implements AutoCloseable {
     config.hosts().write(config.registries());
     var toml = config.toml(mayFavour());
     var running = running(config);
-    if (running.isPresent() && !toml.equals(TextFile.textIfExists(configuration(config)))) {
-      LOG.info("Restarting containerd, because its configuration has changed");
+    boolean due = Files.deleteIfExists(restartMarker(config));
+    if (running.isPresent() && (due || !toml.equals(TextFile.textIfExists(configuration(config))))) {
+      LOG.info("Restarting containerd to apply its current configuration; containers keep running");
       stop(running.get());
       running = Optional.empty();
     }
@@ -72,6 +74,11 @@ public final class Containerd implements AutoCloseable {
 
   private static Path pidFile(ContainerdConfig config) {
     return config.state().resolve("containerd.pid");
+  }
+
+  /** A restart of the agent also applies what config.toml does not show: a new binary, proxy variables, CAs. */
+  private static Path restartMarker(ContainerdConfig config) {
+    return config.state().resolve("restart-due");
   }
 
   /** The pid may have been reused by another process, so its command is checked. */
@@ -94,8 +101,9 @@ public final class Containerd implements AutoCloseable {
   }
 
   private static ProcessHandle launch(ContainerdConfig config, Path log) throws IOException {
+    var command = List.of("containerd", "--config", configuration(config).toString());
     try {
-      var builder = new ProcessBuilder("containerd", "--config", configuration(config).toString())
+      var builder = new ProcessBuilder(Scopes.around("containerd", command))
           .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
       builder.environment().remove("KEELSON_JOIN"); // it outlives the agent, and hands its variables on
       var process = builder.start();
@@ -151,11 +159,15 @@ public final class Containerd implements AutoCloseable {
     }
   }
 
-  /** Containers run on. */
+  /** Containers keep running. So does a containerd in a systemd scope, because it writes their logs. */
   @Override
-  public void close() {
+  public void close() throws IOException {
     keeper.interrupt();
-    stop(process);
+    if (Scopes.areAvailable()) {
+      Files.writeString(restartMarker(config), "");
+    } else {
+      stop(process);
+    }
   }
 
   private static void stop(ProcessHandle process) {
