@@ -4,6 +4,7 @@ import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.http.server.ListenAddress;
 import dev.keelson.api.lifecycle.Closer;
+import dev.keelson.api.lifecycle.StopSignal;
 import dev.keelson.gotext.Causes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -92,7 +93,7 @@ final class Program {
 
   /** Runs when the process is asked to stop, for whatever reason. */
   private void stop() {
-    Supervisor.received().ifPresent(
+    StopSignal.received().ifPresent(
         signal -> LOG.atInfo().addKeyValue("signal", signal.text()).log("received signal; shutting down"));
     own(LOG.atInfo()).log("closing etcd server");
     Thread closing = Thread.ofPlatform().name("close").daemon().start(parts::close);

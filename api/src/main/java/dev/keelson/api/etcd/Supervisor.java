@@ -1,9 +1,8 @@
 package dev.keelson.api.etcd;
 
+import dev.keelson.api.lifecycle.NotifySocket;
+import dev.keelson.api.lifecycle.StopSignal;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,38 +10,12 @@ import org.slf4j.LoggerFactory;
 public record Supervisor(Map<String, String> environment) {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
-  /** What ends a server; the text is Go's. */
-  enum Signal {
-    HUP(1, "hangup"),
-    INT(2, "interrupt"),
-    TERM(15, "terminated");
-
-    private final int number;
-    private final String text;
-
-    Signal(int number, String text) {
-      this.number = number;
-      this.text = text;
-    }
-
-    String text() {
-      return text;
-    }
-  }
-
-  /** The signal by which this process is ending; empty when it ends by itself. */
-  static Optional<Signal> received() {
-    var threads = Thread.getAllStackTraces().keySet().stream().map(Thread::getName).collect(Collectors.toSet());
-    // Java's names for them; a shutdown hook does not get the signal.
-    return Stream.of(Signal.values()).filter(signal -> threads.contains("SIG" + signal + " handler")).findFirst();
-  }
-
   /** Units of {@code Type=notify} wait for it. */
   public void ready() {
     String socket = environment.getOrDefault("NOTIFY_SOCKET", "");
     if (!socket.isEmpty()) {
       Thread.ofPlatform().daemon().name("notify").start(() -> {
-        if (!Libc.sendDatagram(socket, "READY=1")) {
+        if (!NotifySocket.send(socket, "READY=1")) {
           LOG.warn("systemd does not hear at {} that this member is ready", socket);
         }
       });
@@ -55,7 +28,7 @@ public record Supervisor(Map<String, String> environment) {
    */
   void ended() {
     if (!environment.containsKey("KEELSON_AOT_TRAINING")) { // Java writes what it has learnt at an exit of its own
-      received().ifPresent(signal -> Libc.endBy(signal.number));
+      StopSignal.received().ifPresent(signal -> Libc.endBy(signal.number()));
     }
   }
 }

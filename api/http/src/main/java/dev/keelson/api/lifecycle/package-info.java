@@ -1,5 +1,5 @@
 /**
- * Closes what a server has opened, when it stops or fails to start.
+ * The start and stop of a server: notifies systemd, and closes what the server has opened.
  *
  * <p>Enter at {@link dev.keelson.api.lifecycle.Closer}. Any thread.
  *
