@@ -1,10 +1,8 @@
 package dev.keelson.bench.proxy;
 
 import dev.keelson.agent.dns.ClusterDns;
-import dev.keelson.agent.dns.DnsSettings;
 import dev.keelson.agent.dns.RecordFeed;
 import dev.keelson.agent.service.ServiceBook;
-import dev.keelson.agent.tool.Tools;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
@@ -12,9 +10,9 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -36,8 +34,8 @@ final class Names {
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     try (var book = ServiceBook.start(services.api(), new Random(1));
         var feed = feed(book);
-        var dns = ClusterDns.start(new DnsSettings(address, "cluster.local", List.of(), Tools.HERE), feed,
-            Instant::now, new Random(1))) {
+        var dns = ClusterDns.start(address, "cluster.local", List::of, feed, Instant::now, new Random(1))) {
+      dns.ready().join();
       ask(dns.address(), count, questions); // warm
       long before = processorNanos();
       var times = ask(dns.address(), count, questions);

@@ -23,7 +23,7 @@ sealed interface Answer {
   /** It is an alias for another name, which another server may know. */
   record Alias(Record record, Name target) implements Answer {}
 
-  /** The name exists, but DNS cannot express its records: the API allows labels that are too long. */
+  /** The services are not known yet, or DNS cannot express the records: the API allows labels that are too long. */
   record Failed() implements Answer {}
 
   /** Not a name of the cluster. */

@@ -13,7 +13,13 @@ import java.net.SocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,50 +41,70 @@ public final class ClusterDns implements AutoCloseable {
   /** However busy they are: clients connect again, and others may wait for the place. */
   private static final Duration CONNECTION_MAX = Duration.ofMinutes(1);
 
+  /** How often a server that waits for its records checks that its predecessor still has the port. */
+  private static final Duration PREDECESSOR_PERIOD = Duration.ofSeconds(1);
+
   private final Responder responder;
+  private final ServiceRecords records;
   private final Ports ports;
   private final DatagramSocket datagrams;
   private final Semaphore freeQuestions = new Semaphore(WAITING_MAX);
 
-  private ClusterDns(Responder responder, Ports ports) {
+  private ClusterDns(Responder responder, Ports ports, ServiceRecords records) {
     this.responder = responder;
     this.ports = ports;
+    this.records = records;
     this.datagrams = ports.datagrams();
   }
 
   /**
-   * Reads all services from the feed before it opens its ports, because it would deny existing names until then. When
-   * the feed ends, it continues with the records that it has.
+   * Opens its ports at once, and answers SERVFAIL for services until it has read them all. If another server has the
+   * port, it reads them first, because that server has better answers. When the feed ends, it continues with the
+   * records that it has.
    *
+   * @param upstreams the servers for all other names, in the order in which they are asked
    * @param feed written by {@link RecordFeed#write}
-   * @throws IOException if the address is in use, or the feed ends before it is complete
+   * @throws IOException if the address is in use, or the feed ends while another server has the port
    */
-  public static ClusterDns start(DnsSettings settings, InputStream feed, InstantSource clock, RandomGenerator random)
-      throws IOException {
+  public static ClusterDns start(InetSocketAddress address, String domain, Supplier<List<InetSocketAddress>> upstreams,
+      InputStream feed, InstantSource clock, RandomGenerator random) throws IOException, InterruptedException {
     var records = new ServiceRecords();
-    var responder = new Responder(new Zone(settings.domain(), settings.address().getAddress(), records),
-        new Upstreams(settings.upstreams(), clock, random), random);
-    var changes = new DataInputStream(new BufferedInputStream(feed));
-    read(changes, records);
-    var dns = new ClusterDns(responder, Ports.open(settings.address()));
-    Thread.ofPlatform().daemon().name("dns records").start(() -> {
+    var responder = new Responder(new Zone(domain, address.getAddress(), records),
+        new Upstreams(upstreams, clock, random), random);
+    Thread.ofPlatform().daemon().name("dns records").start(() -> follow(feed, records));
+    while (!records.isComplete() && Ports.isTaken(address)) {
       try {
-        read(changes, records);
-      } catch (IOException ended) {
-        LOG.debug("The feed of DNS records has ended: {}", ended.toString());
+        records.complete().get(PREDECESSOR_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+      } catch (TimeoutException waiting) {
+        // The other server may have exited meanwhile.
+      } catch (ExecutionException ended) {
+        throw new IOException("the agent has exited before it sent all services", ended);
       }
-    });
+    }
+    var dns = new ClusterDns(responder, Ports.open(address), records);
     Thread.ofPlatform().daemon().name("dns").start(dns::answerDatagrams);
     new Acceptor(dns.ports.connections(), CONNECTIONS_MAX, Acceptor.within(CONNECTION_MAX, dns::serve))
         .start("dns connections");
     return dns;
   }
 
-  private static void read(DataInputStream changes, ServiceRecords records) throws IOException {
-    boolean more = true;
-    while (more) {
-      more = RecordFeed.read(changes, records);
+  private static void follow(InputStream feed, ServiceRecords records) {
+    var changes = new DataInputStream(new BufferedInputStream(feed));
+    try {
+      while (true) {
+        if (!RecordFeed.read(changes, records)) {
+          records.complete().complete(null);
+        }
+      }
+    } catch (IOException ended) {
+      LOG.debug("The feed of DNS records has ended: {}", ended.toString());
+      records.complete().completeExceptionally(ended);
     }
+  }
+
+  /** Completes when it knows all services. */
+  public CompletableFuture<Void> ready() {
+    return records.complete();
   }
 
   /** Where it answers. */

@@ -35,6 +35,7 @@ public final class DnsProcess implements AutoCloseable {
   private final Path handover;
   private final ServiceBook services;
   private final PartHealth health;
+  private final CompletableFuture<Void> listening = new CompletableFuture<>();
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final AtomicBoolean closed = new AtomicBoolean();
   private final AtomicReference<Optional<Thread>> feeder = new AtomicReference<>(Optional.empty());
@@ -63,6 +64,11 @@ public final class DnsProcess implements AutoCloseable {
   }
 
   /** Completes when the first server of this agent answers. */
+  public CompletableFuture<Void> listening() {
+    return listening;
+  }
+
+  /** Completes when it also knows all services. */
   public CompletableFuture<Void> ready() {
     return ready;
   }
@@ -98,10 +104,12 @@ public final class DnsProcess implements AutoCloseable {
     var lastLine = "";
     try (var output = process.inputReader()) {
       for (var line = output.readLine(); line != null; line = output.readLine()) {
-        if (line.equals(DnsProgram.READY)) {
+        if (line.equals(DnsProgram.LISTENING)) {
           answered = true;
           pause = PAUSE_MIN;
           health.working();
+          listening.complete(null);
+        } else if (line.equals(DnsProgram.READY)) {
           ready.complete(null);
         } else {
           lastLine = line;

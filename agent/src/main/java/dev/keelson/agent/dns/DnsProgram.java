@@ -1,5 +1,6 @@
 package dev.keelson.agent.dns;
 
+import dev.keelson.agent.environment.NodeResolvers;
 import dev.keelson.agent.tool.Tools;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The process that serves DNS. It outlives the agent that has started it, and exits when the server of the next agent
@@ -21,32 +21,34 @@ import java.util.stream.Stream;
  */
 public final class DnsProgram {
   /** The line of output which says that the server answers. */
+  static final String LISTENING = "listening";
+  /** The line of output which says that it also knows all services. */
   static final String READY = "ready";
 
   private DnsProgram() {}
 
   /** The arguments of {@link #run}. */
   static List<String> arguments(DnsSettings settings, Path handover) {
-    return Stream.concat(Stream.of(handover.toString(), settings.domain()),
-        Stream.concat(Stream.of(settings.address()), settings.upstreams().stream())
-            .map(server -> server.getAddress().getHostAddress() + "#" + server.getPort())).toList();
+    return List.of(handover.toString(), settings.domain(), settings.address().getAddress().getHostAddress(),
+        Integer.toString(settings.address().getPort()), settings.resolvers().path());
   }
 
   /** Returns when a successor has taken over. */
   public static void run(String[] args, InstantSource clock) {
     // Half a server would go unnoticed. After an exit, the agent starts a new one.
     Thread.setDefaultUncaughtExceptionHandler((_, failure) -> exit(failure));
-    var servers = Stream.of(args).skip(2).map(text -> text.split("#", 2))
-        .map(halves -> new InetSocketAddress(InetAddress.ofLiteral(halves[0]), Integer.parseInt(halves[1]))).toList();
-    var settings = new DnsSettings(servers.getFirst(), args[1], servers.subList(1, servers.size()), Tools.HERE);
     var handover = Path.of(args[0]);
-    try (var _ = ClusterDns.start(settings, System.in, clock, new SecureRandom());
+    var settings = new DnsSettings(new InetSocketAddress(InetAddress.ofLiteral(args[2]), Integer.parseInt(args[3])),
+        args[1], NodeResolvers.of(args[4]), Tools.HERE);
+    try (var dns = ClusterDns.start(settings.address(), settings.domain(), new UpstreamServers(settings, clock),
+            System.in, clock, new SecureRandom());
         var successor = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       stop(handover);
       successor.bind(UnixDomainSocketAddress.of(handover));
-      System.out.println(READY);
+      System.out.println(LISTENING);
+      var _ = dns.ready().thenRun(() -> System.out.println(READY));
       successor.accept().close();
-    } catch (IOException failed) {
+    } catch (IOException | InterruptedException failed) {
       exit(failed);
     }
   }

@@ -1,6 +1,7 @@
 package dev.keelson.agent.dns;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -10,6 +11,15 @@ import java.net.StandardSocketOptions;
 record Ports(DatagramSocket datagrams, ServerSocket connections) implements AutoCloseable {
   /** Where any port will do, one that is free for both is soon found. */
   private static final int TRIES_MAX = 100;
+
+  /** Whether a server, such as that of an earlier agent, has the UDP port. */
+  static boolean isTaken(InetSocketAddress address) throws IOException {
+    try (var _ = new DatagramSocket(address)) {
+      return false;
+    } catch (BindException taken) {
+      return true;
+    }
+  }
 
   static Ports open(InetSocketAddress address) throws IOException {
     for (int tried = 1; ; tried++) {

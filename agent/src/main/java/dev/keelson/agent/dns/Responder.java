@@ -46,6 +46,10 @@ final class Responder {
     boolean takesTime() {
       return answer instanceof Answer.Foreign || answer instanceof Answer.Alias;
     }
+
+    Upstreams.Dnssec dnssec() {
+      return Upstreams.Dnssec.of(message);
+    }
   }
 
   /** What is wrong with a question is its answer already; what is no question gets none. */
@@ -109,17 +113,19 @@ final class Responder {
     var reply = new Message(question.message().getHeader().getID());
     reply.getHeader().setFlag(Flags.QR);
     reply.getHeader().setFlag(Flags.RA);
-    if (question.message().getHeader().getFlag(Flags.RD)) {
-      reply.getHeader().setFlag(Flags.RD);
+    for (int flag : new int[] {Flags.RD, Flags.CD}) {
+      if (question.message().getHeader().getFlag(flag)) {
+        reply.getHeader().setFlag(flag);
+      }
     }
     reply.addRecord(question.record(), Section.QUESTION);
-    fill(reply, question.record(), answer);
+    fill(reply, question, answer);
     var options = Optional.ofNullable(question.message().getOPT());
-    options.ifPresent(_ -> reply.addRecord(new OPTRecord(DATAGRAM_MAX, 0, 0), Section.ADDITIONAL));
+    options.ifPresent(_ -> reply.addRecord(question.dnssec().options(DATAGRAM_MAX), Section.ADDITIONAL));
     return reply;
   }
 
-  private void fill(Message reply, Record question, Answer answer) {
+  private void fill(Message reply, Question question, Answer answer) {
     switch (answer) {
       case Answer.Known known -> {
         reply.getHeader().setFlag(Flags.AA);
@@ -138,7 +144,7 @@ final class Responder {
         reply.getHeader().setFlag(Flags.AA);
         follow(reply, question, alias);
       }
-      case Answer.Foreign _ -> pass(reply, question);
+      case Answer.Foreign _ -> forward(reply, question);
       case Answer.Failed _ -> reply.getHeader().setRcode(Rcode.SERVFAIL);
     }
   }
@@ -153,8 +159,8 @@ final class Responder {
     return shuffled;
   }
 
-  private void follow(Message reply, Record question, Answer.Alias first) {
-    int type = question.getType();
+  private void follow(Message reply, Question question, Answer.Alias first) {
+    int type = question.record().getType();
     Answer answer = first;
     for (int i = 0; i < ALIASES_MAX && answer instanceof Answer.Alias(var record, var target); i++) {
       reply.addRecord(record, Section.ANSWER);
@@ -163,7 +169,7 @@ final class Responder {
       }
       answer = zone.find(target, type);
       if (answer instanceof Answer.Foreign) {
-        pass(reply, Record.newRecord(target, type, DClass.IN));
+        pass(reply, upstreams.ask(Record.newRecord(target, type, DClass.IN), question.dnssec()));
       }
     }
     if (answer instanceof Answer.Known known) {
@@ -173,8 +179,17 @@ final class Responder {
     }
   }
 
-  private void pass(Message reply, Record question) {
-    var upstream = upstreams.ask(question);
+  private void forward(Message reply, Question question) {
+    var upstream = upstreams.ask(question.record(), question.dnssec());
+    pass(reply, upstream);
+    // Only clients that know the flag get it (RFC 6840).
+    if (upstream.isPresent() && upstream.get().getHeader().getFlag(Flags.AD)
+        && (question.dnssec().wanted() || question.message().getHeader().getFlag(Flags.AD))) {
+      reply.getHeader().setFlag(Flags.AD);
+    }
+  }
+
+  private static void pass(Message reply, Optional<Message> upstream) {
     if (upstream.isEmpty()) {
       reply.getHeader().setRcode(Rcode.SERVFAIL);
       return;

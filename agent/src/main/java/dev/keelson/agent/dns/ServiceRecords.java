@@ -5,13 +5,25 @@ import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Future;
 
 /** The services by name, and the names that belong to each address. One thread writes, any thread may read. */
 final class ServiceRecords {
   private final Map<String, Map<String, ServiceNames>> services = new ConcurrentHashMap<>();
   private final Map<InetAddress, Set<String>> owners = new ConcurrentHashMap<>();
+  private final CompletableFuture<Void> complete = new CompletableFuture<>();
+
+  /** Completed by the writer when it has put all services that existed at its start; fails if the feed ends first. */
+  CompletableFuture<Void> complete() {
+    return complete;
+  }
+
+  boolean isComplete() {
+    return complete.state() == Future.State.SUCCESS;
+  }
 
   void put(ObjectKey key, ServiceNames names) {
     // In one step, because a concurrent query must not find the name missing.

@@ -10,21 +10,18 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.OPTRecord;
-import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 
@@ -38,43 +35,54 @@ final class Upstreams {
   /** Who gave no answer is asked after the others so long, or each question would wait for it. */
   private static final Duration SILENCE = Duration.ofSeconds(10);
 
-  /** As CoreDNS' usual configuration; what the answer says may be shorter. */
-  private static final long KEPT_SECONDS_MAX = 30;
-
-  /** At half a kilobyte each: 5 MB. */
-  private static final int KEPT_MAX = 10_000;
-
-  /** Answers by connection may have 64 KB, and any pod can ask for thousands of them. */
-  private static final int KEPT_BYTES_MAX = 1_232;
-
   private static final int DATAGRAM_MAX = 4_096;
 
-  private final List<InetSocketAddress> servers;
+  private final Supplier<List<InetSocketAddress>> servers;
   private final InstantSource clock;
   private final RandomGenerator random;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final SequencedMap<String, Kept> kept = new LinkedHashMap<>();
+  private final ResponseCache cache;
   private final Map<InetSocketAddress, Instant> silentUntil = new ConcurrentHashMap<>();
 
-  private record Kept(Message answer, Instant until) {}
+  /**
+   * The DNSSEC bits of a client's query.
+   *
+   * @param wanted DO: the response is to include signatures
+   * @param unchecked CD: the client validates them itself
+   */
+  record Dnssec(boolean wanted, boolean unchecked) {
+    static Dnssec of(Message query) {
+      return new Dnssec(Optional.ofNullable(query.getOPT())
+          .filter(options -> (options.getFlags() & ExtendedFlags.DO) != 0).isPresent(),
+          query.getHeader().getFlag(Flags.CD));
+    }
 
-  Upstreams(List<InetSocketAddress> servers, InstantSource clock, RandomGenerator random) {
+    OPTRecord options(int datagramMax) {
+      return new OPTRecord(datagramMax, 0, 0, wanted ? ExtendedFlags.DO : 0);
+    }
+  }
+
+  Upstreams(Supplier<List<InetSocketAddress>> servers, InstantSource clock, RandomGenerator random) {
     this.servers = servers;
     this.clock = clock;
     this.random = random;
+    this.cache = new ResponseCache(clock);
   }
 
   /** Empty if no server responds. The client must get an error soon, because it may have another server to ask. */
-  Optional<Message> ask(Record question) {
-    var key = question.getType() + " " + question.getName().canonicalize();
-    var known = known(key);
+  Optional<Message> ask(Record question, Dnssec dnssec) {
+    var current = servers.get();
+    // With the servers, because those of another network may know other names.
+    var key = question.getType() + " " + question.getName().canonicalize() + " " + dnssec.wanted() + " "
+        + dnssec.unchecked() + " " + current.hashCode();
+    var known = cache.find(key);
     if (known.isPresent()) {
       return known;
     }
-    for (var server : order()) {
+    silentUntil.keySet().retainAll(current);
+    for (var server : order(current)) {
       try {
-        var answer = ask(server, question);
-        keep(key, answer);
+        var answer = ask(server, question, dnssec);
+        cache.put(key, answer);
         return Optional.of(answer);
       } catch (IOException silent) {
         silentUntil.put(server, clock.instant().plus(SILENCE));
@@ -85,17 +93,21 @@ final class Upstreams {
   }
 
   /** Who was silent comes last. One alone gets a second chance: a datagram may be lost. */
-  private List<InetSocketAddress> order() {
+  private List<InetSocketAddress> order(List<InetSocketAddress> current) {
     var now = clock.instant();
-    var order = servers.stream().sorted(Comparator.comparing(server ->
+    var order = current.stream().sorted(Comparator.comparing(server ->
         Optional.ofNullable(silentUntil.get(server)).filter(now::isBefore).orElse(Instant.MIN))).toList();
     return order.size() == 1 ? List.of(order.getFirst(), order.getFirst()) : order;
   }
 
-  private Message ask(InetSocketAddress server, Record question) throws IOException {
+  private Message ask(InetSocketAddress server, Record question, Dnssec dnssec) throws IOException {
     var query = Message.newQuery(question);
     query.getHeader().setID(random.nextInt(1 << 16));
-    query.addRecord(new OPTRecord(DATAGRAM_MAX, 0, 0), Section.ADDITIONAL);
+    query.getHeader().setFlag(Flags.AD); // asks whether the server has validated the response (RFC 6840)
+    if (dnssec.unchecked()) {
+      query.getHeader().setFlag(Flags.CD);
+    }
+    query.addRecord(dnssec.options(DATAGRAM_MAX), Section.ADDITIONAL);
     var answer = byDatagram(server, query);
     return answer.getHeader().getFlag(Flags.TC) ? byConnection(server, query) : answer;
   }
@@ -128,34 +140,5 @@ final class Upstreams {
       throw new IOException("an answer to another question");
     }
     return answer;
-  }
-
-  private Optional<Message> known(String key) {
-    lock.lock();
-    try {
-      return Optional.ofNullable(kept.get(key))
-          .filter(entry -> clock.instant().isBefore(entry.until())).map(Kept::answer);
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private void keep(String key, Message answer) {
-    int code = answer.getRcode();
-    if ((code != Rcode.NOERROR && code != Rcode.NXDOMAIN) || answer.numBytes() > KEPT_BYTES_MAX) {
-      return;
-    }
-    long seconds = Stream.of(Section.ANSWER, Section.AUTHORITY)
-        .flatMap(section -> answer.getSection(section).stream()).mapToLong(Record::getTTL).min().orElse(0);
-    lock.lock();
-    try {
-      kept.remove(key);
-      kept.put(key, new Kept(answer, clock.instant().plusSeconds(Math.min(seconds, KEPT_SECONDS_MAX))));
-      if (kept.size() > KEPT_MAX) {
-        kept.pollFirstEntry();
-      }
-    } finally {
-      lock.unlock();
-    }
   }
 }

@@ -94,7 +94,8 @@ final class Zone {
   private Answer find(Name name, int type, List<String> labels) {
     return switch (labels.isEmpty() ? "" : labels.getFirst()) {
       case "" -> apex(type);
-      case "svc" -> service(name, type, labels);
+      // Clients cache a denial, and repeat a query that has failed.
+      case "svc" -> serviceRecords.isComplete() ? service(name, type, labels) : new Answer.Failed();
       case "pod" -> pod(name, type, labels);
       case "dns-version" -> labels.size() > 1 ? new Answer.Missing()
           : only(type, Type.TXT, new TXTRecord(name, DClass.IN, TTL_SECONDS, VERSION));

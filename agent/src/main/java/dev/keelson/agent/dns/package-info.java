@@ -1,6 +1,6 @@
 /**
  * Cluster DNS, on every node: services, pods and their hosts as in Kubernetes' DNS specification 1.1.0. Other queries
- * are forwarded to the DNS servers of the node.
+ * are forwarded to the name servers that the node has at the time.
  *
  * <p>Enter at {@link dev.keelson.agent.dns.DnsProcess}, which runs {@link dev.keelson.agent.dns.ClusterDns} in a
  * process that outlives the agent, and sends it the services as a {@link dev.keelson.agent.dns.RecordFeed}. There, one

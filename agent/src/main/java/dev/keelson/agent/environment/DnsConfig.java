@@ -22,15 +22,22 @@ public record DnsConfig(List<String> servers, List<String> searches, List<String
     var config = NONE;
     for (var line : text.lines().toList()) {
       var words = List.of(line.strip().split("\\s+"));
-      var rest = words.subList(1, words.size());
+      var rest = words.stream().skip(1).takeWhile(word -> !word.startsWith("#") && !word.startsWith(";")).toList();
       config = switch (words.getFirst()) {
-        case "nameserver" -> new DnsConfig(joined(config.servers, rest), config.searches, config.options);
-        case "search", "domain" -> new DnsConfig(config.servers, rest, config.options);
+        case "nameserver" -> new DnsConfig(
+            joined(config.servers, rest.stream().limit(1).toList()), config.searches, config.options);
+        case "search", "domain" -> new DnsConfig(config.servers, domains(rest), config.options);
         case "options" -> new DnsConfig(config.servers, config.searches, joined(config.options, rest));
         default -> config;
       };
     }
     return config;
+  }
+
+  /** Without the root, which systemd-resolved writes as "search ." and with which older musl resolves nothing. */
+  private static List<String> domains(List<String> words) {
+    return words.stream().map(word -> word.endsWith(".") ? word.substring(0, word.length() - 1) : word)
+        .filter(domain -> !domain.isEmpty()).toList();
   }
 
   private static List<String> joined(List<String> first, List<String> more) {

@@ -2,9 +2,11 @@ package dev.keelson.agent.environment;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Computes how a pod resolves names: from its {@code dnsPolicy}, then its {@code dnsConfig}. */
@@ -25,16 +27,40 @@ public final class PodDns {
    *
    * @param clusterDnsAddress empty when the cluster has no DNS: its pods resolve as their node does
    * @param domain of the cluster, such as {@code cluster.local}
-   * @param nodeResolvConf the node's own file
+   * @param node of {@link NodeResolvers#read}
+   * @param nodeAddresses their IP families matter if nothing is inherited from the node
    */
-  public static DnsConfig of(ObjectNode pod, String clusterDnsAddress, String domain, String nodeResolvConf) {
-    var node = DnsConfig.parse(nodeResolvConf);
-    var base = switch (policy(pod.path("spec"), clusterDnsAddress)) {
+  public static DnsConfig of(ObjectNode pod, String clusterDnsAddress, String domain, Optional<DnsConfig> node,
+      List<String> nodeAddresses) {
+    var spec = pod.path("spec");
+    var base = switch (policy(spec, clusterDnsAddress)) {
       case "None" -> DnsConfig.NONE;
-      case "Default" -> node;
-      default -> cluster(pod, clusterDnsAddress, domain, node);
+      case "Default" -> node.map(config -> spec.path("hostNetwork").asBoolean(false)
+          ? config : reachable(config, clusterDnsAddress)).orElseGet(() -> localhost(nodeAddresses));
+      default -> cluster(pod, clusterDnsAddress, domain, node.orElse(DnsConfig.NONE));
     };
-    return bounded(extended(base, pod.path("spec").path("dnsConfig")));
+    return bounded(extended(base, spec.path("dnsConfig")));
+  }
+
+  /** As with kubelet. Given an empty configuration, the container runtime would copy the node's file. */
+  private static DnsConfig localhost(List<String> nodeAddresses) {
+    return new DnsConfig(nodeAddresses.stream().map(address -> IpSyntax.isV6(address) ? "::1" : "127.0.0.1").toList(),
+        List.of("."), List.of());
+  }
+
+  /** Without the servers that only the node can reach. If none is left, cluster DNS forwards queries to them. */
+  private static DnsConfig reachable(DnsConfig node, String clusterDnsAddress) {
+    var servers = node.servers().stream().filter(server -> !isOnlyForNode(server)).toList();
+    if (servers.isEmpty()) {
+      servers = clusterDnsAddress.isEmpty() ? node.servers() : List.of(clusterDnsAddress);
+    }
+    return new DnsConfig(servers, node.searches(), node.options());
+  }
+
+  /** After a percent sign follows one of the node's interfaces. */
+  private static boolean isOnlyForNode(String server) {
+    return server.contains("%")
+        || IpSyntax.parse(server).filter(ip -> ip.isLoopbackAddress() || ip.isAnyLocalAddress()).isPresent();
   }
 
   private static String policy(JsonNode spec, String clusterDnsAddress) {

@@ -37,6 +37,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code keelson agent}: this machine as a node. */
@@ -120,6 +121,9 @@ public final class AgentCommand implements Callable<Integer> {
       description = "Of the names of services (default: ${DEFAULT-VALUE}).")
   private String domain = "";
 
+  @Mixin
+  private final DnsOptions dnsOptions = new DnsOptions();
+
   @Option(names = "--proxy-mode", paramLabel = "MODE", defaultValue = "nftables",
       description = "How the kernel is told of services: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).",
       converter = ProxyModeConverter.class, completionCandidates = ProxyModeConverter.Names.class)
@@ -198,7 +202,7 @@ public final class AgentCommand implements Callable<Integer> {
         addresses.isEmpty() ? List.of(HostAddress.advertised("0.0.0.0")) : addresses, port,
         Optional.ofNullable(runtime).map(socket -> Path.of(socket.replaceFirst("^unix://", ""))),
         new AgentSettings.Containers(pauseImage, ociRuntime, registries), images,
-        new AgentSettings.Cluster(credentials, servers, dns, domain, proxyMode, chains()),
+        new AgentSettings.Cluster(credentials, servers, dns, domain, dnsOptions.resolvers(), proxyMode, chains()),
         Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels,
         Limits.of(podsMax, podPidsMax, reserved, thresholds, sysctls));
     var broken = new NodeAgent(settings, new RestClient(transport), new RestClient(everywhere), parts).run();

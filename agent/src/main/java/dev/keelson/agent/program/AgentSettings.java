@@ -1,6 +1,7 @@
 package dev.keelson.agent.program;
 
 import dev.keelson.agent.containerd.RegistryHosts;
+import dev.keelson.agent.environment.NodeResolvers;
 import dev.keelson.agent.join.KnownServers;
 import dev.keelson.agent.proxy.ProxySettings;
 import dev.keelson.agent.proxy.iptables.Layout;
@@ -41,6 +42,6 @@ record AgentSettings(
    * @param proxyMode which kind of rules the proxy writes
    * @param chains their layout in the mode iptables
    */
-  record Cluster(List<Path> kubeconfigs, KnownServers servers, String dns, String domain,
+  record Cluster(List<Path> kubeconfigs, KnownServers servers, String dns, String domain, NodeResolvers resolvers,
       ProxySettings.Mode proxyMode, Layout chains) {}
 }

@@ -155,6 +155,7 @@ final class NodeAgent {
     vitals.start(heartbeats::reportNow);
     var nodes = parts.add(Informer.start(cluster, ResourceTypes.NODES, Selection.ALL, random));
     var _ = nodes.listen(heartbeats::nodeChanged); // ends with the informer
+    var names = NodeDns.start(settings.cluster(), cluster, random, readiness, parts);
     var equipment = equipment(cri, allocatable, reserve);
     equipment.volumes().reportTo(events, readiness.part("volume setup"));
     var place = runtimeSettings(machine, runtime.getRuntimeName());
@@ -173,7 +174,8 @@ final class NodeAgent {
     // From here on the cluster is needed. It may be one of the static pods that serves it.
     heartbeats.awaitRegistered();
     LOG.info("registered as node {}", settings.name());
-    var network = new Connections(settings, cluster, random, events, readiness, fault::complete).open(nodes, parts);
+    var network = new Connections(settings, cluster, random, events, readiness, fault::complete)
+        .open(nodes, names, parts);
     parts.add(LocalVolumes.start(cluster, client, settings.data().resolve("volumes"), settings.name(), events,
         SystemTime.CLOCK, random));
     reports.catchUp();
@@ -212,7 +214,8 @@ final class NodeAgent {
 
   private RuntimeSettings runtimeSettings(LinuxMachine machine, String runtimeName) {
     return new RuntimeSettings(settings.data().resolve("pods"), LOGS, settings.name(), settings.addresses(),
-        settings.cluster().dns(), settings.cluster().domain(), machine.memoryBytes(), runtimeName);
+        settings.cluster().dns(), settings.cluster().domain(), settings.cluster().resolvers(),
+        machine.memoryBytes(), runtimeName);
   }
 
   private PodDependencies equipment(Cri cri, Map<String, String> allocatable, Reserve reserve) throws IOException {

@@ -2,26 +2,35 @@ package dev.keelson.agent.dns;
 
 import static dev.keelson.orchestrator.client.ResourceTypes.NODES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.agent.environment.NodeResolvers;
 import dev.keelson.agent.program.DnsMain;
+import dev.keelson.agent.proxy.EarlyDnsRedirect;
 import dev.keelson.agent.proxy.ProxySettings;
 import dev.keelson.agent.proxy.SampleCluster;
 import dev.keelson.agent.proxy.SampleProxy;
 import dev.keelson.agent.proxy.ServiceProxy;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
+import dev.keelson.agent.sample.UnsupportedApi;
 import dev.keelson.agent.service.ServiceBook;
 import dev.keelson.agent.tool.Answerer;
 import dev.keelson.agent.tool.TestNetwork;
 import dev.keelson.agent.tool.Tools;
+import dev.keelson.orchestrator.client.ObjectPage;
+import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.informer.Informer;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
@@ -34,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
@@ -41,6 +51,7 @@ import org.xbill.DNS.Type;
 /** The DNS server as a process on a machine of its own, asked by a pod at the cluster's DNS address. */
 class DnsProcessTest {
   private static final InetSocketAddress QUERIED = new InetSocketAddress("10.96.0.10", 53);
+  private static final InetSocketAddress LISTENING = new InetSocketAddress("10.96.0.10", 10_253);
 
   private final MemoryApi api = new MemoryApi();
   private final SampleReporter reports = new SampleReporter();
@@ -67,8 +78,8 @@ class DnsProcessTest {
   }
 
   private DnsProcess start(ServiceBook services) {
-    var settings = new DnsSettings(
-        new InetSocketAddress("10.96.0.10", 10_253), "cluster.local", List.of(), network.machine(1).tools());
+    var settings = new DnsSettings(LISTENING, "cluster.local",
+        NodeResolvers.of(directory.resolve("resolv.conf").toString()), network.machine(1).tools());
     return DnsProcess.start(settings, DnsMain.class, directory.resolve("dns.sock"), services, reports);
   }
 
@@ -79,16 +90,18 @@ class DnsProcessTest {
   }
 
   private String ask(String name) throws IOException {
+    return query(name + ".cluster.local.").getSection(Section.ANSWER).getFirst().rdataToString();
+  }
+
+  private Message query(String name) throws IOException {
     try (var pod = network.pod(1, 2).inside(() -> new DatagramSocket())) {
       pod.connect(QUERIED);
       pod.setSoTimeout(20_000);
-      var wire = Message.newQuery(Record.newRecord(Name.fromString(name + ".cluster.local."), Type.A, DClass.IN))
-          .toWire();
+      var wire = Message.newQuery(Record.newRecord(Name.fromString(name), Type.A, DClass.IN)).toWire();
       pod.send(new DatagramPacket(wire, wire.length));
       var packet = new DatagramPacket(new byte[512], 512);
       pod.receive(packet);
-      return new Message(Arrays.copyOf(packet.getData(), packet.getLength())).getSection(Section.ANSWER).getFirst()
-          .rdataToString();
+      return new Message(Arrays.copyOf(packet.getData(), packet.getLength()));
     }
   }
 
@@ -102,6 +115,9 @@ class DnsProcessTest {
         var dns = start(services)) {
       proxy.ready().get();
       dns.ready().get();
+      var rules = network.machine(1).tools().run("nft", "list", "ruleset");
+      EarlyDnsRedirect.write(network.machine(1).tools(), LISTENING);
+      assertEquals(rules, network.machine(1).tools().run("nft", "list", "ruleset"));
       assertEquals("10.96.0.10", ask("ns.dns"));
     }
     service("10.96.1.2");
@@ -113,6 +129,31 @@ class DnsProcessTest {
       dns.ready().get();
       first.onExit().get();
       assertEquals("10.96.1.2", ask("web.default.svc"));
+    }
+  }
+
+  /** As after a boot while the control plane is down, on a machine whose own resolver has port 53 of all addresses. */
+  @Test
+  void without_an_api_server_it_forwards_to_the_name_servers_that_the_node_has_now() throws Exception {
+    var machine = network.machine(1);
+    var unreachable = new UnsupportedApi() {
+      @Override
+      public ObjectPage list(ResourceType type, Selection selection) {
+        throw new Unreachable("connection refused", new ConnectException());
+      }
+    };
+    try (var services = ServiceBook.start(unreachable, new Random(1)); var dns = start(services)) {
+      EarlyDnsRedirect.write(machine.tools(), LISTENING);
+      dns.listening().get();
+      try (var _ = new SampleUpstream(machine.inside(() -> new DatagramSocket(53)))) {
+        assertEquals(Rcode.SERVFAIL, query("example.test.").getRcode());
+        Files.writeString(directory.resolve("resolv.conf"), "nameserver 10.96.0.10\nnameserver 127.0.0.1\n");
+        while (query("example.test.").getRcode() != Rcode.NOERROR) {
+          Thread.onSpinWait();
+        }
+        assertEquals(Rcode.SERVFAIL, query("web.default.svc.cluster.local.").getRcode());
+        assertFalse(dns.ready().isDone());
+      }
     }
   }
 

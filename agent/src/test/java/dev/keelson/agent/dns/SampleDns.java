@@ -2,7 +2,6 @@ package dev.keelson.agent.dns;
 
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.service.ServiceBook;
-import dev.keelson.agent.tool.Tools;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,13 +13,15 @@ import java.util.Random;
 
 /** A DNS server in the test's own process, on a free port of the loopback address. */
 record SampleDns(ClusterDns server, ServiceBook services, Thread feeder) implements AutoCloseable {
-  static SampleDns start(String domain, List<InetSocketAddress> upstreams, MemoryApi api) throws IOException {
+  static SampleDns start(String domain, List<InetSocketAddress> upstreams, MemoryApi api) throws Exception {
     var services = ServiceBook.start(api, new Random(1));
     var pipe = Pipe.open();
     var feeder = Thread.ofVirtual().start(() -> RecordFeed.write(services, Channels.newOutputStream(pipe.sink())));
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    return new SampleDns(ClusterDns.start(new DnsSettings(address, domain, upstreams, Tools.HERE),
-        Channels.newInputStream(pipe.source()), () -> Instant.EPOCH, new Random(1)), services, feeder);
+    var server = ClusterDns.start(
+        address, domain, () -> upstreams, Channels.newInputStream(pipe.source()), () -> Instant.EPOCH, new Random(1));
+    server.ready().get();
+    return new SampleDns(server, services, feeder);
   }
 
   @Override

@@ -30,12 +30,12 @@ class UpstreamsTest {
     try (var silent = new DatagramSocket(anywhere);
         var other = SampleDns.start("outside.test", List.of(), new MemoryApi())) {
       var upstreams = new Upstreams(
-          List.of((InetSocketAddress) silent.getLocalSocketAddress(), other.server().address()),
+          () -> List.of((InetSocketAddress) silent.getLocalSocketAddress(), other.server().address()),
           () -> Instant.EPOCH.plusMillis(millis.incrementAndGet()), new Random(1));
       int failed = 0;
       for (int type : new int[] {Type.TXT, Type.A, Type.AAAA, Type.MX}) {
         var question = Record.newRecord(Name.fromString("dns-version.outside.test."), type, DClass.IN);
-        while (upstreams.ask(question).isEmpty()) {
+        while (upstreams.ask(question, new Upstreams.Dnssec(false, false)).isEmpty()) {
           failed++; // a busy machine may need longer than a client waits
         }
       }

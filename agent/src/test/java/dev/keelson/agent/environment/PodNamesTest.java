@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What a pod is called, and how it resolves names. */
 final class PodNamesTest {
+  private static final List<String> NODE_ADDRESSES = List.of("192.168.0.7", "fd00::7");
   private static final String NODE = """
       # of the node
       nameserver 192.168.0.53
@@ -24,7 +26,11 @@ final class PodNamesTest {
   }
 
   private static DnsConfig dns(String spec) {
-    return PodDns.of(pod(spec), "10.0.0.10", "cluster.local", NODE);
+    return dns(spec, NODE);
+  }
+
+  private static DnsConfig dns(String spec, String node) {
+    return PodDns.of(pod(spec), "10.0.0.10", "cluster.local", Optional.of(DnsConfig.parse(node)), NODE_ADDRESSES);
   }
 
   @Test
@@ -41,7 +47,29 @@ final class PodNamesTest {
         new DnsConfig(List.of("192.168.0.53", "192.168.0.54"), List.of("example.org"), List.of("timeout:1"));
     assertEquals(expected, dns("{'dnsPolicy': 'Default'}"));
     assertEquals(expected, dns("{'dnsPolicy': 'ClusterFirst', 'hostNetwork': true}"));
-    assertEquals(expected, PodDns.of(pod("{}"), "", "cluster.local", NODE));
+    assertEquals(expected, PodDns.of(pod("{}"), "", "cluster.local", Optional.of(DnsConfig.parse(NODE)), List.of()));
+  }
+
+  @Test
+  void the_root_domain_and_final_dots_are_not_searched() {
+    assertEquals(List.of("ns.svc.cluster.local", "svc.cluster.local", "cluster.local"),
+        dns("{}", "search .\n").searches());
+    assertEquals(List.of("a.example", "b"), dns("{'dnsPolicy': 'Default'}", "search a.example. . b # c\n").searches());
+  }
+
+  @Test
+  void cluster_dns_stands_in_for_name_servers_that_only_the_node_reaches() {
+    var local = "nameserver 127.0.0.1 # dnsmasq\nnameserver ::1\nnameserver fe80::1%wlan0\n";
+    assertEquals(List.of("10.0.0.10"), dns("{'dnsPolicy': 'Default'}", local).servers());
+    assertEquals(List.of("10.1.1.1"), dns("{'dnsPolicy': 'Default'}", local + "nameserver 10.1.1.1\n").servers());
+    assertEquals(List.of("127.0.0.1", "::1", "fe80::1%wlan0"), dns("{'hostNetwork': true}", local).servers());
+  }
+
+  @Test
+  void without_a_resolv_conf_pods_inherit_nothing() {
+    assertEquals(new DnsConfig(List.of("127.0.0.1", "::1"), List.of("."), List.of()),
+        PodDns.of(pod("{'dnsPolicy': 'Default'}"), "10.0.0.10", "cluster.local", Optional.empty(), NODE_ADDRESSES));
+    assertEquals(dns("{}", ""), PodDns.of(pod("{}"), "10.0.0.10", "cluster.local", Optional.empty(), NODE_ADDRESSES));
   }
 
   @Test

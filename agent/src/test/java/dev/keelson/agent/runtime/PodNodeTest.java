@@ -10,6 +10,7 @@ import dev.keelson.agent.cri.Cri;
 import dev.keelson.agent.cri.CriFailure;
 import dev.keelson.agent.environment.Environment;
 import dev.keelson.agent.environment.FakeApi;
+import dev.keelson.agent.environment.NodeResolvers;
 import dev.keelson.agent.environment.Objects;
 import dev.keelson.agent.hook.Hooks;
 import dev.keelson.agent.lifecycle.Report;
@@ -109,7 +110,7 @@ final class PodNodeTest {
   private RuntimeSettings settings() {
     return new RuntimeSettings(
         directory.resolve("pods"), directory.resolve("logs"), "n1", List.of("10.0.0.1"), "10.96.0.10",
-        "cluster.local", 1 << 30, "fake");
+        "cluster.local", NodeResolvers.NONE, 1 << 30, "fake");
   }
 
   private final class Events implements EventRecorder {

@@ -1,5 +1,6 @@
 package dev.keelson.agent.runtime.container;
 
+import dev.keelson.agent.environment.NodeResolvers;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -14,8 +15,8 @@ import java.util.List;
  * @param runtimeName as the container runtime calls itself; the ids of containers begin with it
  */
 public record RuntimeSettings(
-    Path pods, Path logs, String nodeName, List<String> nodeAddresses, String dns, String domain, long memoryBytes,
-    String runtimeName) {
+    Path pods, Path logs, String nodeName, List<String> nodeAddresses, String dns, String domain,
+    NodeResolvers resolvers, long memoryBytes, String runtimeName) {
   public RuntimeSettings {
     nodeAddresses = List.copyOf(nodeAddresses);
   }

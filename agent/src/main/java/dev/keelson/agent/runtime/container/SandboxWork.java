@@ -116,7 +116,7 @@ public final class SandboxWork {
   }
 
   private DnsConfig dns(ObjectNode pod) throws IOException {
-    return PodDns.of(pod, settings.dns(), settings.domain(), NodeResolvers.text());
+    return PodDns.of(pod, settings.dns(), settings.domain(), settings.resolvers().read(), settings.nodeAddresses());
   }
 
   public Path logs(ObjectNode pod) {

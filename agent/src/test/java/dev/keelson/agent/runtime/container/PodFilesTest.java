@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.agent.cri.proto.ContainerMetadata;
 import dev.keelson.agent.cri.proto.ContainerStatus;
 import dev.keelson.agent.environment.FakeApi;
+import dev.keelson.agent.environment.NodeResolvers;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,8 @@ final class PodFilesTest {
     }
     var pod = FakeApi.json("{'metadata': {'uid': 'u1'}, 'spec': {'containers': [{'name': 'c'}]}}");
     var files = new PodFiles(
-        new RuntimeSettings(directory, directory, "n1", List.of("10.0.0.1"), "", "cluster.local", 1 << 30, "fake"));
+        new RuntimeSettings(directory, directory, "n1", List.of("10.0.0.1"), "", "cluster.local", NodeResolvers.NONE,
+            1 << 30, "fake"));
     var said = files.lastWords(pod, pod.at("/spec/containers/0"), ContainerStatus.newBuilder()
         .setMetadata(ContainerMetadata.newBuilder().setName("c")).setExitCode(1).build());
     assertEquals(4_096, said.length());
@@ -40,7 +42,8 @@ final class PodFilesTest {
   void the_messages_of_old_attempts_are_deleted() throws IOException {
     var pod = FakeApi.json("{'metadata': {'uid': 'u1'}, 'spec': {'containers': [{'name': 'c'}]}}");
     var files = new PodFiles(
-        new RuntimeSettings(directory, directory, "n1", List.of("10.0.0.1"), "", "cluster.local", 1 << 30, "fake"));
+        new RuntimeSettings(directory, directory, "n1", List.of("10.0.0.1"), "", "cluster.local", NodeResolvers.NONE,
+            1 << 30, "fake"));
     for (int attempt = 0; attempt < 5; attempt++) {
       files.mounts(pod, pod.at("/spec/containers/0"), attempt, List.of());
     }

@@ -1,0 +1,40 @@
+package dev.keelson.agent.program;
+
+import dev.keelson.agent.environment.NodeResolvers;
+import java.io.IOException;
+import java.nio.file.Files;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The agent's flags for name resolution. */
+final class DnsOptions {
+  @Option(names = "--resolv-conf", paramLabel = "FILE", defaultValue = NodeResolvers.DEFAULT_FILE,
+      converter = Checked.class,
+      description = "Resolver configuration that pods inherit and to whose name servers cluster DNS forwards; empty"
+          + " for none (default: ${DEFAULT-VALUE}).")
+  private String resolvConf = NodeResolvers.DEFAULT_FILE;
+
+  NodeResolvers resolvers() {
+    return NodeResolvers.of(resolvConf);
+  }
+
+  /** The default file may be missing until the network is up; another one that is missing is probably mistyped. */
+  static final class Checked implements ITypeConverter<String> {
+    @Override
+    public String convert(String path) {
+      var resolvers = NodeResolvers.of(path);
+      if (!path.equals(NodeResolvers.DEFAULT_FILE) && resolvers.file().isPresent()) {
+        if (!Files.exists(resolvers.file().get()) || Files.isDirectory(resolvers.file().get())) {
+          throw new TypeConversionException(resolvers.path() + " is not a file; create it or correct the path");
+        }
+        try {
+          var _ = resolvers.read();
+        } catch (IOException unreadable) {
+          throw new TypeConversionException(String.valueOf(unreadable.getMessage()));
+        }
+      }
+      return resolvers.path();
+    }
+  }
+}
