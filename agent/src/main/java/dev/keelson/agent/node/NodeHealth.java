@@ -30,4 +30,8 @@ public interface NodeHealth {
 
   /** All that are here, in any order: the largest are reported. */
   List<NodeImage> images();
+
+  default List<NodeRuntimeHandler> runtimeHandlers() {
+    return List.of();
+  }
 }

@@ -47,6 +47,8 @@ final class NodeReport {
     addresses.addObject().put("type", "Hostname").put("address", live.info().name());
     status.putObject("daemonEndpoints").putObject("kubeletEndpoint").put("Port", live.port());
     status.set("nodeInfo", info(live));
+    live.vitals().runtimeHandlers().forEach(
+        handler -> status.withArrayProperty("runtimeHandlers").add(handler.json()));
     if (!images.isEmpty()) {
       status.set("images", images(images));
     }

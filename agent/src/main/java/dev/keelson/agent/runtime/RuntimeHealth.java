@@ -2,23 +2,27 @@ package dev.keelson.agent.runtime;
 
 import dev.keelson.agent.cri.Cri;
 import dev.keelson.agent.cri.CriFailure;
-import dev.keelson.agent.cri.proto.RuntimeCondition;
 import dev.keelson.agent.node.NodeHealth;
 import dev.keelson.agent.node.NodeImage;
+import dev.keelson.agent.node.NodeRuntimeHandler;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.readiness.Readiness;
 import dev.keelson.agent.readiness.Worker;
+import dev.keelson.agent.runtime.container.RuntimeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The health of a node: that of its container runtime, checked every few seconds by a thread of its own, and what the
  * other parts of the agent report.
  */
 public final class RuntimeHealth implements NodeHealth, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RuntimeHealth.class);
   private static final Duration PERIOD = Duration.ofSeconds(10);
 
   /** If something is missing, the node is not ready, so it is checked more often. */
@@ -33,6 +37,9 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   private Runnable changed = () -> { };
   private volatile List<String> problems = List.of("container runtime status check may not have completed yet");
   private volatile List<NodeImage> images = List.of();
+  private volatile List<NodeRuntimeHandler> handlers = List.of();
+  /** Those that have been logged. */
+  private List<String> warnings = List.of();
 
   private RuntimeHealth(Cri cri, Supplier<Set<Pressure>> pressures, Readiness readiness) {
     this.readiness = readiness;
@@ -76,8 +83,12 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
 
   private void ask() {
     try {
-      problems = cri.status().getStatus().getConditionsList().stream()
-          .filter(condition -> !condition.getStatus()).map(RuntimeHealth::problem).toList();
+      var state = new RuntimeState(cri.verboseStatus());
+      handlers = state.handlers();
+      problems = state.problems();
+      state.warnings().stream().filter(warning -> !warnings.contains(warning))
+          .forEach(warning -> LOG.warn("The container runtime reports {}", warning));
+      warnings = state.warnings();
       images = cri.images().list().stream().map(image -> new NodeImage(
           Stream.concat(image.getRepoDigestsList().stream(), image.getRepoTagsList().stream()).toList(),
           image.getSize())).filter(image -> !image.names().isEmpty()).toList();
@@ -86,13 +97,6 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
     } catch (RuntimeException broken) {
       problems = List.of("container runtime status check failed: " + broken);
     }
-  }
-
-  /** In kubelet's words, which people search for. */
-  private static String problem(RuntimeCondition condition) {
-    var details = condition.getType() + "=false reason:" + condition.getReason() + " message:" + condition.getMessage();
-    return condition.getType().equals("NetworkReady")
-        ? "container runtime network not ready: " + details : "container runtime not ready: " + details;
   }
 
   @Override
@@ -108,6 +112,11 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   @Override
   public List<NodeImage> images() {
     return images;
+  }
+
+  @Override
+  public List<NodeRuntimeHandler> runtimeHandlers() {
+    return handlers;
   }
 
   @Override

@@ -15,6 +15,8 @@ import dev.keelson.agent.cri.proto.ImageStatusRequest;
 import dev.keelson.agent.cri.proto.ImageStatusResponse;
 import dev.keelson.agent.cri.proto.ListContainersRequest;
 import dev.keelson.agent.cri.proto.ListContainersResponse;
+import dev.keelson.agent.cri.proto.ListImagesRequest;
+import dev.keelson.agent.cri.proto.ListImagesResponse;
 import dev.keelson.agent.cri.proto.ListPodSandboxRequest;
 import dev.keelson.agent.cri.proto.ListPodSandboxResponse;
 import dev.keelson.agent.cri.proto.PodSandbox;
@@ -32,6 +34,8 @@ import dev.keelson.agent.cri.proto.RunPodSandboxResponse;
 import dev.keelson.agent.cri.proto.RuntimeServiceGrpc;
 import dev.keelson.agent.cri.proto.StartContainerRequest;
 import dev.keelson.agent.cri.proto.StartContainerResponse;
+import dev.keelson.agent.cri.proto.StatusRequest;
+import dev.keelson.agent.cri.proto.StatusResponse;
 import dev.keelson.agent.cri.proto.StopContainerRequest;
 import dev.keelson.agent.cri.proto.StopContainerResponse;
 import dev.keelson.agent.cri.proto.StopPodSandboxRequest;
@@ -73,6 +77,8 @@ final class FakeRuntime implements AutoCloseable {
   private double failureRate;
   private int made;
   private boolean startIsUnanswered;
+  private StatusResponse status = StatusResponse.getDefaultInstance();
+  private boolean pluginFails;
 
   FakeRuntime(Path socket, long seed, double failureRate) throws IOException {
     this.random = new Random(seed);
@@ -96,6 +102,21 @@ final class FakeRuntime implements AutoCloseable {
   /** From now on, of all calls. */
   synchronized void failing(double share) {
     failureRate = share;
+  }
+
+  synchronized void report(StatusResponse response) {
+    status = response;
+  }
+
+  /** As in containerd 1.x with a broken CNI plugin: a failed sandbox stays, and can be neither stopped nor removed. */
+  synchronized void breakPlugin(boolean broken) {
+    pluginFails = broken;
+  }
+
+  private void runPlugin() {
+    if (pluginFails) {
+      throw Status.UNKNOWN.withDescription("failed to find plugin \"bridge\"").asRuntimeException();
+    }
   }
 
   /** The next container starts, and who asked for it does not hear of it. */
@@ -218,12 +239,18 @@ final class FakeRuntime implements AutoCloseable {
 
   private final class Containers extends RuntimeServiceGrpc.RuntimeServiceImplBase {
     @Override
+    public void status(StatusRequest request, StreamObserver<StatusResponse> caller) {
+      answer(caller, () -> request.getVerbose() ? status : status.toBuilder().clearInfo().build());
+    }
+
+    @Override
     public void runPodSandbox(RunPodSandboxRequest request, StreamObserver<RunPodSandboxResponse> caller) {
       answer(caller, () -> {
         var id = "s" + ++made;
         sandboxes.put(id, PodSandbox.newBuilder().setId(id).setMetadata(request.getConfig().getMetadata())
-            .setCreatedAt(made).setState(PodSandboxState.SANDBOX_READY)
+            .setCreatedAt(made).setState(pluginFails ? PodSandboxState.SANDBOX_NOTREADY : PodSandboxState.SANDBOX_READY)
             .setRuntimeHandler(request.getRuntimeHandler()).build());
+        runPlugin();
         return RunPodSandboxResponse.newBuilder().setPodSandboxId(id).build();
       });
     }
@@ -243,6 +270,7 @@ final class FakeRuntime implements AutoCloseable {
     @Override
     public void stopPodSandbox(StopPodSandboxRequest request, StreamObserver<StopPodSandboxResponse> caller) {
       answer(caller, () -> {
+        runPlugin();
         var id = request.getPodSandboxId();
         sandboxes.computeIfPresent(
             id, (_, each) -> each.toBuilder().setState(PodSandboxState.SANDBOX_NOTREADY).build());
@@ -255,6 +283,7 @@ final class FakeRuntime implements AutoCloseable {
     @Override
     public void removePodSandbox(RemovePodSandboxRequest request, StreamObserver<RemovePodSandboxResponse> caller) {
       answer(caller, () -> {
+        runPlugin();
         sandboxes.remove(request.getPodSandboxId());
         containers.values().removeIf(each -> each.getPodSandboxId().equals(request.getPodSandboxId()));
         return RemovePodSandboxResponse.getDefaultInstance();
@@ -341,6 +370,11 @@ final class FakeRuntime implements AutoCloseable {
   }
 
   private final class Images extends ImageServiceGrpc.ImageServiceImplBase {
+    @Override
+    public void listImages(ListImagesRequest request, StreamObserver<ListImagesResponse> caller) {
+      answer(caller, ListImagesResponse::getDefaultInstance);
+    }
+
     @Override
     public void imageStatus(ImageStatusRequest request, StreamObserver<ImageStatusResponse> caller) {
       answer(caller, () -> ImageStatusResponse.newBuilder()

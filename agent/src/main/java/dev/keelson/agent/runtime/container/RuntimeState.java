@@ -1,0 +1,68 @@
+package dev.keelson.agent.runtime.container;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.agent.cri.proto.RuntimeCondition;
+import dev.keelson.agent.cri.proto.StatusResponse;
+import dev.keelson.agent.node.NodeRuntimeHandler;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Interprets the response to CRI's Status call. */
+public record RuntimeState(StatusResponse response) {
+  private static final String RUNTIME_READY = "RuntimeReady";
+  private static final String NETWORK_READY = "NetworkReady";
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** Why pods cannot run, in kubelet's words, which people search for. As in kubelet, only two conditions count. */
+  public List<String> problems() {
+    return Stream.concat(
+        failed(RUNTIME_READY).map(details -> "container runtime not ready: " + details).stream(),
+        networkProblem().stream()).toList();
+  }
+
+  Optional<String> networkProblem() {
+    return failed(NETWORK_READY).map(details -> "container runtime network not ready: " + details);
+  }
+
+  /** The other conditions that are false, such as containerd's deprecation warnings. */
+  public List<String> warnings() {
+    return falseConditions().filter(condition -> !List.of(RUNTIME_READY, NETWORK_READY).contains(condition.getType()))
+        .map(RuntimeState::details).toList();
+  }
+
+  private Optional<String> failed(String type) {
+    return falseConditions().filter(condition -> condition.getType().equals(type)).findFirst()
+        .map(RuntimeState::details);
+  }
+
+  private Stream<RuntimeCondition> falseConditions() {
+    return response.getStatus().getConditionsList().stream().filter(condition -> !condition.getStatus());
+  }
+
+  private static String details(RuntimeCondition condition) {
+    return condition.getType() + "=false reason:" + condition.getReason() + " message:" + condition.getMessage();
+  }
+
+  /** Sorted by name. containerd 1.x lists none, so they are taken from its configuration if the status is verbose. */
+  public List<NodeRuntimeHandler> handlers() {
+    var handlers = response.getRuntimeHandlersCount() == 0
+        ? configuredHandlers().map(name -> new NodeRuntimeHandler(name, false, false))
+        : response.getRuntimeHandlersList().stream().map(handler -> new NodeRuntimeHandler(handler.getName(),
+            handler.getFeatures().getRecursiveReadOnlyMounts(), handler.getFeatures().getUserNamespaces()));
+    return handlers.sorted(Comparator.comparing(NodeRuntimeHandler::name)).toList();
+  }
+
+  private Stream<String> configuredHandlers() {
+    try {
+      var runtimes = JSON.readTree(response.getInfoOrDefault("config", "{}")).path("containerd").path("runtimes");
+      return runtimes.isEmpty() ? Stream.empty()
+          : Stream.concat(Stream.of(""), runtimes.propertyStream().map(Map.Entry::getKey));
+    } catch (JsonProcessingException otherRuntime) {
+      return Stream.empty();
+    }
+  }
+}
