@@ -7,6 +7,7 @@ enum CleanupTask {
   RESERVE(Duration.ofSeconds(10)),
   LOGS(Duration.ofSeconds(10)),
   CONTAINERS(Duration.ofMinutes(1)),
+  SANDBOXES(Duration.ofMinutes(1)),
   IMAGES(Duration.ofMinutes(5));
 
   private final Duration period;

@@ -50,6 +50,7 @@ final class GarbageCollection {
         case RESERVE -> reserve.adjust(Files.getFileStore(settings.reserve().getParent()).getUnallocatedSpace());
         case LOGS -> rotateLogs();
         case CONTAINERS -> removeContainers();
+        case SANDBOXES -> removeSandboxes();
         case IMAGES -> removeImages(settings.imageDisk().bytesToFree(disk()));
       }
     } catch (IOException | RuntimeException | Error failed) { // the worker has to survive for the next task
@@ -89,6 +90,12 @@ final class GarbageCollection {
     groups.remove(grouped, uids);
     OldLogs.remove(settings.logs(), podUids);
     LogLinks.of(settings.logs()).removeDead();
+  }
+
+  private void removeSandboxes() throws IOException {
+    var sandboxes = runtimeContents.sandboxes(); // first, so that a new pod's is not taken for an orphan
+    Cleanup.each(DeadSandboxes.superfluous(sandboxes, podUids.get()), "remove a sandbox",
+        sandbox -> runtimeContents.removeSandbox(sandbox.id()));
   }
 
   private void removeImages(long bytesToFree) throws IOException {

@@ -10,6 +10,8 @@ public interface RuntimeContents {
   /** All containers, also those that have ended; no sandboxes. */
   List<KeptContainer> containers() throws IOException;
 
+  List<KeptSandbox> sandboxes() throws IOException;
+
   List<KeptImage> images() throws IOException;
 
   /** What each container has written to its own layer, by its id. Costly: asked only when it matters. */
@@ -17,6 +19,9 @@ public interface RuntimeContents {
 
   /** Fails if it is running; does nothing if it no longer exists. */
   void removeContainer(String id) throws IOException;
+
+  /** With its containers; does nothing if it no longer exists. */
+  void removeSandbox(String id) throws IOException;
 
   void removeImage(String id) throws IOException;
 

@@ -56,6 +56,18 @@ public final class Sandboxes {
     removals.accept(id);
   }
 
+  /** Succeeds also if the sandbox no longer exists. */
+  public void stopAndRemove(String id) throws CriFailure {
+    try {
+      stop(id);
+      remove(id);
+    } catch (CriFailure failed) {
+      if (!failed.isNotFound()) {
+        throw failed;
+      }
+    }
+  }
+
   public List<PodSandbox> list() throws CriFailure {
     return cri.call(RuntimeServiceGrpc.getListPodSandboxMethod(), ListPodSandboxRequest.getDefaultInstance())
         .getItemsList();

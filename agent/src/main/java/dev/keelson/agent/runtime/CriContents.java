@@ -2,6 +2,7 @@ package dev.keelson.agent.runtime;
 
 import dev.keelson.agent.collect.KeptContainer;
 import dev.keelson.agent.collect.KeptImage;
+import dev.keelson.agent.collect.KeptSandbox;
 import dev.keelson.agent.collect.RuntimeContents;
 import dev.keelson.agent.cri.Cri;
 import dev.keelson.agent.cri.CriFailure;
@@ -9,6 +10,7 @@ import dev.keelson.agent.cri.proto.Container;
 import dev.keelson.agent.cri.proto.ContainerState;
 import dev.keelson.agent.cri.proto.Image;
 import dev.keelson.agent.cri.proto.PodSandbox;
+import dev.keelson.agent.cri.proto.PodSandboxState;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.runtime.config.ContainerRequest;
 import dev.keelson.agent.runtime.config.Labels;
@@ -69,6 +71,13 @@ public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<St
   }
 
   @Override
+  public List<KeptSandbox> sandboxes() throws IOException {
+    return asked(() -> cri.sandboxes().list().stream().map(sandbox -> new KeptSandbox(sandbox.getId(),
+        sandbox.getMetadata().getUid(), sandbox.getState() == PodSandboxState.SANDBOX_READY,
+        Instant.EPOCH.plusNanos(sandbox.getCreatedAt()))).toList());
+  }
+
+  @Override
   public List<KeptImage> images() throws IOException {
     return asked(() -> cri.images().list().stream().map(this::kept).toList());
   }
@@ -94,6 +103,14 @@ public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<St
   public void removeContainer(String id) throws IOException {
     asked(() -> {
       cri.containers().remove(id);
+      return id;
+    });
+  }
+
+  @Override
+  public void removeSandbox(String id) throws IOException {
+    asked(() -> {
+      cri.sandboxes().stopAndRemove(id);
       return id;
     });
   }

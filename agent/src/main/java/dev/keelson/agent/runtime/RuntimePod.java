@@ -26,6 +26,9 @@ final class RuntimePod extends TrackedPod {
   /** How many were made: attempts count from 0. */
   int sandboxes;
 
+  /** How often in a row the runtime has failed to create one. Belongs to the lane. */
+  int sandboxRefusals;
+
   /** The ids of containers that ran before this process started and that the pod's status does not contain, by name. */
   final Map<String, String> found = new HashMap<>();
 

@@ -18,6 +18,7 @@ final class SandboxActions {
 
   /** As kubelet tries again when a sandbox could not be created. */
   private static final Duration RETRY = Duration.ofSeconds(5);
+  private static final Duration RETRY_MAX = Duration.ofSeconds(30);
 
   private final SandboxWork sandboxes;
   private final AdmittedPods admittedPods;
@@ -47,16 +48,23 @@ final class SandboxActions {
     pod.lane.then(() -> {
       try {
         var sandbox = sandboxes.make(object, attempt);
+        pod.sandboxRefusals = 0;
         pod.sandbox = Optional.of(sandbox);
         signalSender.then(() -> made(pod, sandbox));
       } catch (SandboxWork.SandboxFailure failed) {
         signalSender.warn(pod, failed.reason(), failed.text());
-        signalSender.after(RETRY, () -> again(pod));
+        signalSender.after(failed.isRefusedByRuntime() ? backoff(pod.sandboxRefusals++) : RETRY, () -> again(pod));
       } catch (RuntimeException | Error broken) {
         signalSender.warn(pod, "FailedCreatePodSandBox", "Failed to create pod sandbox: " + broken);
         signalSender.after(RETRY, () -> again(pod));
       }
     });
+  }
+
+  /** 5, 5, 10, 20 and then 30 seconds. */
+  static Duration backoff(int earlierRefusals) {
+    var delay = RETRY.multipliedBy(1L << Math.clamp(earlierRefusals - 1, 0, 3));
+    return delay.compareTo(RETRY_MAX) > 0 ? RETRY_MAX : delay;
   }
 
   /** Continues with a sandbox that an earlier agent created. */

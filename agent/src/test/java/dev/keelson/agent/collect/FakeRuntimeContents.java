@@ -12,6 +12,7 @@ import java.util.Map;
 /** A runtime that writes down what it is asked to do, and makes new logs. */
 final class FakeRuntimeContents implements RuntimeContents {
   final List<KeptContainer> containers = new ArrayList<>();
+  final List<KeptSandbox> sandboxes = new ArrayList<>();
   final List<KeptImage> images = new ArrayList<>();
   final List<String> asked = new ArrayList<>();
   boolean refuses;
@@ -19,6 +20,11 @@ final class FakeRuntimeContents implements RuntimeContents {
   @Override
   public List<KeptContainer> containers() {
     return List.copyOf(containers);
+  }
+
+  @Override
+  public List<KeptSandbox> sandboxes() {
+    return List.copyOf(sandboxes);
   }
 
   @Override
@@ -42,6 +48,12 @@ final class FakeRuntimeContents implements RuntimeContents {
   public void removeContainer(String id) throws IOException {
     note("container " + id);
     containers.removeIf(container -> container.id().equals(id));
+  }
+
+  @Override
+  public void removeSandbox(String id) throws IOException {
+    note("sandbox " + id);
+    sandboxes.removeIf(sandbox -> sandbox.id().equals(id));
   }
 
   @Override

@@ -32,6 +32,15 @@ final class GarbageCollectionTest {
   }
 
   @Test
+  void stopped_sandboxes_are_removed_except_the_newest_of_a_pod_that_exists() {
+    var sandboxes = List.of(new KeptSandbox("old", "a", false, START),
+        new KeptSandbox("being created", "a", false, START.plusSeconds(1)),
+        new KeptSandbox("orphan", "b", false, START), new KeptSandbox("terminating", "c", true, START));
+    assertEquals(List.of("old", "orphan"),
+        DeadSandboxes.superfluous(sandboxes, Set.of("a")).stream().map(KeptSandbox::id).toList());
+  }
+
+  @Test
   void the_image_that_was_of_use_longest_ago_goes_first() {
     var images = Stream.of("a", "b", "c", "pause").map(id -> image(id, 10)).toList();
     var ages = new ImageAges();

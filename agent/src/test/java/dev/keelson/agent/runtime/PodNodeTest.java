@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.cri.Cri;
 import dev.keelson.agent.cri.CriFailure;
+import dev.keelson.agent.cri.proto.StatusResponse;
 import dev.keelson.agent.environment.Environment;
 import dev.keelson.agent.environment.FakeApi;
 import dev.keelson.agent.environment.NodeResolvers;
@@ -159,6 +160,51 @@ final class PodNodeTest {
       runtime.failing(0);
       pods.forEach(pod -> node.podChanged(Optional.of(pod), Optional.empty()));
       assertEquals("", runtime.awaitEmpty(PATIENCE));
+    }
+  }
+
+  private String awaitEventWith(String text) throws InterruptedException {
+    while (true) {
+      var event = events.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      assertNotNull(event, () -> "no event with " + text);
+      if (event.contains(text)) {
+        return event.strip();
+      }
+    }
+  }
+
+  @Test
+  void a_failing_network_plugin_leaks_no_sandboxes() throws Exception {
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
+      runtime.breakPlugin(true);
+      node.podChanged(Optional.empty(), Optional.of(pod(1)));
+      for (int i = 0; i < 3; i++) {
+        assertTrue(awaitEventWith("FailedCreatePodSandBox").endsWith("failed to find plugin \"bridge\""));
+      }
+      assertEquals(1, runtime.size());
+      runtime.breakPlugin(false);
+      await(List.of(pod(1)), "Running");
+      assertEquals(1, runtime.handlers().size());
+    }
+    assertEquals(List.of(5L, 5L, 10L, 20L, 30L, 30L),
+        IntStream.of(0, 1, 2, 3, 4, 1_000).mapToObj(count -> SandboxActions.backoff(count).toSeconds()).toList());
+  }
+
+  @Test
+  void only_pods_on_the_host_network_start_before_the_network_is_ready() throws Exception {
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
+      runtime.report(RuntimeHealthTest.failing("NetworkReady", "NetworkPluginNotReady", "cni plugin not initialized"));
+      var host = pod(2);
+      host.withObject("/spec").put("hostNetwork", true);
+      List.of(pod(1), host).forEach(pod -> node.podChanged(Optional.empty(), Optional.of(pod)));
+      assertEquals("NetworkNotReady: network is not ready: container runtime network not ready: NetworkReady=false"
+          + " reason:NetworkPluginNotReady message:cni plugin not initialized", awaitEventWith("NetworkNotReady"));
+      awaitEventWith("Started container b");
+      assertEquals(1, runtime.handlers().size());
+      runtime.report(StatusResponse.getDefaultInstance());
+      await(List.of(pod(1), host), "Running");
     }
   }
 

@@ -40,10 +40,21 @@ public final class SandboxWork {
     private static final long serialVersionUID = 1;
 
     private final String reason;
+    private final boolean refusedByRuntime;
 
     SandboxFailure(String reason, String message) {
+      this(reason, message, false);
+    }
+
+    SandboxFailure(String reason, String message, boolean refusedByRuntime) {
       super(message);
       this.reason = reason;
+      this.refusedByRuntime = refusedByRuntime;
+    }
+
+    /** Whether the runtime has tried and failed. Such attempts are expensive, because they run the CNI plugins. */
+    public boolean isRefusedByRuntime() {
+      return refusedByRuntime;
     }
 
     public String reason() {
@@ -57,16 +68,43 @@ public final class SandboxWork {
 
   public Sandbox make(ObjectNode pod, int attempt) throws SandboxFailure, InterruptedException {
     try {
+      requireNetwork(pod);
       podDependencies.volumes().prepare(pod);
+      if (attempt > 0) {
+        removeFormer(pod.path("metadata").path("uid").asText());
+      }
       var config = config(pod, attempt, podDependencies.cgroups().prepare(pod));
       Files.createDirectories(Path.of(config.getLogDirectory()));
       return made(pod, config, podDependencies.cri().sandboxes().run(config, handler(pod)));
     } catch (VolumeFailure failed) {
       throw new SandboxFailure(failed.reason(), failed.text());
     } catch (CriFailure failed) {
-      throw new SandboxFailure("FailedCreatePodSandBox", "Failed to create pod sandbox: " + failed.textWithCode());
+      throw new SandboxFailure("FailedCreatePodSandBox", "Failed to create pod sandbox: " + failed.textWithCode(),
+          !failed.isTransient());
     } catch (IOException failed) {
       throw new SandboxFailure("FailedCreatePodContainer", "unable to ensure pod container exists: " + failed);
+    }
+  }
+
+  private void requireNetwork(ObjectNode pod) throws SandboxFailure, CriFailure {
+    if (!pod.path("spec").path("hostNetwork").asBoolean(false)) {
+      var problem = new RuntimeState(podDependencies.cri().status()).networkProblem();
+      if (problem.isPresent()) {
+        throw new SandboxFailure("NetworkNotReady", "network is not ready: " + problem.get());
+      }
+    }
+  }
+
+  /**
+   * containerd 1.x keeps a sandbox whose network could be neither set up nor torn down. While such a sandbox cannot be
+   * removed, the pod gets no other, or each attempt would leak one.
+   */
+  private void removeFormer(String podUid) throws CriFailure {
+    var sandboxes = podDependencies.cri().sandboxes();
+    for (var former : sandboxes.list()) {
+      if (Inventory.podUid(former).equals(podUid)) {
+        sandboxes.stopAndRemove(former.getId());
+      }
     }
   }
 
