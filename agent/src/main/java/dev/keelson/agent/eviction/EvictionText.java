@@ -30,7 +30,7 @@ final class EvictionText {
   private static String amount(Resource resource, long number) {
     return switch (resource) {
       case MEMORY, DISK, IMAGE_DISK -> bytes(number);
-      case FILES, PROCESSES -> Long.toString(number);
+      case FILES, IMAGE_FILES, PROCESSES -> Long.toString(number);
     };
   }
 

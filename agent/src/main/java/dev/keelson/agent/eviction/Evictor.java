@@ -7,7 +7,6 @@ import dev.keelson.orchestrator.client.queue.WorkQueue;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -35,7 +34,7 @@ public final class Evictor implements AutoCloseable {
   /** Stops pods. Called by the evictor's thread; must not block. */
   @FunctionalInterface
   public interface Ending {
-    void evict(String podUid, String reason, String message);
+    void evict(String podUid, String reason, String message, Duration graceMax);
   }
 
   private Evictor(PodEviction podEviction, Ending ending, Consumer<Set<Pressure>> pressed,
@@ -51,11 +50,12 @@ public final class Evictor implements AutoCloseable {
   /**
    * Starts.
    *
+   * @param reclaiming is called with the name of a resource before each attempt to free some of it
    * @param pressed is called with the resources that are, or were recently, short whenever they change
    */
-  public static Evictor start(LocalNodeView node, List<Threshold> thresholds, Ending ending,
+  public static Evictor start(LocalNodeView node, EvictionPolicy policy, Ending ending, Consumer<String> reclaiming,
       Consumer<Set<Pressure>> pressed, InstantSource clock) {
-    var evictor = new Evictor(new PodEviction(node, thresholds), ending, pressed, clock);
+    var evictor = new Evictor(new PodEviction(node, policy, reclaiming), ending, pressed, clock);
     evictor.due.add(REASON);
     evictor.worker.start();
     return evictor;
@@ -88,7 +88,7 @@ public final class Evictor implements AutoCloseable {
 
   private void evict(Eviction eviction) {
     LOG.atWarn().addKeyValue("pod", eviction.podUid()).log("evicted: {}", eviction.message());
-    ending.evict(eviction.podUid(), REASON, eviction.message());
+    ending.evict(eviction.podUid(), REASON, eviction.message(), eviction.graceMax());
   }
 
   @Override

@@ -60,7 +60,7 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUse disk, Garba
       case MEMORY -> usedBy(usage -> usage.memory().workingSetBytes());
       case PROCESSES -> usedBy(Usage::pids);
       case DISK, IMAGE_DISK -> writtenBy(Footprint::bytes);
-      case FILES -> writtenBy(Footprint::files);
+      case FILES, IMAGE_FILES -> writtenBy(Footprint::files);
     };
   }
 

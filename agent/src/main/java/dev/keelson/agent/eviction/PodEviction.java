@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,38 +29,57 @@ final class PodEviction {
    */
   static final Duration CLEARING = Duration.ofSeconds(30);
 
+  private static final int DEFAULT_GRACE_SECONDS = 30;
+
   private final NodeView nodeView;
   private final PressureTracker pressureTracker;
+  private final EvictionPolicy policy;
+  private final Consumer<String> reclaiming;
 
-  /** Pods that were evicted and have not ended, by uid, with the time until which they are waited for. */
-  private final Map<String, Instant> leaving = new HashMap<>();
+  /** Pods that were evicted and have not ended, by uid. */
+  private final Map<String, Leaving> leaving = new HashMap<>();
 
-  /** A pod to evict, with the message for its status. */
-  record Eviction(String podUid, String message) {}
+  /** A pod to evict, with the message for its status, and the most time that it gets to stop. */
+  record Eviction(String podUid, String message, Duration graceMax) {
+    Eviction(String podUid, String message) {
+      this(podUid, message, Duration.ZERO);
+    }
+  }
 
-  PodEviction(NodeView nodeView, List<Threshold> thresholds) {
+  /** @param until how long the pod is waited for */
+  private record Leaving(Instant until, boolean graceful) {}
+
+  /** @param reclaiming is called with the name of a resource before each attempt to free some of it */
+  PodEviction(NodeView nodeView, EvictionPolicy policy, Consumer<String> reclaiming) {
     this.nodeView = nodeView;
-    this.pressureTracker = new PressureTracker(thresholds);
+    this.policy = policy;
+    this.reclaiming = reclaiming;
+    this.pressureTracker = new PressureTracker(policy);
   }
 
   /** All pods that exceed their own limits, or one pod if the node is short of a resource. */
   List<Eviction> look(Instant now) throws IOException {
-    var due = pressureTracker.note(nodeView.capacities(), now).stream().findFirst();
+    var crossed = pressureTracker.note(nodeView.capacities(), now);
     var pods = nodeView.pods();
     leaving.keySet().retainAll(pods.stream().map(PodEviction::uid).collect(Collectors.toSet()));
-    leaving.values().removeIf(until -> !now.isBefore(until));
+    leaving.values().removeIf(pod -> !now.isBefore(pod.until()));
+    // A hard threshold cannot wait for a pod that uses its grace period.
+    var due = crossed.stream()
+        .filter(threshold -> leaving.values().stream().allMatch(pod -> pod.graceful() && !threshold.isSoft()))
+        .findFirst();
     var evictions = new ArrayList<Eviction>();
     // Counting files can take long, and a shortage of memory or processes must not wait for it.
-    if (leaving.isEmpty() && due.isPresent() && !isOfDisk(due.get())) {
+    if (due.isPresent() && !isOfDisk(due.get())) {
       shortage(due.get()).ifPresent(evictions::add);
     }
     if (evictions.isEmpty()) {
       evictions.addAll(excess(pods));
     }
-    if (evictions.isEmpty() && leaving.isEmpty() && due.isPresent() && isOfDisk(due.get())) {
+    if (evictions.isEmpty() && due.isPresent() && isOfDisk(due.get())) {
       shortage(due.get()).ifPresent(evictions::add);
     }
-    evictions.forEach(eviction -> leaving.put(eviction.podUid(), now.plus(CLEARING)));
+    evictions.forEach(eviction -> leaving.put(eviction.podUid(),
+        new Leaving(now.plus(eviction.graceMax()).plus(CLEARING), eviction.graceMax().isPositive())));
     return evictions;
   }
 
@@ -93,15 +113,21 @@ final class PodEviction {
 
   private Optional<Eviction> shortage(Threshold threshold) throws IOException {
     var resource = threshold.resource();
+    reclaiming.accept(Victim.name(resource));
     if (isOfDisk(threshold)) {
       nodeView.reclaimDisk();
     }
     var resourceCapacity = nodeView.capacities().get(resource);
-    if (resourceCapacity == null || !threshold.isMet(resourceCapacity)) {
+    if (resourceCapacity == null || !threshold.isUnresolved(resourceCapacity)) {
       return Optional.empty();
     }
-    return Victim.first(nodeView.victims(resource), resource)
-        .map(victim -> new Eviction(uid(victim.pod()), EvictionText.shortage(threshold, resourceCapacity, victim)));
+    return Victim.first(nodeView.victims(resource), resource).map(victim -> new Eviction(uid(victim.pod()),
+        EvictionText.shortage(threshold, resourceCapacity, victim), grace(victim.pod(), threshold)));
+  }
+
+  private Duration grace(ObjectNode pod, Threshold threshold) {
+    long own = pod.path("spec").path("terminationGracePeriodSeconds").asLong(DEFAULT_GRACE_SECONDS);
+    return Duration.ofSeconds(Math.clamp(own, 0, policy.podGraceMax(threshold).toSeconds()));
   }
 
   private static String uid(ObjectNode pod) {

@@ -16,39 +16,44 @@ import java.util.Set;
 
 /** Tracks which resources the node is short of, and since when. Used by one thread at a time. */
 final class PressureTracker {
-  /** So long a condition stays when all is well again: else pods would come and go (kubelet's transition period). */
-  static final Duration PRESSURE_MIN = Duration.ofMinutes(5);
-
+  private final Duration transition;
   private final List<Threshold> thresholds;
   private final Map<Threshold, Instant> since = new HashMap<>();
   private final Map<Pressure, Instant> last = new EnumMap<>(Pressure.class);
+  private final Set<Pressure> current = EnumSet.noneOf(Pressure.class);
+  private List<Threshold> due = List.of();
 
-  PressureTracker(List<Threshold> thresholds) {
+  PressureTracker(EvictionPolicy policy) {
+    this.transition = policy.transition();
     // Memory cannot wait, because the kernel would kill processes of its own choice.
-    this.thresholds = thresholds.stream().sorted(Comparator.comparing(Threshold::resource)).toList();
+    this.thresholds = policy.thresholds().stream().sorted(Comparator.comparing(Threshold::resource)).toList();
   }
 
   /** Takes in how things are, and gives those thresholds that have been met for too long. */
   List<Threshold> note(Map<Resource, Capacity> capacities, Instant now) {
-    var due = new ArrayList<Threshold>();
+    var wasDue = due;
+    due = new ArrayList<>();
+    current.clear();
     for (var threshold : thresholds) {
       var resourceCapacity = capacities.get(threshold.resource());
-      if (resourceCapacity == null || !threshold.isMet(resourceCapacity)) {
+      if (resourceCapacity == null || !(threshold.isMet(resourceCapacity)
+          || (wasDue.contains(threshold) && threshold.isUnresolved(resourceCapacity)))) {
         since.remove(threshold);
         continue;
       }
+      current.add(pressure(threshold.resource()));
       last.put(pressure(threshold.resource()), now);
       if (!now.isBefore(since.computeIfAbsent(threshold, _ -> now).plus(threshold.grace()))) {
         due.add(threshold);
       }
     }
-    return due;
+    return List.copyOf(due);
   }
 
   Set<Pressure> pressures(Instant now) {
-    var pressures = EnumSet.noneOf(Pressure.class);
+    var pressures = EnumSet.copyOf(current);
     last.forEach((pressure, seen) -> {
-      if (now.isBefore(seen.plus(PRESSURE_MIN))) {
+      if (now.isBefore(seen.plus(transition))) {
         pressures.add(pressure);
       }
     });
@@ -58,7 +63,7 @@ final class PressureTracker {
   private static Pressure pressure(Resource resource) {
     return switch (resource) {
       case MEMORY -> Pressure.MEMORY;
-      case DISK, FILES, IMAGE_DISK -> Pressure.DISK;
+      case DISK, FILES, IMAGE_DISK, IMAGE_FILES -> Pressure.DISK;
       case PROCESSES -> Pressure.PID;
     };
   }

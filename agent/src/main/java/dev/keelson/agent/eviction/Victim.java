@@ -35,7 +35,7 @@ record Victim(ObjectNode pod, Consumption consumption) {
     return switch (resource) {
       case MEMORY -> "memory";
       case DISK, IMAGE_DISK -> "ephemeral-storage";
-      case FILES -> "inodes";
+      case FILES, IMAGE_FILES -> "inodes";
       case PROCESSES -> "pids";
     };
   }

@@ -36,6 +36,7 @@ public final class Gauge {
     capacities.put(Resource.FILES, new Capacity(disk.filesFree(), disk.files()));
     var imageDisk = linux.space(images);
     capacities.put(Resource.IMAGE_DISK, new Capacity(imageDisk.bytesFree(), imageDisk.bytes()));
+    capacities.put(Resource.IMAGE_FILES, new Capacity(imageDisk.filesFree(), imageDisk.files()));
     capacities.put(Resource.PROCESSES, files.processes());
     return capacities;
   }

@@ -9,5 +9,7 @@ public enum Resource {
   FILES,
   /** Of the file system with images and what containers write; often the same. */
   IMAGE_DISK,
+  /** Free inodes of that file system. */
+  IMAGE_FILES,
   PROCESSES
 }

@@ -9,9 +9,10 @@ import java.util.Map;
  * @param addresses its own, of its pods' host network, the usual one first
  * @param capacity quantities by resource: cpu, memory, pods, ephemeral-storage
  * @param labels beside those that every node has
+ * @param taints set only when the Node object is created
  */
-public record NodeInfo(
-    String name, List<String> addresses, Map<String, String> capacity, Map<String, String> labels, Machine machine) {
+public record NodeInfo(String name, List<String> addresses, Map<String, String> capacity, Map<String, String> labels,
+    List<Taint> taints, Machine machine) {
   /**
    * What runs there.
    *
@@ -25,5 +26,12 @@ public record NodeInfo(
     addresses = List.copyOf(addresses);
     capacity = Map.copyOf(capacity);
     labels = Map.copyOf(labels);
+    taints = List.copyOf(taints);
+  }
+
+  /** A node without taints. */
+  public NodeInfo(
+      String name, List<String> addresses, Map<String, String> capacity, Map<String, String> labels, Machine machine) {
+    this(name, addresses, capacity, labels, List.of(), machine);
   }
 }

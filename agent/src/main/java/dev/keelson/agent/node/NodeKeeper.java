@@ -111,6 +111,10 @@ final class NodeKeeper {
     NodeReport.labels(live.info()).forEach(body.putObject("metadata").putObject("labels")::put);
     var node = client.patch(ResourceTypes.NODES, ObjectKey.of(live.info().name()), Patch.strategic(body));
     events.starting();
+    var present = node.path("spec").path("taints").valueStream().map(Taint::of).toList();
+    live.info().taints().stream().filter(taint -> !present.contains(taint)).forEach(taint -> LOG.info(
+        "--register-with-taints applies only to a new node; to add the taint, run: kubectl taint node {} {}",
+        live.info().name(), taint));
     var boot = node.path("status").path("nodeInfo").path("bootID").asText();
     if (!boot.isEmpty() && !boot.equals(live.ids().boot())) {
       events.rebooted();

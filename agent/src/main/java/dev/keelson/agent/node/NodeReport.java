@@ -17,7 +17,8 @@ final class NodeReport {
     var metadata = node.putObject("metadata").put("name", live.info().name());
     labels(live.info()).forEach(metadata.putObject("labels")::put);
     metadata.putObject("annotations").put("volumes.kubernetes.io/controller-managed-attach-detach", "true");
-    node.putObject("spec");
+    var spec = node.putObject("spec");
+    live.info().taints().forEach(taint -> spec.withArrayProperty("taints").add(taint.json()));
     node.set("status", status);
     return node;
   }

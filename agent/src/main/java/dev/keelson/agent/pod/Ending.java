@@ -23,11 +23,12 @@ import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.RestartPolicy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 
 /** Handles containers that terminate by themselves, and pods that have to be stopped. */
 final class Ending {
-  /** What is refused or evicted has hardly any time: the node needs what it holds. */
+  /** The least time that an evicted pod gets to stop. */
   private static final Duration GRACE_REFUSED = Duration.ofSeconds(1);
 
   private Ending() {}
@@ -93,7 +94,8 @@ final class Ending {
 
   static void refused(MutableRun mutableRun, Signal.PodRejected refused) {
     var verdict = new Verdict(refused.reason(), refused.message());
-    var killAt = mutableRun.now.plus(GRACE_REFUSED);
+    var grace = Collections.min(List.of(refused.graceMax(), mutableRun.spec.grace()));
+    var killAt = mutableRun.now.plus(Collections.max(List.of(grace, GRACE_REFUSED)));
     switch (mutableRun.stage) {
       case Preparing _ when mutableRun.containers.stream().noneMatch(ContainerRun::hasRun) ->
           end(mutableRun, new Verdict(refused.reason(), "Pod was rejected: " + refused.message()));

@@ -78,8 +78,19 @@ public sealed interface Signal {
   /** What was asked to be cleared away is gone, whatever there was of it. */
   record SandboxRemoved() implements Signal {}
 
-  /** The node does not take the pod ({@code OutOfcpu} ...) or does not keep it ({@code Evicted}). */
-  record PodRejected(String reason, String message) implements Signal {}
+  /**
+   * The node does not take the pod ({@code OutOfcpu} ...) or does not keep it ({@code Evicted}).
+   *
+   * @param graceMax limits the pod's own grace period
+   */
+  record PodRejected(String reason, String message, Duration graceMax) implements Signal {
+    /** The reason of a pod that makes room for a critical one. */
+    public static final String PREEMPTING = "Preempting";
+
+    public PodRejected(String reason, String message) {
+      this(reason, message, Duration.ZERO);
+    }
+  }
 
   /** Time has passed. */
   record Tick() implements Signal {}

@@ -1,7 +1,7 @@
 package dev.keelson.agent.program;
 
 import dev.keelson.agent.containerd.RegistryHosts;
-import dev.keelson.agent.eviction.Threshold;
+import dev.keelson.agent.eviction.EvictionFlags;
 import dev.keelson.agent.join.Joining;
 import dev.keelson.agent.join.KnownServers;
 import dev.keelson.agent.join.MemberTransport;
@@ -141,6 +141,9 @@ public final class AgentCommand implements Callable<Integer> {
   @Option(names = "--node-labels", paramLabel = "KEY=VALUE", split = ",", description = "Beside those every node has.")
   private Map<String, String> labels = Map.of();
 
+  @Mixin
+  private TaintFlag taints = new TaintFlag();
+
   @Option(names = "--max-pods", paramLabel = "COUNT", defaultValue = "110",
       description = "How many pods may be here (default: ${DEFAULT-VALUE}).")
   private int podsMax;
@@ -153,9 +156,8 @@ public final class AgentCommand implements Callable<Integer> {
       description = "What pods may not have, such as cpu=500m,memory=1Gi.")
   private Map<String, String> reserved = Map.of();
 
-  @Option(names = "--eviction-hard", paramLabel = "SIGNAL<AMOUNT,...", defaultValue = Threshold.USUAL,
-      description = "When less than this is free, pods have to go (default: ${DEFAULT-VALUE}).")
-  private String thresholds = "";
+  @Mixin
+  private EvictionFlags eviction = new EvictionFlags();
 
   @Option(names = "--allowed-unsafe-sysctls", paramLabel = "NAME", split = ",",
       description = "Kernel parameters that pods may set beside the safe ones, such as net.core.somaxconn or"
@@ -183,6 +185,7 @@ public final class AgentCommand implements Callable<Integer> {
       throw new IOException("--image-dir: " + images + " is not a directory; create it or correct the path");
     }
     var registries = new RegistryHosts(Optional.ofNullable(mirror), registries());
+    validate();
     var ticket = ticket();
     var nodeName = name == null ? HostName.read().toLowerCase(Locale.ROOT) : name;
     Files.createDirectories(data);
@@ -203,10 +206,19 @@ public final class AgentCommand implements Callable<Integer> {
         Optional.ofNullable(runtime).map(socket -> Path.of(socket.replaceFirst("^unix://", ""))),
         new AgentSettings.Containers(pauseImage, ociRuntime, registries), images,
         new AgentSettings.Cluster(credentials, servers, dns, domain, dnsOptions.resolvers(), proxyMode, chains()),
-        Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels,
-        Limits.of(podsMax, podPidsMax, reserved, thresholds, sysctls));
+        Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels, taints.parse(), limits());
     var broken = new NodeAgent(settings, new RestClient(transport), new RestClient(everywhere), parts).run();
     throw new IOException("the agent cannot go on: " + broken, broken);
+  }
+
+  /** Checks the values that need no file and no cluster. Each error begins with its flag. */
+  public void validate() throws IOException {
+    var _ = limits();
+    var _ = taints.parse();
+  }
+
+  private Limits limits() throws IOException {
+    return Limits.of(podsMax, podPidsMax, reserved, eviction.policy(), sysctls);
   }
 
   private Registries registries() {

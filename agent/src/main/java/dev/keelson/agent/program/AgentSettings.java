@@ -3,6 +3,7 @@ package dev.keelson.agent.program;
 import dev.keelson.agent.containerd.RegistryHosts;
 import dev.keelson.agent.environment.NodeResolvers;
 import dev.keelson.agent.join.KnownServers;
+import dev.keelson.agent.node.Taint;
 import dev.keelson.agent.proxy.ProxySettings;
 import dev.keelson.agent.proxy.iptables.Layout;
 import java.nio.file.Path;
@@ -21,7 +22,8 @@ import java.util.Optional;
  */
 record AgentSettings(
     Path data, String name, List<String> addresses, int port, Optional<Path> runtime, Containers containers,
-    Path imageDirectory, Cluster cluster, Optional<Path> manifests, Map<String, String> labels, Limits limits) {
+    Path imageDirectory, Cluster cluster, Optional<Path> manifests, Map<String, String> labels, List<Taint> taints,
+    Limits limits) {
   AgentSettings {
     addresses = List.copyOf(addresses);
   }

@@ -1,5 +1,6 @@
 package dev.keelson.agent.program;
 
+import dev.keelson.agent.eviction.EvictionPolicy;
 import dev.keelson.agent.eviction.Sysctls;
 import dev.keelson.agent.eviction.Threshold;
 import dev.keelson.agent.machine.LinuxMachine;
@@ -17,11 +18,10 @@ import java.util.Map;
  *
  * @param podPidsMax processes and threads of each pod; no limit unless it is positive
  * @param reserved by resource, for the system and this program
- * @param thresholds below which pods are evicted
  * @param sysctls that pods may set
  */
 record Limits(
-    int podsMax, long podPidsMax, Map<String, Quantity> reserved, List<Threshold> thresholds, Sysctls sysctls) {
+    int podsMax, long podPidsMax, Map<String, Quantity> reserved, EvictionPolicy eviction, Sysctls sysctls) {
   /** Linux's PID_MAX_LIMIT: it refuses a higher limit for a control group, so no pod would start. */
   private static final long PIDS_MAX = 4 << 20;
 
@@ -30,8 +30,8 @@ record Limits(
    *
    * @throws IOException with a message for the operator
    */
-  static Limits of(int podsMax, long podPidsMax, Map<String, String> reserved, String thresholds, List<String> sysctls)
-      throws IOException {
+  static Limits of(int podsMax, long podPidsMax, Map<String, String> reserved, EvictionPolicy eviction,
+      List<String> sysctls) throws IOException {
     if (podPidsMax > PIDS_MAX) {
       throw new IOException("--pod-max-pids: Linux has at most " + PIDS_MAX + " processes, not " + podPidsMax
           + ": give fewer, or -1 for no limit");
@@ -45,11 +45,7 @@ record Limits(
             + ": write it like 500m or 1Gi", wrong);
       }
     }
-    try {
-      return new Limits(podsMax, podPidsMax, Map.copyOf(quantities), Threshold.parse(thresholds), allowed(sysctls));
-    } catch (IllegalArgumentException wrong) {
-      throw new IOException("--eviction-hard: " + wrong.getMessage(), wrong);
-    }
+    return new Limits(podsMax, podPidsMax, Map.copyOf(quantities), eviction, allowed(sysctls));
   }
 
   private static Sysctls allowed(List<String> patterns) throws IOException {
@@ -62,7 +58,7 @@ record Limits(
 
   /** No pod may count on what has to stay free. */
   Reserve reserve(LinuxMachine machine) {
-    return new Reserve(reserved, Threshold.least(thresholds, Resource.MEMORY, machine.memoryBytes()),
-        Threshold.least(thresholds, Resource.DISK, machine.diskBytes()));
+    return new Reserve(reserved, Threshold.least(eviction.hard(), Resource.MEMORY, machine.memoryBytes()),
+        Threshold.least(eviction.hard(), Resource.DISK, machine.diskBytes()));
   }
 }

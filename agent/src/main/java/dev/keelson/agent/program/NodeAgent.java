@@ -147,7 +147,7 @@ final class NodeAgent {
     var pressures = new AtomicReference<Set<Pressure>>(Set.of());
     var vitals = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
     var info = new NodeInfo(settings.name(), settings.addresses(), machine.capacity(podsMax),
-        settings.labels(), machine.machine(nameAndVersion(runtime), KUBELET_VERSION));
+        settings.labels(), settings.taints(), machine.machine(nameAndVersion(runtime), KUBELET_VERSION));
     var heartbeats = parts.add(Heartbeats.start(client,
         new LiveNode(info, allocatable, machine.ids(), settings.port(), vitals, events),
         new StoredRegistration(settings.data(), new RemovedNodes(client), fault::completeExceptionally),
@@ -182,7 +182,7 @@ final class NodeAgent {
     follow(node, mirrors, network);
     var pods = new RuntimePods(node, equipment, place);
     var upkeep = new NodeMaintenance(settings, equipment, pods, contents);
-    upkeep.start(node, LOGS, now -> {
+    upkeep.start(node, LOGS, events, now -> {
       pressures.set(now);
       heartbeats.reportNow();
     }, parts);

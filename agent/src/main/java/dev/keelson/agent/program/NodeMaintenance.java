@@ -12,12 +12,15 @@ import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.machine.Gauge;
 import dev.keelson.agent.machine.LinuxMachine;
 import dev.keelson.agent.machine.MachinePaths;
+import dev.keelson.agent.node.NodeEvents;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.runtime.PodNode;
 import dev.keelson.agent.runtime.RuntimePods;
 import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.server.Figures;
 import dev.keelson.api.lifecycle.Closer;
+import dev.keelson.orchestrator.client.event.EventRecorder;
+import dev.keelson.orchestrator.client.event.EventType;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Set;
@@ -46,13 +49,16 @@ final class NodeMaintenance {
    *
    * @param pressed is called with the resources that are short, whenever they change
    */
-  void start(PodNode node, Path logs, Consumer<Set<Pressure>> pressed, Closer parts) {
+  void start(PodNode node, Path logs, EventRecorder events, Consumer<Set<Pressure>> pressed, Closer parts) {
     var housekeeper = parts.add(GarbageCollector.start(
         runtimeContents, podDependencies.cgroups(), gauge, this::podUids,
         GarbageCollectionSettings.usual(logs, settings.data().resolve("reserve")), SystemTime.CLOCK));
     var dependencies =
         new LocalNodeView(gauge, podDependencies.cgroups(), disk(), housekeeper, this::running);
-    parts.add(Evictor.start(dependencies, settings.limits().thresholds(), node::refuse, pressed, SystemTime.CLOCK));
+    Consumer<String> reclaiming = resource -> events.record(NodeEvents.reference(settings.name()), EventType.WARNING,
+        "EvictionThresholdMet", "Attempting to reclaim " + resource);
+    parts.add(
+        Evictor.start(dependencies, settings.limits().eviction(), node::refuse, reclaiming, pressed, SystemTime.CLOCK));
   }
 
   Figures figures(LinuxMachine machine) {

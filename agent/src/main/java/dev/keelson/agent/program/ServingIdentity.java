@@ -45,6 +45,9 @@ final class ServingIdentity {
     var configuration = JsonNodeFactory.instance.objectNode();
     configuration.putObject("kubeletconfig").put("port", settings.port()).put("maxPods", settings.limits().podsMax())
         .put("clusterDomain", settings.cluster().domain()).putArray("clusterDNS").add(settings.cluster().dns());
+    var kubelet = configuration.withObjectProperty("kubeletconfig");
+    settings.limits().eviction().describe(kubelet);
+    settings.taints().forEach(taint -> kubelet.withArrayProperty("registerWithTaints").add(taint.json()));
     return configuration;
   }
 }

@@ -98,10 +98,10 @@ public final class PodNode implements AutoCloseable {
     loop.post(() -> formerNetworks = List.copyOf(networks));
   }
 
-  /** Ends a pod that the node cannot keep. */
-  public void refuse(String uid, String reason, String message) {
+  /** Ends a pod that the node cannot keep. It gets its own grace period, but at most {@code graceMax}. */
+  public void refuse(String uid, String reason, String message, Duration graceMax) {
     loop.post(() -> lifecycle.pods().stream().filter(pod -> pod.uid().equals(uid)).findFirst()
-        .ifPresent(pod -> lifecycle.handle(pod, new Signal.PodRejected(reason, message))));
+        .ifPresent(pod -> lifecycle.handle(pod, new Signal.PodRejected(reason, message, graceMax))));
   }
 
   /** On the loop, for threads that wait for the answer. */

@@ -22,13 +22,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 final class PodEvictionTest {
   private static final long MEBI = 1 << 20;
   private static final Instant START = Instant.parse("2026-11-21T22:00:00Z");
 
   private final Node node = new Node();
-  private final PodEviction podEviction = new PodEviction(node, Threshold.parse(Threshold.USUAL));
+  private final List<String> reclaimed = new ArrayList<>();
+  private PodEviction podEviction = with();
   private Instant now = START;
 
   /** A node whose figures are fields. */
@@ -75,6 +79,15 @@ final class PodEvictionTest {
       }
       return pod.at("/spec/volumes").isMissingNode() ? Optional.empty() : Optional.of("a volume is full");
     }
+  }
+
+  private PodEviction with(String... flags) {
+    return new PodEviction(node, CommandLine.populateCommand(new EvictionFlags(), flags).policy(), reclaimed::add);
+  }
+
+  private PodEviction soft(int podGraceMax) {
+    return with("--eviction-soft=memory.available<1Gi", "--eviction-soft-grace-period=memory.available=10s",
+        "--eviction-max-pod-grace-period=" + podGraceMax);
   }
 
   private ObjectNode pod(String uid, long usedMebi, String memoryRequest) {
@@ -149,14 +162,54 @@ final class PodEvictionTest {
 
   @Test
   void a_soft_threshold_has_patience() throws IOException {
-    var soft = Threshold.parse("memory.available<50%").stream()
-        .map(one -> new Threshold(one.resource(), one.amount(), one.percent(), Duration.ofSeconds(90))).toList();
-    var patient = new PodEviction(node, soft);
+    var patient = with("--eviction-hard=", "--eviction-soft=memory.available<50%",
+        "--eviction-soft-grace-period=memory.available=1m30s");
     pod("p", 10, "0");
     node.capacities.put(Resource.MEMORY, new Capacity(1, 100));
     assertEquals(List.of(), patient.look(now));
     assertEquals(List.of(), patient.look(now.plusSeconds(89)));
+    assertEquals(Set.of(Pressure.MEMORY), patient.pressures(now.plusSeconds(89)));
+    assertEquals(List.of(), reclaimed);
     assertEquals(1, patient.look(now.plusSeconds(90)).size());
+    assertEquals(List.of("memory"), reclaimed);
+  }
+
+  @ParameterizedTest(name = "limit {0}, pod {1}")
+  @CsvSource({"0, 60, 0", "20, 60, 20", "90, 60, 60", "-1, 60, 60"})
+  void a_soft_eviction_limits_the_grace_period_of_the_pod(int limit, int own, int expected) throws IOException {
+    podEviction = soft(limit);
+    pod("p", 10, "0").withObject("/spec").put("terminationGracePeriodSeconds", own);
+    node.capacities.put(Resource.MEMORY, new Capacity(500 * MEBI, 4_000 * MEBI));
+    victimAfter(Duration.ZERO);
+    assertEquals(Duration.ofSeconds(expected), podEviction.look(now.plusSeconds(10)).getFirst().graceMax());
+  }
+
+  @Test
+  void only_a_hard_threshold_interrupts_the_grace_period_of_a_pod() throws IOException {
+    podEviction = soft(600);
+    pod("p", 10, "0").withObject("/spec").put("terminationGracePeriodSeconds", 600);
+    node.capacities.put(Resource.MEMORY, new Capacity(500 * MEBI, 4_000 * MEBI));
+    victimAfter(Duration.ZERO);
+    assertEquals(Optional.of("p"), victimAfter(Duration.ofSeconds(10)));
+    assertEquals(Optional.empty(), victimAfter(Duration.ofSeconds(100)));
+    node.capacities.put(Resource.MEMORY, new Capacity(50 * MEBI, 4_000 * MEBI));
+    assertEquals(Duration.ZERO, podEviction.look(now.plusSeconds(10)).getFirst().graceMax());
+  }
+
+  @Test
+  void eviction_goes_on_until_the_minimum_is_reclaimed() throws IOException {
+    podEviction = with("--eviction-minimum-reclaim=memory.available=400Mi", "--eviction-pressure-transition-period=0s");
+    pod("p", 10, "0");
+    node.capacities.put(Resource.MEMORY, new Capacity(499 * MEBI, 4_000 * MEBI));
+    assertEquals(Optional.empty(), victimAfter(Duration.ZERO));
+    for (long available : List.of(99L, 499L)) {
+      node.capacities.put(Resource.MEMORY, new Capacity(available * MEBI, 4_000 * MEBI));
+      assertEquals(Optional.of("p"), victimAfter(PodEviction.CLEARING));
+      assertEquals(Set.of(Pressure.MEMORY), podEviction.pressures(now));
+    }
+    node.capacities.put(Resource.MEMORY, new Capacity(500 * MEBI, 4_000 * MEBI));
+    assertEquals(Optional.empty(), victimAfter(PodEviction.CLEARING));
+    assertEquals(Set.of(), podEviction.pressures(now));
   }
 
   @Test

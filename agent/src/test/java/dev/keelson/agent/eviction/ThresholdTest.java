@@ -17,6 +17,8 @@ final class ThresholdTest {
       "memory.available<100, 100, 1000, false",
       "nodefs.available<10%, 99, 1000, true",
       "nodefs.available<10%, 100, 1000, false",
+      "imagefs.inodesFree<7.5%, 74, 1000, true",
+      "imagefs.inodesFree<7.5%, 75, 1000, false",
       "nodefs.inodesFree<5%, 0, 0, false"
   })
   void less_than_that_is_too_little(String text, long available, long capacity, boolean met) {
@@ -25,7 +27,7 @@ final class ThresholdTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"memory.available", "memory<100Mi", "memory.available<much", "nodefs.available<ten%",
-      "nodefs.available<110%", "<1"})
+      "nodefs.available<110%", "<1", "memory.available<-1Gi"})
   void what_is_none_is_named(String text) {
     var failure = assertThrows(IllegalArgumentException.class, () -> Threshold.parse(text));
     assertTrue(failure.toString().contains("\"" + text + "\""), failure.toString());
@@ -34,5 +36,6 @@ final class ThresholdTest {
   @Test
   void without_any_nobody_is_evicted() {
     assertTrue(Threshold.parse("").isEmpty());
+    assertTrue(Threshold.parse("nodefs.available<100%").isEmpty());
   }
 }

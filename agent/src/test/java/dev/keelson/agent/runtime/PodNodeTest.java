@@ -405,7 +405,7 @@ final class PodNodeTest {
       assertEquals(List.of(true), found.containers().values().stream().map(NodePods.PodContainer::running).toList());
       assertTrue(events.contains("spec.containers{a} Started: Started container a"), events::toString);
 
-      node.refuse("u1", "Evicted", "The node was low on memory.");
+      node.refuse("u1", "Evicted", "The node was low on memory.", Duration.ZERO);
       assertEquals(List.of("hang", "true"), runtime.awaitCommands(2, PATIENCE));
       assertEquals(List.of(), runtime.awaitOnly("none", PATIENCE));
     }

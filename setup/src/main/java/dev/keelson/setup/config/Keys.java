@@ -20,8 +20,8 @@ public final class Keys {
   private static final Set<String> NO_SETTINGS = Set.of("help", "version", "config-file");
 
   /** Flags that are declared as one text, but hold a list with commas. */
-  private static final Set<String> COMMA_LISTS =
-      Set.of("initial-cluster", "feature-gates", "cluster-cidr", "service-cluster-ip-range", "eviction-hard");
+  private static final Set<String> COMMA_LISTS = Set.of(
+      "initial-cluster", "feature-gates", "cluster-cidr", "service-cluster-ip-range", "eviction-hard", "eviction-soft");
 
   private static final Map<String, Key> OF_SERVER = read(Program.SERVER);
   private static final Map<String, Key> OF_AGENT = read(Program.AGENT);

@@ -1,5 +1,6 @@
 package dev.keelson.setup.config;
 
+import dev.keelson.agent.program.AgentCommand;
 import dev.keelson.api.etcd.config.ConfigException;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.gotext.TextFile;
@@ -158,7 +159,14 @@ public final class MachineConfig {
   public void check(Program program) {
     checkRules(values(program).values());
     try {
-      program.parser().parseArgs(flags(program).toArray(String[]::new));
+      var parser = program.parser();
+      parser.parseArgs(flags(program).toArray(String[]::new));
+      if (parser.getCommand() instanceof AgentCommand command) {
+        command.validate();
+      }
+    } catch (IOException | UserError invalid) {
+      var message = String.valueOf(invalid.getMessage());
+      throw new UserError(named(agent, message).map(value -> value.place() + ": ").orElse("") + message, invalid);
     } catch (ParameterException invalid) {
       throw locate(program, invalid).orElseGet(() -> new UserError(main.source() + ": " + invalid.getMessage()));
     }
@@ -198,7 +206,11 @@ public final class MachineConfig {
   /** The error with file and line, if it names one of these values. */
   static Optional<UserError> locate(Map<String, Value> values, ConfigException invalid) {
     var message = String.valueOf(invalid.getMessage()).replace(". See 'etcd --help'.", "");
+    return named(values, message).map(value -> new UserError(value.place() + ": " + message, invalid));
+  }
+
+  private static Optional<Value> named(Map<String, Value> values, String message) {
     return NAMED_FLAG.matcher(message).results().map(flag -> flag.group(1)).filter(values::containsKey).findFirst()
-        .map(values::get).map(value -> new UserError(value.place() + ": " + message, invalid));
+        .map(values::get);
   }
 }

@@ -38,7 +38,7 @@ public final class ValueRules {
           "use at most 63 lowercase letters, digits, '-' and '.', with a letter or digit at both ends");
       case "node-labels" -> label(item.substring(0, item.indexOf('=')), item.substring(item.indexOf('=') + 1));
       case "system-reserved" -> quantity(item.substring(item.indexOf('=') + 1));
-      case "eviction-hard" -> threshold(item);
+      case "eviction-hard", "eviction-soft" -> threshold(item);
       default -> Optional.empty();
     };
   }

@@ -48,6 +48,10 @@ final class SetupFlags {
   @Option(names = "--node-labels", paramLabel = "KEY=VALUE", description = "Labels of this node, separated by commas.")
   List<String> labels = List.of();
 
+  @Option(names = "--register-with-taints", paramLabel = "KEY=VALUE:EFFECT",
+      description = "Taints that this node is registered with, separated by commas.")
+  List<String> taints = List.of();
+
   @Option(names = "--proxy-mode", paramLabel = "MODE",
       description = "Service proxy backend: nftables or iptables (default: nftables).")
   @Nullable String proxyMode;

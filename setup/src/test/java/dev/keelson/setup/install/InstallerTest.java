@@ -308,6 +308,8 @@ final class InstallerTest {
     refused("command line: invalid value \"x\" for \"max-pods\"", "init", "--max-pods=x");
     refused("give an IP address", "init", "--node-ip=m2");
     refused("give one of", "init", "--log-level=loud");
+    refused("command line: --register-with-taints: invalid taint", "init", "--register-with-taints=a=b");
+    refused("has no grace period", "join", nodeTicket, "--eviction-soft=memory.available<1Gi");
     refused("overlaps", "init", "--cluster-cidr=10.96.0.0/16");
     refused("at least 16 addresses", "init", "--service-cluster-ip-range=10.43.0.0/29");
     refused("for --timeout", "init", "--timeout=soon");

@@ -1,0 +1,44 @@
+package dev.keelson.agent.eviction;
+
+import dev.keelson.orchestrator.value.InvalidValue;
+import dev.keelson.orchestrator.value.Quantity;
+import java.math.BigDecimal;
+import java.util.Optional;
+
+/**
+ * An amount of a resource: a quantity, or a percentage of the capacity.
+ *
+ * @param percent 0 if {@code quantity} applies
+ */
+public record Amount(Quantity quantity, BigDecimal percent) {
+  static final Amount ZERO = new Amount(Quantity.ZERO, BigDecimal.ZERO);
+
+  private static final BigDecimal ALL = BigDecimal.valueOf(100);
+
+  /** Parses {@code 100Mi} or {@code 7.5%}; empty if the text is neither, or negative. */
+  static Optional<Amount> parse(String text) {
+    if (text.matches("(\\d+\\.?\\d*|\\.\\d+)%")) {
+      return Optional.of(new BigDecimal(text.substring(0, text.length() - 1)))
+          .filter(percent -> percent.compareTo(ALL) <= 0).map(percent -> new Amount(Quantity.ZERO, percent));
+    }
+    try {
+      return Optional.of(Quantity.parse(text)).filter(quantity -> quantity.compareTo(Quantity.ZERO) >= 0)
+          .map(quantity -> new Amount(quantity, BigDecimal.ZERO));
+    } catch (InvalidValue _) {
+      return Optional.empty();
+    }
+  }
+
+  boolean isAll() {
+    return percent.compareTo(ALL) == 0;
+  }
+
+  Quantity of(long capacity) {
+    long share = BigDecimal.valueOf(capacity).multiply(percent).movePointLeft(2).longValue();
+    return percent.signum() > 0 ? new Quantity(BigDecimal.valueOf(share), Quantity.Form.BINARY) : quantity;
+  }
+
+  String text() {
+    return percent.signum() > 0 ? percent.toPlainString() + "%" : quantity.text();
+  }
+}

@@ -1,0 +1,45 @@
+package dev.keelson.agent.eviction;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.keelson.agent.cgroup.Pods;
+import dev.keelson.gotext.UserError;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+final class EvictionFlagsTest {
+  private static EvictionPolicy policy(String... flags) {
+    return CommandLine.populateCommand(new EvictionFlags(), flags).policy();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(delimiter = '|', textBlock = """
+      --eviction-soft=memory.available<1Gi                 | memory.available has no grace period
+      --eviction-soft=memory.available>1Gi                 | is no threshold
+      --eviction-soft-grace-period=memory=1m               | "memory" is not an eviction signal
+      --eviction-soft-grace-period=memory.available=90     | is not a time
+      --eviction-soft-grace-period=memory.available=-1s    | is not a time
+      --eviction-minimum-reclaim=nodefs.available=101%     | is not an amount
+      --eviction-pressure-transition-period=soon           | is not a time
+      """)
+  void a_wrong_value_is_refused_with_its_flag(String flag, String expected) {
+    var message = String.valueOf(assertThrows(UserError.class, () -> policy(flag)).getMessage());
+    assertTrue(message.startsWith(flag.replaceFirst("=.*", ": ")) && message.contains(expected), message);
+  }
+
+  @Test
+  void configz_has_the_fields_of_kubelet() {
+    var shown = Pods.json("{}");
+    policy("--eviction-hard=nodefs.available<7.5%", "--eviction-soft=memory.available<500Mi",
+        "--eviction-soft-grace-period=memory.available=90s", "--eviction-max-pod-grace-period=20",
+        "--eviction-minimum-reclaim=nodefs.available=1Gi").describe(shown);
+    assertEquals(Pods.json("""
+        {'evictionHard': {'nodefs.available': '7.5%'}, 'evictionSoft': {'memory.available': '500Mi'},
+         'evictionSoftGracePeriod': {'memory.available': '1m30s'}, 'evictionMaxPodGracePeriod': 20,
+         'evictionMinimumReclaim': {'nodefs.available': '1Gi'}, 'evictionPressureTransitionPeriod': '5m0s'}"""), shown);
+  }
+}
