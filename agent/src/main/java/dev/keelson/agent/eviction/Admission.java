@@ -1,20 +1,13 @@
 package dev.keelson.agent.eviction;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.cgroup.Amounts;
 import dev.keelson.agent.cgroup.QosClass;
 import dev.keelson.agent.node.Pressure;
-import dev.keelson.agent.node.ReportedResources;
-import dev.keelson.orchestrator.value.InvalidValue;
-import dev.keelson.orchestrator.value.Quantity;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Checks whether a node can run a pod that was assigned to it. The scheduler has checked that too, but possibly with an
@@ -35,16 +28,19 @@ public final class Admission {
    */
   public static Optional<Refusal> refusal(
       ObjectNode node, Collection<ObjectNode> running, ObjectNode pod, Set<Pressure> pressures) {
+    if (Importance.isCritical(pod)) {
+      return affinity(node, pod).or(() -> ports(running, pod)).or(() -> noVictims(node, running, pod))
+          .or(() -> shortage(node, running, pod));
+    }
     return pressure(pod, pressures)
-        .or(() -> shortage(node.path("status").path("allocatable"), running, pod))
+        .or(() -> shortage(node, running, pod))
         .or(() -> affinity(node, pod))
         .or(() -> ports(running, pod));
   }
 
-  /** Pods that the cluster cannot do without come in any case. */
   private static Optional<Refusal> pressure(ObjectNode pod, Set<Pressure> pressures) {
     boolean onlyMemory = pressures.equals(Set.of(Pressure.MEMORY));
-    if (pressures.isEmpty() || Importance.isCritical(pod)
+    if (pressures.isEmpty()
         || (onlyMemory && (QosClass.of(pod) != QosClass.BEST_EFFORT || toleratesMemoryPressure(pod)))) {
       return Optional.empty();
     }
@@ -65,45 +61,19 @@ public final class Admission {
     return false;
   }
 
-  private static Optional<Refusal> shortage(JsonNode allocatable, Collection<ObjectNode> running, ObjectNode pod) {
-    var used = new HashMap<String, Quantity>(Map.of("pods", count(running.size())));
-    for (var each : running) {
-      Amounts.podRequests(each).forEach((name, amount) -> used.merge(name, amount, Quantity::plus));
-    }
-    var requested = new TreeMap<>(Amounts.podRequests(pod));
-    requested.put("pods", count(1));
-    // An extended resource that the node does not list belongs to the cluster, and a scheduler extender counts it.
-    requested.keySet().removeIf(name -> ReportedResources.isExtended(name) && !allocatable.has(name));
-    // A pod that asks for none of a resource fits, also after the capacity was lowered below what is in use.
-    requested.values().removeIf(amount -> amount.compareTo(Quantity.ZERO) == 0);
-    for (var request : requested.entrySet()) {
-      var name = request.getKey();
-      var has = quantity(allocatable.path(name).asText("0"));
-      var taken = used.getOrDefault(name, Quantity.ZERO);
-      if (taken.plus(request.getValue()).compareTo(has) > 0) {
-        return Optional.of(new Refusal("OutOf" + name, "Node didn't have enough resource: " + name
-            + ", requested: " + number(name, request.getValue()) + ", used: " + number(name, taken) + ", capacity: "
-            + number(name, has)));
-      }
-    }
-    return Optional.empty();
+  private static Optional<Refusal> shortage(ObjectNode node, Collection<ObjectNode> running, ObjectNode pod) {
+    return Demand.shortages(node, running, pod).stream().findFirst().map(first -> new Refusal(
+        "OutOf" + first.resource(), "Node didn't have enough resource: " + first.resource() + ", requested: "
+            + first.requested() + ", used: " + first.used() + ", capacity: " + first.capacity()));
   }
 
-  private static Quantity count(int number) {
-    return Quantity.parse(Integer.toString(number));
-  }
-
-  private static Quantity quantity(String text) {
-    try {
-      return Quantity.parse(text);
-    } catch (InvalidValue _) {
-      return Quantity.ZERO;
-    }
-  }
-
-  /** Processors are counted in thousandths. */
-  private static long number(String resource, Quantity amount) {
-    return resource.equals("cpu") ? amount.milliValue() : amount.value();
+  /** A critical pod for which {@link Preemption} cannot make room. */
+  private static Optional<Refusal> noVictims(ObjectNode node, Collection<ObjectNode> running, ObjectNode pod) {
+    var missing = Preemption.unobtainable(node, running, pod).entrySet().stream()
+        .map(each -> "(res: " + each.getKey() + ", q: " + each.getValue() + "), ").collect(Collectors.joining());
+    return missing.isEmpty() ? Optional.empty() : Optional.of(new Refusal("UnexpectedAdmissionError",
+        "Unexpected error while attempting to recover from admission failure: preemption: error finding a set of pods"
+            + " to preempt: no set of running pods found to reclaim resources: [" + missing + "]"));
   }
 
   private static Optional<Refusal> affinity(ObjectNode node, ObjectNode pod) {

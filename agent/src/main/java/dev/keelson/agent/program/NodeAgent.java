@@ -165,9 +165,9 @@ final class NodeAgent {
         client, () -> nodes.indexer().get(ObjectKey.of(settings.name())), reports::offer, SystemTime.CLOCK));
     var statics = parts.add(new StaticPods(settings.manifests(), settings.name(), mirrors, SystemTime.CLOCK));
     archives.awaitImported();
-    var node = parts.add(PodNode.start(equipment, place,
-        new PodNode.Dependencies(statics.reports(reports::offer), events, gate(nodes, pressures::get),
-            SystemTime.CLOCK, fault::complete)));
+    var admission = new PreemptingAdmission(gate(nodes, pressures::get), nodes, settings.name());
+    var node = parts.add(PodNode.start(equipment, place, new PodNode.Dependencies(
+        statics.reports(reports::offer), events, admission, SystemTime.CLOCK, fault::complete)));
     followPodNetwork(nodes, node);
     statics.start(node::podChanged);
 

@@ -1,17 +1,31 @@
 package dev.keelson.agent.runtime;
 
 import dev.keelson.agent.pod.Signal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 
 /** The pods that the node has accepted. Owned by the loop. */
 final class AdmittedPods {
-  private final PodAdmission podAdmission;
-  private final Set<RuntimePod> taken = new LinkedHashSet<>();
+  private static final Duration POLL = Duration.ofMillis(200);
+  /** How long after its grace period a victim that cannot be killed is waited for. */
+  private static final Duration KILL_PATIENCE = Duration.ofSeconds(15);
 
-  AdmittedPods(PodAdmission podAdmission) {
+  private final PodAdmission podAdmission;
+  private final SignalSender signalSender;
+  private final Set<RuntimePod> taken = new LinkedHashSet<>();
+  /** Preempted pods that have not ended, with the time until which they are waited for. */
+  private final Map<RuntimePod, Instant> victims = new HashMap<>();
+  /** Accepted pods that count on resources which a victim may still use. */
+  private final Set<RuntimePod> waiting = new HashSet<>();
+
+  AdmittedPods(PodAdmission podAdmission, SignalSender signalSender) {
     this.podAdmission = podAdmission;
+    this.signalSender = signalSender;
   }
 
   /** Adds a pod that ran before this process started, without admission. */
@@ -19,16 +33,51 @@ final class AdmittedPods {
     taken.add(pod);
   }
 
-  /** Takes one that has not been taken, or says why not. */
-  Optional<Signal.PodRejected> take(RuntimePod pod) {
-    if (taken.contains(pod)) {
-      return Optional.empty();
+  /**
+   * Whether the pod may start now. If not, it has been rejected, or it waits for preempted pods to end.
+   *
+   * @param retry runs on the loop when a waiting pod is to ask again
+   */
+  boolean admit(RuntimePod pod, Runnable retry) {
+    if (!taken.contains(pod) && !take(pod)) {
+      return false;
     }
-    taken.removeIf(other -> other.isGone || other.run().hasEnded());
-    var refused = podAdmission.refusal(taken.stream().map(RuntimePod::pod).toList(), pod.pod());
-    if (refused.isEmpty()) {
-      taken.add(pod);
+    victims.entrySet().removeIf(victim -> isOver(victim.getKey()) || signalSender.now().isAfter(victim.getValue()));
+    waiting.removeIf(other -> victims.isEmpty() || isOver(other));
+    if (waiting.contains(pod)) {
+      signalSender.later(POLL, retry);
+      return false;
     }
-    return refused;
+    return true;
+  }
+
+  private boolean take(RuntimePod pod) {
+    if (victims.containsKey(pod)) {
+      return false;
+    }
+    taken.removeIf(AdmittedPods::isOver);
+    var running = taken.stream().map(RuntimePod::pod).toList();
+    var chosen = podAdmission.victims(running, pod.pod());
+    var refused = podAdmission.refusal(running.stream().filter(other -> !chosen.contains(other)).toList(), pod.pod());
+    if (refused.isPresent()) {
+      signalSender.soon(pod, refused.get());
+      return false;
+    }
+    taken.stream().filter(other -> chosen.contains(other.pod())).toList().forEach(this::preempt);
+    taken.add(pod);
+    waiting.add(pod);
+    return true;
+  }
+
+  private void preempt(RuntimePod victim) {
+    var grace = victim.run().spec().grace();
+    taken.remove(victim);
+    victims.put(victim, signalSender.now().plus(grace).plus(KILL_PATIENCE));
+    signalSender.soon(victim,
+        new Signal.PodRejected(Signal.PodRejected.PREEMPTING, "Preempted in order to admit critical pod", grace));
+  }
+
+  private static boolean isOver(RuntimePod pod) {
+    return pod.isGone || pod.run().hasEnded();
   }
 }

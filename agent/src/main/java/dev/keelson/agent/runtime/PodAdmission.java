@@ -3,6 +3,7 @@ package dev.keelson.agent.runtime;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Signal;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /** Decides whether the node accepts a pod. Called on the loop; must not block. */
@@ -14,4 +15,9 @@ public interface PodAdmission {
    * @param running the others, which have been taken and have not ended
    */
   Optional<Signal.PodRejected> refusal(Collection<ObjectNode> running, ObjectNode pod);
+
+  /** Those of {@code running} that are stopped to make room for the pod, if it is accepted without them. */
+  default List<ObjectNode> victims(Collection<ObjectNode> running, ObjectNode pod) {
+    return List.of();
+  }
 }

@@ -54,8 +54,8 @@ public final class PodNode implements AutoCloseable {
     var made = new CompletableFuture<CriRuntime>();
     this.lifecycle = new PodLifecycle<>(timers, signals -> {
       var signalSender = new SignalSender(loop, timers, signals, dependencies.events(), clock);
-      made.complete(new CriRuntime(
-          podDependencies, settings, before, new AdmittedPods(dependencies.gate()), threads, signalSender, clock));
+      var admitted = new AdmittedPods(dependencies.gate(), signalSender);
+      made.complete(new CriRuntime(podDependencies, settings, before, admitted, threads, signalSender, clock));
       return made.join();
     }, dependencies.reports());
     this.runtime = made.join();

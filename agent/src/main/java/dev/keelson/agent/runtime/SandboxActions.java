@@ -38,9 +38,7 @@ final class SandboxActions {
       find(pod);
       return;
     }
-    var refused = admittedPods.take(pod);
-    if (refused.isPresent()) {
-      signalSender.soon(pod, refused.get());
+    if (!admittedPods.admit(pod, () -> again(pod))) {
       return;
     }
     var object = pod.pod();

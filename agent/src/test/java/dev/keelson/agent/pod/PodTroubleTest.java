@@ -231,6 +231,16 @@ final class PodTroubleTest {
   }
 
   @Test
+  void a_preempted_pod_gets_its_grace_period_up_to_the_limit() {
+    var story = Story.single("Always").sandboxed().starts("c");
+    story.asked();
+    assertEquals("halt c 30", story.receives(new Signal.PodRejected("Preempting", "", Duration.ofHours(1))).asked());
+    assertEquals("halt c 7", story.receives(new Signal.PodRejected("Preempting", "", Duration.ofSeconds(7))).asked());
+    assertTrue(story.condition("DisruptionTarget").startsWith("True TerminationByKubelet Pod was preempted"));
+    assertEquals("Failed c=Completed0", story.exits("c", 0).shown());
+  }
+
+  @Test
   void an_ephemeral_container_joins_a_pod_that_runs() {
     var story = Story.single("Always").sandboxed().starts("c");
     story.asked();

@@ -1,5 +1,6 @@
 package dev.keelson.agent.runtime;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +16,7 @@ import dev.keelson.agent.environment.NodeResolvers;
 import dev.keelson.agent.environment.Objects;
 import dev.keelson.agent.hook.Hooks;
 import dev.keelson.agent.lifecycle.Report;
+import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.probe.Prober;
 import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.runtime.container.RuntimeSettings;
@@ -31,6 +33,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -205,6 +209,35 @@ final class PodNodeTest {
       assertEquals(1, runtime.handlers().size());
       runtime.report(StatusResponse.getDefaultInstance());
       await(List.of(pod(1), host), "Running");
+    }
+  }
+
+  @Test
+  void a_pod_starts_when_those_that_it_preempts_have_ended() throws Exception {
+    var oneAtATime = new PodAdmission() {
+      @Override
+      public Optional<Signal.PodRejected> refusal(Collection<ObjectNode> running, ObjectNode pod) {
+        return running.stream().findAny().map(_ -> new Signal.PodRejected("OutOfpods", "full"));
+      }
+
+      @Override
+      public List<ObjectNode> victims(Collection<ObjectNode> running, ObjectNode pod) {
+        return List.copyOf(running);
+      }
+    };
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock")); var node = PodNode.start(equipment(cri), settings(),
+            new PodNode.Dependencies(this::reported, new Events(), oneAtATime, clock, fault::complete))) {
+      node.podChanged(Optional.empty(), Optional.of(pod(1)));
+      await(List.of(pod(1)), "Running");
+      node.podChanged(Optional.empty(), Optional.of(pod(2)));
+      var seen = new ArrayList<Map.Entry<String, String>>();
+      while (!seen.contains(Map.entry("p2", "Running"))) {
+        seen.add(requireNonNull(phases.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS), seen::toString));
+      }
+      assertTrue(seen.contains(Map.entry("p1", "Failed")), seen::toString);
+      assertTrue(events.contains(" Preempting: Preempted in order to admit critical pod"), events::toString);
+      assertEquals(List.of("p2", "p2"), runtime.running().stream().map(name -> name.substring(0, 2)).toList());
     }
   }
 

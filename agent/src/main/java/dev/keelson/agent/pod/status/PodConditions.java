@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.ContainerRun;
 import dev.keelson.agent.pod.Phase;
 import dev.keelson.agent.pod.PodRun;
+import dev.keelson.agent.pod.Signal.PodRejected;
 import dev.keelson.agent.pod.Stage.Cause.Verdict;
 import dev.keelson.agent.pod.Stage.Ended;
 import dev.keelson.agent.pod.spec.ContainerRole;
@@ -45,6 +46,9 @@ final class PodConditions {
     add("PodScheduled", true, "", "");
     if (run.cause().orElse(null) instanceof Verdict(var reason, var message) && reason.equals("Evicted")) {
       add("DisruptionTarget", true, "TerminationByKubelet", message);
+    } else if (run.cause().orElse(null) instanceof Verdict(var reason, _) && reason.equals(PodRejected.PREEMPTING)) {
+      add("DisruptionTarget", true, "TerminationByKubelet",
+          "Pod was preempted by Kubelet to accommodate a critical pod.");
     }
     return conditions;
   }

@@ -1,0 +1,77 @@
+package dev.keelson.agent.eviction;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.cgroup.Amounts;
+import dev.keelson.agent.node.ReportedResources;
+import dev.keelson.orchestrator.value.InvalidValue;
+import dev.keelson.orchestrator.value.Quantity;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Compares the requests of pods with a node's allocatable resources. CPU is counted in millicores. */
+final class Demand {
+  private static final Quantity ONE = Quantity.parse("1");
+
+  private Demand() {}
+
+  /** A resource of which a pod requests more than is left. */
+  record Shortage(String resource, long requested, long used, long capacity, long missing) {}
+
+  /** The requests of a pod, including 1 of the resource "pods". */
+  static Map<String, Long> of(ObjectNode pod) {
+    var amounts = new HashMap<String, Long>();
+    requests(pod).forEach((name, amount) -> amounts.put(name, number(name, amount)));
+    return amounts;
+  }
+
+  /** How much must be freed for the pod, by resource. */
+  static Map<String, Long> missing(ObjectNode node, Collection<ObjectNode> running, ObjectNode pod) {
+    var missing = new TreeMap<String, Long>();
+    shortages(node, running, pod).forEach(shortage -> missing.put(shortage.resource(), shortage.missing()));
+    return missing;
+  }
+
+  /** Sorted by resource. */
+  static List<Shortage> shortages(ObjectNode node, Collection<ObjectNode> running, ObjectNode pod) {
+    var allocatable = node.path("status").path("allocatable");
+    var used = new HashMap<String, Quantity>();
+    running.forEach(each -> requests(each).forEach((name, amount) -> used.merge(name, amount, Quantity::plus)));
+    var requested = requests(pod);
+    // An extended resource that the node does not list belongs to the cluster, and a scheduler extender counts it.
+    requested.keySet().removeIf(name -> ReportedResources.isExtended(name) && !allocatable.has(name));
+    // A pod that asks for none of a resource fits, also after the capacity was lowered below what is in use.
+    requested.values().removeIf(amount -> amount.compareTo(Quantity.ZERO) == 0);
+    var shortages = new ArrayList<Shortage>();
+    requested.forEach((name, amount) -> {
+      var capacity = quantity(allocatable.path(name).asText("0"));
+      var taken = used.getOrDefault(name, Quantity.ZERO);
+      if (taken.plus(amount).compareTo(capacity) > 0) {
+        shortages.add(new Shortage(name, number(name, amount), number(name, taken), number(name, capacity),
+            number(name, taken.plus(amount).minus(capacity))));
+      }
+    });
+    return shortages;
+  }
+
+  private static Map<String, Quantity> requests(ObjectNode pod) {
+    var requests = new TreeMap<>(Amounts.podRequests(pod));
+    requests.put("pods", ONE);
+    return requests;
+  }
+
+  private static Quantity quantity(String text) {
+    try {
+      return Quantity.parse(text);
+    } catch (InvalidValue _) {
+      return Quantity.ZERO;
+    }
+  }
+
+  private static long number(String resource, Quantity amount) {
+    return resource.equals("cpu") ? amount.milliValue() : amount.value();
+  }
+}

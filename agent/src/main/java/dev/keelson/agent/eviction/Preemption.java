@@ -1,0 +1,73 @@
+package dev.keelson.agent.eviction;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.cgroup.QosClass;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Chooses the pods that make room for a critical pod, with kubelet's result: as few Guaranteed pods as possible, then
+ * as few Burstable ones, then as few BestEffort ones; among equals, those with the smallest requests.
+ */
+public final class Preemption {
+  private Preemption() {}
+
+  /** Empty if the pod is not critical, if it fits, or if it would not fit even without all pods that it outranks. */
+  public static List<ObjectNode> victims(ObjectNode node, Collection<ObjectNode> running, ObjectNode pod) {
+    if (!Importance.isCritical(pod) || !unobtainable(node, running, pod).isEmpty()) {
+      return List.of();
+    }
+    var missing = Demand.missing(node, running, pod);
+    var victims = new ArrayList<ObjectNode>();
+    var lowerClasses = new ArrayList<>(candidates(running, pod));
+    for (var qos : List.of(QosClass.GUARANTEED, QosClass.BURSTABLE, QosClass.BEST_EFFORT)) {
+      var ofClass = new ArrayList<>(lowerClasses.stream().filter(each -> QosClass.of(each) == qos).toList());
+      lowerClasses.removeAll(ofClass);
+      // A class gives only what the lower classes cannot.
+      var share = without(without(missing, victims), lowerClasses);
+      while (!share.isEmpty()) {
+        var victim = closest(ofClass, share);
+        ofClass.remove(victim);
+        victims.add(victim);
+        share = without(share, List.of(victim));
+      }
+    }
+    return List.copyOf(victims.reversed());
+  }
+
+  /** What the pod would still lack, by resource, after all pods that it outranks are gone. */
+  static Map<String, Long> unobtainable(ObjectNode node, Collection<ObjectNode> running, ObjectNode pod) {
+    return without(Demand.missing(node, running, pod), candidates(running, pod));
+  }
+
+  private static List<ObjectNode> candidates(Collection<ObjectNode> running, ObjectNode critical) {
+    return running.stream().filter(pod -> !Importance.isCritical(pod)
+        || (pod.path("spec").has("priority") && Importance.priority(pod) < Importance.priority(critical))).toList();
+  }
+
+  private static ObjectNode closest(List<ObjectNode> pods, Map<String, Long> missing) {
+    return pods.stream().min(Comparator.comparingDouble((ObjectNode pod) -> distance(pod, missing))
+        .thenComparingLong(pod -> Demand.of(pod).getOrDefault("memory", 0L))
+        .thenComparingLong(pod -> Demand.of(pod).getOrDefault("cpu", 0L))).orElseThrow();
+  }
+
+  /** By fractions, so that bytes do not outweigh processors. 0 if the pod frees all that is missing. */
+  private static double distance(ObjectNode pod, Map<String, Long> missing) {
+    var left = without(missing, List.of(pod));
+    return missing.entrySet().stream()
+        .mapToDouble(each -> Math.pow(left.getOrDefault(each.getKey(), 0L) / (double) each.getValue(), 2)).sum();
+  }
+
+  private static Map<String, Long> without(Map<String, Long> missing, List<ObjectNode> pods) {
+    var left = new TreeMap<>(missing);
+    for (var pod : pods) {
+      Demand.of(pod).forEach(
+          (name, freed) -> left.computeIfPresent(name, (_, amount) -> amount > freed ? amount - freed : null));
+    }
+    return left;
+  }
+}
