@@ -1,6 +1,7 @@
 package dev.keelson.setup.config;
 
 import dev.keelson.agent.eviction.Threshold;
+import dev.keelson.orchestrator.value.ClusterNetwork;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.orchestrator.value.Labels;
@@ -32,6 +33,7 @@ public final class ValueRules {
       case "cluster-dns" -> item.isEmpty() ? Optional.empty() : address(item);
       case "cluster-cidr", "service-cluster-ip-range" ->
           unless(IpSyntax.network(item).isEmpty(), "give a range in CIDR notation, such as 10.96.0.0/12");
+      case "pod-network" -> unless(ClusterNetwork.Mode.parse(item).isPresent(), "use " + ClusterNetwork.Mode.CHOICES);
       case "port", "secure-port" -> unless(isPort(item), "give a port from 1 to " + PORT_MAX);
       case "service-node-port-range" -> unless(isPortRange(item), "give a range of ports, such as 30000-32767");
       case "node-name" -> unless(isNodeName(item),

@@ -2,6 +2,7 @@ package dev.keelson.setup.install;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.keelson.orchestrator.value.ClusterNetwork;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,10 @@ public final class InitCommand implements Callable<Integer> {
       description = "Address range of services; DNS gets the tenth address (default: " + Checks.DEFAULT_SERVICE_RANGE
           + ").")
   List<String> serviceRanges = List.of();
+
+  @Option(names = "--pod-network", paramLabel = "MODE",
+      description = "Path of pod traffic between nodes: " + ClusterNetwork.Mode.CHOICES + " (default: auto).")
+  @Nullable String podNetwork;
 
   @Option(names = "--load-balancer-pool", paramLabel = "RANGE",
       description = "Free addresses for services of type LoadBalancer, such as 10.0.0.200-10.0.0.250 (default: none).")

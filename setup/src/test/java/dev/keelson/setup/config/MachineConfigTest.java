@@ -162,6 +162,7 @@ final class MachineConfigTest {
         arguments("port: 70000", 1, "give a port from 1 to 65535"),
         arguments("node-ip: 10.0.0", 1, "give an IP address"),
         arguments("cluster-cidr: 10.0.0.0", 1, "CIDR"),
+        arguments("pod-network: ipsec", 1, "wireguard"),
         arguments("node-name: Web_1", 1, "lowercase"),
         arguments("node-labels: [zone]", 1, "name=value"),
         arguments("node-labels: {zone: a b}", 1, "a label's name and value"),

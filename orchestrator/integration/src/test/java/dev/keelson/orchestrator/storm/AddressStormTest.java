@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.controller.balancer.BalancerController;
 import dev.keelson.orchestrator.controller.node.NodeAddressesController;
 import dev.keelson.orchestrator.controller.node.NodeTtlController;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.value.ClusterNetwork;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,7 +84,7 @@ final class AddressStormTest {
   @Seeds(3)
   void no_two_nodes_have_the_same_addresses_for_pods(long seed) throws InterruptedException {
     try (var storm = new Storm(api, seed, ResourceTypes.NODES)) {
-      storm.run(context -> new NodeAddressesController(context, "10.1.0.0/22", ""));
+      storm.run(context -> new NodeAddressesController(context, "10.1.0.0/22", "", ClusterNetwork.DEFAULT));
       storm.run(NodeTtlController::new);
       play(storm, seed, ResourceTypes.NODES, "{metadata: {name: %s}}",
           node -> node.at("/spec/podCIDR").asText());

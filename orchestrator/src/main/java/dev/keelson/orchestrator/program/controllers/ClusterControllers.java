@@ -20,6 +20,7 @@ import dev.keelson.orchestrator.controller.garbage.GarbageController;
 import dev.keelson.orchestrator.controller.namespace.NamespaceController;
 import dev.keelson.orchestrator.controller.node.NodeAddressesController;
 import dev.keelson.orchestrator.controller.node.NodeLifecycleController;
+import dev.keelson.orchestrator.controller.node.NodeNetworkController;
 import dev.keelson.orchestrator.controller.node.NodeTtlController;
 import dev.keelson.orchestrator.controller.node.TaintEvictionController;
 import dev.keelson.orchestrator.controller.podgc.PodGcController;
@@ -44,7 +45,9 @@ final class ClusterControllers {
     var all = new ArrayList<>(ofTheCluster());
     all.addAll(ofNodes());
     settings.clusterCidr().ifPresent(cidr -> all.add(new Entry("node-ipam", "node-controller",
-        context -> new NodeAddressesController(context, cidr, settings.serviceRanges()))));
+        context -> new NodeAddressesController(context, cidr, settings.serviceRanges(), settings.network()))));
+    all.add(new Entry(NodeNetworkController.NAME, "node-controller",
+        context -> new NodeNetworkController(context, settings.network())));
     settings.balancers().ifPresent(pool -> all.add(new Entry("service-lb", "service-controller",
         context -> new BalancerController(context, pool))));
     all.addAll(withKeys(settings.keys()));

@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.orchestrator.controller.balancer.AddressPool;
 import dev.keelson.orchestrator.controller.node.NodeAddressesController;
+import dev.keelson.orchestrator.controller.node.NodeNetworkController;
+import dev.keelson.orchestrator.value.ClusterNetwork;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +36,9 @@ public final class ControllerFlags {
   List<String> balancers = List.of();
 
   @Mixin
+  NetworkFlags network = new NetworkFlags();
+
+  @Mixin
   SigningFlags signing = new SigningFlags();
 
   /**
@@ -48,7 +53,11 @@ public final class ControllerFlags {
     var settings = new ControllerSettings(
         ControllerNames.read(controllers), allocateNodeCidrs ? Optional.of(clusterCidr) : Optional.empty(),
         serviceRanges, pool.isEmpty() ? Optional.empty() : Optional.of(AddressPool.parse(pool)),
-        signing.keys(usualKeys));
+        network.settings(), signing.keys(usualKeys));
+    if (!settings.network().equals(ClusterNetwork.DEFAULT) && !settings.wants(NodeNetworkController.NAME)) {
+      throw new IOException("--pod-network, --disable-network-policy and --disable-kube-proxy need the controller "
+          + NodeNetworkController.NAME + ": add it to --controllers");
+    }
     try {
       settings.clusterCidr().filter(_ -> settings.wants("node-ipam")).ifPresent(
           ranges -> NodeAddressesController.check(ranges, serviceRanges));

@@ -21,7 +21,8 @@ final class ControllerNames {
       "certificatesigningrequest-cleaner", "certificatesigningrequest-signing", "cronjob", "daemonset", "deployment",
       "disruption", "disruption-leftovers", "endpoints", "endpointslice", "endpointslice-mirroring", "ephemeral-volume",
       "garbage-collector", "horizontalpodautoscaler", "job", "job-stray-pods", "namespace", "node-ipam",
-      "node-lifecycle", "persistentvolume-binder", "persistentvolume-protection", "persistentvolumeclaim-protection",
+      "node-lifecycle", "node-network",
+      "persistentvolume-binder", "persistentvolume-protection", "persistentvolumeclaim-protection",
       "pod-garbage-collector", "replicaset", "replicationcontroller", "resourcequota", "root-ca-certificate-publisher",
       "service-lb", "serviceaccount", "serviceaccount-token", "statefulset", "taint-eviction", "token-cleaner", "ttl",
       "ttl-after-finished");

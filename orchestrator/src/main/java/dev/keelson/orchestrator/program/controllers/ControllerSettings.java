@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.orchestrator.controller.balancer.AddressPool;
+import dev.keelson.orchestrator.value.ClusterNetwork;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,10 +12,11 @@ import java.util.Optional;
  * @param clusterCidr addresses of pods, of which each node gets a part; empty for none
  * @param serviceRanges addresses of services, which no node gets; empty if they are not known
  * @param balancers addresses for services of type LoadBalancer; empty for none
+ * @param network what the agents of all nodes are told
  * @param keys what signs certificates and tokens
  */
 public record ControllerSettings(List<String> controllers, Optional<String> clusterCidr, String serviceRanges,
-    Optional<AddressPool> balancers, ControllerKeys keys) {
+    Optional<AddressPool> balancers, ClusterNetwork network, ControllerKeys keys) {
   public ControllerSettings {
     controllers = List.copyOf(controllers);
   }

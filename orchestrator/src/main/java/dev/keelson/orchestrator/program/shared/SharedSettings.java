@@ -25,7 +25,12 @@ public final class SharedSettings {
 
   private static final List<String> NAMES = List.of("service-cluster-ip-range", "service-node-port-range",
       "cluster-cidr", "allocate-node-cidrs", "load-balancer-pool", "service-account-issuer", "authorization-mode",
-      "enable-admission-plugins", "disable-admission-plugins", "runtime-config", "api-virtual-address");
+      "enable-admission-plugins", "disable-admission-plugins", "runtime-config", "api-virtual-address",
+      "pod-network", "disable-network-policy", "disable-kube-proxy");
+
+  /** What a cluster has if its record was written by a version without these flags. */
+  private static final Map<String, String> UNRECORDED =
+      Map.of("pod-network", "auto", "disable-network-policy", "false", "disable-kube-proxy", "false");
 
   /** Lists whose order has no meaning. */
   private static final Set<String> UNORDERED = Set.of("enable-admission-plugins", "disable-admission-plugins");
@@ -33,7 +38,12 @@ public final class SharedSettings {
   private final CommandSpec command;
 
   /** @param flags values by name without dashes */
-  record Recorded(Map<String, String> flags) {}
+  record Recorded(Map<String, String> flags) {
+    Recorded {
+      flags = new TreeMap<>(flags);
+      UNRECORDED.forEach(flags::putIfAbsent);
+    }
+  }
 
   /** @param command has parsed its arguments; this class changes the values of its options */
   public SharedSettings(CommandSpec command) {

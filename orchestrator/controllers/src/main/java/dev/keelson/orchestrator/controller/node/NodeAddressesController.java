@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.value.ClusterNetwork;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ public final class NodeAddressesController implements Controller {
   private final Indexer nodes;
   private final List<CidrSet> sets;
   private final List<String> ranges;
+  private final ClusterNetwork network;
 
   /** What each node has, as this has seen or decided. There is one worker. */
   private final Map<ObjectKey, List<String>> given = new HashMap<>();
@@ -53,8 +55,11 @@ public final class NodeAddressesController implements Controller {
    *
    * @param clusterCidrs such as {@code 10.244.0.0/16}, or one of each family: {@code 10.244.0.0/16,fd00:244::/48}
    * @param serviceCidrs of which no node gets a part while there are others, in the same form; may be empty
+   * @param network is written along with a node's part, so that its agent never starts in another mode
    */
-  public NodeAddressesController(ControllerContext context, String clusterCidrs, String serviceCidrs) {
+  public NodeAddressesController(ControllerContext context, String clusterCidrs, String serviceCidrs,
+      ClusterNetwork network) {
+    this.network = network;
     this.client = context.client();
     this.events = context.events();
     this.nodes = context.informers().of(ResourceTypes.NODES);
@@ -178,7 +183,7 @@ public final class NodeAddressesController implements Controller {
     }
     var body = JsonNodeFactory.instance.objectNode();
     body.putObject("metadata").put("uid", Metadata.uid(node)).putObject("annotations")
-        .put(CLUSTER_CIDR, String.join(",", ranges));
+        .put(CLUSTER_CIDR, String.join(",", ranges)).setAll(network.changedAnnotations(node));
     cidrs.forEach(body.putObject("spec").put("podCIDR", cidrs.getFirst()).putArray("podCIDRs")::add);
     client.patch(ResourceTypes.NODES, key, Patch.strategic(body));
     return Outcome.SETTLED;

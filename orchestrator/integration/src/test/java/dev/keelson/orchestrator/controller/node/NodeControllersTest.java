@@ -19,6 +19,7 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.value.ClusterNetwork;
 import dev.keelson.orchestrator.value.Times;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -188,13 +189,28 @@ class NodeControllersTest {
       node("n" + i);
     }
     receive(ResourceTypes.NODES);
-    var addresses = new NodeAddressesController(context, "10.244.0.0/16,fd00:244::/48", "");
+    var addresses = new NodeAddressesController(context, "10.244.0.0/16,fd00:244::/48", "", ClusterNetwork.DEFAULT);
     api.informers().of(ResourceTypes.NODES).all().forEach(node -> addresses.reconcile(ObjectKey.of(node)));
     var nodes = client.list(ResourceTypes.NODES, Selection.ALL).items();
     assertEquals(5, nodes.stream().map(node -> node.path("spec").path("podCIDR").asText())
         .filter(cidr -> cidr.endsWith("/24")).distinct().count());
     assertEquals(5, nodes.stream().map(node -> node.path("spec").path("podCIDRs").path(1).asText())
         .filter(cidr -> cidr.startsWith("fd00:244:") && cidr.endsWith("/64")).distinct().count());
+  }
+
+  @Test
+  void a_node_gets_the_network_settings_with_its_addresses_and_when_they_change() {
+    node("n");
+    receive(ResourceTypes.NODES);
+    var key = ObjectKey.of("n");
+    var first = new ClusterNetwork(ClusterNetwork.Mode.WIREGUARD, true, false);
+    new NodeAddressesController(context, "10.244.0.0/16", "", first).reconcile(key);
+    assertEquals(first, ClusterNetwork.of(client.get(ResourceTypes.NODES, key)));
+    receive(ResourceTypes.NODES);
+    var second = new ClusterNetwork(ClusterNetwork.Mode.AUTO, false, true);
+    new NodeNetworkController(context, second).reconcile(key);
+    assertEquals(Yaml.object("{keelson.dev/cluster-cidr: 10.244.0.0/16, keelson.dev/disable-network-policy: 'true'}"),
+        client.get(ResourceTypes.NODES, key).at("/metadata/annotations"));
   }
 
   @Test
@@ -208,7 +224,7 @@ class NodeControllersTest {
     client.patch(ResourceTypes.NODES, ObjectKey.of("outside"),
         Patch.merge(Yaml.object(spec.formatted("10.9.0.0/24"))));
     receive(ResourceTypes.NODES);
-    var addresses = new NodeAddressesController(context, "10.244.0.0/16", "");
+    var addresses = new NodeAddressesController(context, "10.244.0.0/16", "", ClusterNetwork.DEFAULT);
     api.informers().of(ResourceTypes.NODES).all().forEach(node -> addresses.reconcile(ObjectKey.of(node)));
     assertEquals(List.of("10.244.0.0/16", "10.244.0.0/16", ""), client.list(ResourceTypes.NODES, Selection.ALL).items()
         .stream().map(node -> node.at("/metadata/annotations/keelson.dev~1cluster-cidr").asText("")).toList());

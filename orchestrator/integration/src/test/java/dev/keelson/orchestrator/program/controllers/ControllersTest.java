@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
+import dev.keelson.orchestrator.value.ClusterNetwork;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -43,7 +44,7 @@ final class ControllersTest {
           Yaml.object("{metadata: {name: q, namespace: default}, spec: {hard: {pods: 1}}}"));
       var roster = new ControllerRoster(new ControllerSettings(
           List.of("garbage-collector", "resourcequota"), Optional.empty(), "", Optional.empty(),
-          ControllerKeys.none(List.of())));
+          ClusterNetwork.DEFAULT, ControllerKeys.none(List.of())));
       var informers = new InformerPool(api.user("core-reader"), new SplittableRandom(1));
       parts.add(new Controllers(accounts(api), informers, roster, InstantSource.system(), new SplittableRandom(1),
           new WorkMetrics()).run());

@@ -54,6 +54,16 @@ class SharedSettingsTest {
   }
 
   @Test
+  void a_cluster_that_was_recorded_without_a_pod_network_has_the_default_one() {
+    var _ = new StoredRecord<>(store, "settings", Object.class)
+        .update(_ -> Map.of("flags", Map.of("cluster-cidr", "10.1.0.0/16")));
+    assertThrows(UserError.class, () -> start(false, "--pod-network=wireguard"));
+    start(true, "--pod-network=wireguard", "--disable-kube-proxy");
+    assertEquals("wireguard", start(false).get("pod-network"));
+    assertEquals("true", start(false).get("disable-kube-proxy"));
+  }
+
+  @Test
   void replacing_changes_only_what_is_given() {
     server(POOL, "--cluster-cidr=10.1.0.0/16").share(store);
     start(true, "--load-balancer-pool=");

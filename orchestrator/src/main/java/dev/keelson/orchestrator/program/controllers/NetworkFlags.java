@@ -1,0 +1,40 @@
+package dev.keelson.orchestrator.program.controllers;
+
+import dev.keelson.orchestrator.value.ClusterNetwork;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The flags for the network of all nodes. */
+final class NetworkFlags {
+  @Option(names = "--pod-network", paramLabel = "MODE", defaultValue = "auto", converter = ModeConverter.class,
+      description = "Path of pod traffic between nodes: direct (routes), vxlan, wireguard (encrypted), auto (direct"
+          + " where a probe shows that it works, otherwise vxlan), or none for another CNI plugin (default:"
+          + " ${DEFAULT-VALUE}).")
+  String mode = "auto";
+
+  @Option(names = "--disable-network-policy", paramLabel = "BOOL", arity = "0..1", defaultValue = "false",
+      fallbackValue = "true", description = "Do not enforce network policies on nodes (default: ${DEFAULT-VALUE}).")
+  boolean disableNetworkPolicy;
+
+  @Option(names = "--disable-kube-proxy", paramLabel = "BOOL", arity = "0..1", defaultValue = "false",
+      fallbackValue = "true", description = "Do not run the service proxy on nodes (default: ${DEFAULT-VALUE}).")
+  boolean disableKubeProxy;
+
+  ClusterNetwork settings() {
+    return new ClusterNetwork(ModeConverter.parse(mode), !disableNetworkPolicy, !disableKubeProxy);
+  }
+
+  /** The value stays a text, because servers share it in that form. */
+  static final class ModeConverter implements ITypeConverter<String> {
+    @Override
+    public String convert(String text) {
+      return parse(text).text();
+    }
+
+    static ClusterNetwork.Mode parse(String text) {
+      return ClusterNetwork.Mode.parse(text).orElseThrow(() -> new TypeConversionException(
+          "\"" + text + "\" is not a pod network; use " + ClusterNetwork.Mode.CHOICES));
+    }
+  }
+}
