@@ -11,58 +11,98 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Removes the control groups of pods from every hierarchy, including those that only the container runtime uses.
- *
- * @param tops the group of all pods in each hierarchy
- */
-public record CgroupRemoval(List<Path> tops) {
+/** Removes the control groups of pods from every hierarchy, including those that only the container runtime uses. */
+public final class CgroupRemoval {
   /** A group is busy for a moment after its last process was killed. */
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final int ATTEMPTS = 100;
+
+  private final List<Path> hierarchies;
+  private final SliceUnits units;
+
+  CgroupRemoval(List<Path> hierarchies, SliceUnits units) {
+    this.hierarchies = hierarchies;
+    this.units = units;
+  }
 
   public static CgroupRemoval of(List<Mount> mounts) {
     return new CgroupRemoval(mounts.stream()
         .filter(mount -> mount.type().startsWith("cgroup") && mount.target().startsWith(Mounts.USUAL)
             && !mount.root().startsWith(Mounts.FOREIGN))
-        .map(mount -> mount.target().resolve(PodCgroups.TOP)).distinct().toList());
+        .map(Mount::target).distinct().toList(), SliceUnits.HERE);
   }
 
   /** The processes of these pods. A kubelet uses the same groups for its own. */
   public List<ProcessHandle> processes(Set<String> podUids) throws IOException {
     var pids = new ArrayList<Long>();
-    for (var top : tops) {
-      for (var group : groups(top, podUids)) {
-        pids.addAll(pids(group));
+    for (var driver : CgroupDriver.values()) {
+      for (var path : paths(driver, podUids)) {
+        pids.addAll(pids(path));
       }
     }
     return pids.stream().distinct().filter(pid -> pid > 0).flatMap(pid -> ProcessHandle.of(pid).stream()).toList();
   }
 
-  private static List<Path> groups(Path top, Set<String> podUids) {
-    return Stream.of(QosClass.values()).flatMap(quality -> podUids.stream()
-        .map(uid -> top.resolve(quality.directory()).resolve(PodCgroups.POD + uid))).filter(Files::exists).toList();
+  private List<String> paths(CgroupDriver driver, Set<String> podUids) {
+    return Stream.of(QosClass.values()).flatMap(quality -> podUids.stream().map(uid -> driver.path(quality, uid)))
+        .filter(path -> hierarchies.stream().anyMatch(root -> Files.exists(root.resolve(path)))).toList();
   }
 
-  private static List<Long> pids(Path group) throws IOException {
-    var pids = new ArrayList<>(ControlFiles.processes(group));
-    for (var child : ControlFiles.groups(group)) {
-      pids.addAll(pids(child));
+  private List<Long> pids(String path) throws IOException {
+    var pids = new ArrayList<Long>();
+    for (var root : hierarchies) {
+      pids.addAll(ControlFiles.processes(root.resolve(path)));
     }
     return pids;
   }
 
   /**
    * Removes the groups of these pods, whose processes must have exited, and then each tree in which nothing else runs.
-   * Returns whether no tree is left.
+   * Returns whether no tree of the agent is left.
    */
   public boolean remove(Set<String> podUids) throws IOException, InterruptedException {
     boolean gone = true;
-    for (var top : tops) {
-      for (var group : groups(top, podUids)) {
-        gone &= remove(group);
+    for (var driver : CgroupDriver.values()) {
+      gone &= remove(driver, podUids);
+    }
+    return gone;
+  }
+
+  /** Removes the tree that another driver has left, unless something runs in it. */
+  public void removeAllBut(CgroupDriver kept) throws IOException, InterruptedException {
+    for (var driver : CgroupDriver.values()) {
+      if (driver != kept) {
+        remove(driver, Set.of());
       }
-      gone &= pids(top).isEmpty() && remove(top);
+    }
+  }
+
+  private boolean remove(CgroupDriver driver, Set<String> podUids) throws IOException, InterruptedException {
+    boolean slices = driver == CgroupDriver.SYSTEMD;
+    if (slices && !units.isInstalled()) {
+      return true;
+    }
+    if (!pids(driver.top()).isEmpty()) {
+      for (var path : paths(driver, podUids)) {
+        if (slices) {
+          units.stop(Slices.unit(path));
+        }
+        removeEverywhere(path);
+      }
+      if (!pids(driver.top()).isEmpty()) {
+        return false;
+      }
+    }
+    if (slices) {
+      units.uninstall();
+    }
+    return removeEverywhere(driver.top());
+  }
+
+  private boolean removeEverywhere(String path) throws IOException, InterruptedException {
+    boolean gone = true;
+    for (var root : hierarchies) {
+      gone &= remove(root.resolve(path));
     }
     return gone;
   }

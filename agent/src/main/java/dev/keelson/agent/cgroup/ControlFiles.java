@@ -61,8 +61,18 @@ final class ControlFiles {
     return table;
   }
 
+  /** Of a group and all groups below it. */
   static List<Long> processes(Path directory) throws IOException {
-    return text(directory, "cgroup.procs").lines().map(Long::valueOf).toList();
+    var pids = new ArrayList<Long>();
+    try {
+      text(directory, "cgroup.procs").lines().map(Long::valueOf).forEach(pids::add);
+    } catch (IOException _) {
+      // The group is being removed, or it is threaded, and then its parent lists its processes.
+    }
+    for (var child : groups(directory)) {
+      pids.addAll(processes(child));
+    }
+    return pids;
   }
 
   static Set<String> children(Path directory) throws IOException {

@@ -10,9 +10,8 @@ import java.util.Set;
  * The hierarchy of control groups. Paths are relative to its mount point, without a leading slash: {@code
  * kubepods/burstable}.
  */
-sealed interface GroupTree permits SplitTree, UnifiedTree {
-  /** Makes a group, if it is not there, and gives it its limits; what is above it must be there. */
-  void prepare(String path, GroupLimits limits) throws IOException;
+sealed interface GroupTree extends GroupWriter permits SplitTree, UnifiedTree {
+  boolean exists(String path);
 
   /** Sets what neither systemd nor the other limits cover: huge pages and, with version 1, swap. */
   void prepareExtras(String path, GroupLimits limits) throws IOException;
@@ -23,9 +22,6 @@ sealed interface GroupTree permits SplitTree, UnifiedTree {
   /** Whether the kernel can limit huge pages. */
   boolean hasHugePages() throws IOException;
 
-  /** Removes a group and all beneath it; nothing may run there any more. */
-  void remove(String path) throws IOException;
-
   /** The names of the groups directly beneath one. */
   Set<String> children(String path) throws IOException;
 
@@ -34,6 +30,6 @@ sealed interface GroupTree permits SplitTree, UnifiedTree {
 
   Transfers transfers(String path) throws IOException;
 
-  /** The ids of what runs directly in a group, not beneath it. */
+  /** The ids of the processes in a group and below it. */
   List<Long> processes(String path) throws IOException;
 }

@@ -16,29 +16,31 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The control groups of pods: {@code kubepods/pod<uid>} for guaranteed pods, {@code kubepods/burstable/pod<uid>} and
- * {@code kubepods/besteffort/pod<uid>} for the others. Any thread; one lock guards the CPU shares of the QoS classes.
+ * {@code kubepods/besteffort/pod<uid>} for the others, or the slices of {@link CgroupDriver#SYSTEMD}. Any thread; one
+ * lock guards the CPU shares of the QoS classes.
  */
 public final class PodCgroups {
-  static final String TOP = "kubepods";
-  static final String POD = "pod";
-
   private final GroupTree tree;
+  private final GroupWriter writer;
+  private final CgroupDriver driver;
   private final long podPidsMax;
   private final HugePages hugePages;
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<String, Long> burstableMillis = new HashMap<>();
 
-  private PodCgroups(GroupTree tree, long podPidsMax, HugePages hugePages) {
+  private PodCgroups(GroupTree tree, GroupWriter writer, CgroupDriver driver, long podPidsMax, HugePages hugePages) {
     this.tree = tree;
+    this.writer = writer;
+    this.driver = driver;
     this.hugePages = hugePages;
     this.podPidsMax = podPidsMax > 0 ? podPidsMax : GroupLimits.NONE;
   }
 
   /**
-   * Finds the control groups of this program's namespace, and makes the tree.
+   * Finds the control groups of this program's namespace, and creates the tree with the cgroupfs driver.
    *
    * @param proc the kernel's {@code /proc}
-   * @param allocatable of the node
+   * @param allocatable of the node; {@code pid}, if present, limits the processes of all pods together
    * @param memoryFree what is kept free besides, before pods are evicted
    * @param podPidsMax processes and threads of each pod; no limit unless it is positive
    */
@@ -47,15 +49,28 @@ public final class PodCgroups {
     return open(Mounts.tree(Mount.table(proc.resolve("self/mountinfo"))), allocatable, memoryFree, podPidsMax);
   }
 
+  /** The same with the systemd driver. */
+  public static PodCgroups openSlices(Path proc, Map<String, String> allocatable, Quantity memoryFree, long podPidsMax)
+      throws IOException {
+    var tree = Mounts.tree(Mount.table(proc.resolve("self/mountinfo")));
+    return open(tree, Slices.open(tree, SliceUnits.HERE), CgroupDriver.SYSTEMD, allocatable, memoryFree, podPidsMax);
+  }
+
   static PodCgroups open(GroupTree tree, Map<String, String> allocatable, Quantity memoryFree, long podPidsMax)
       throws IOException {
-    var groups =
-        new PodCgroups(tree, podPidsMax, HugePages.among(tree.hasHugePages() ? allocatable.keySet() : Set.of()));
+    return open(tree, tree, CgroupDriver.CGROUPFS, allocatable, memoryFree, podPidsMax);
+  }
+
+  static PodCgroups open(GroupTree tree, GroupWriter writer, CgroupDriver driver, Map<String, String> allocatable,
+      Quantity memoryFree, long podPidsMax) throws IOException {
+    var hugePages = HugePages.among(tree.hasHugePages() ? allocatable.keySet() : Set.of());
+    var groups = new PodCgroups(tree, writer, driver, podPidsMax, hugePages);
+    long pids = Optional.ofNullable(allocatable.get("pid")).map(Long::parseLong).orElse(GroupLimits.NONE);
     var cpu = Quantity.parse(allocatable.getOrDefault("cpu", "0"));
     var memory = Quantity.parse(allocatable.getOrDefault("memory", "0")).plus(memoryFree);
-    tree.prepare(TOP, new GroupLimits(
-        CpuShare.shares(cpu.milliValue()), GroupLimits.NONE, memory.value(), GroupLimits.NONE, Map.of()));
-    tree.prepare(path(QosClass.BEST_EFFORT), GroupLimits.ofShares(CpuShare.SHARES_MIN));
+    writer.prepare(driver.top(), new GroupLimits(
+        CpuShare.shares(cpu.milliValue()), GroupLimits.NONE, memory.value(), pids, Map.of()));
+    writer.prepare(driver.path(QosClass.BEST_EFFORT), GroupLimits.ofShares(CpuShare.SHARES_MIN));
     groups.shareBurstable();
     return groups;
   }
@@ -68,8 +83,8 @@ public final class PodCgroups {
   public String prepare(ObjectNode pod) throws IOException {
     var quality = QosClass.of(pod);
     var uid = pod.path("metadata").path("uid").asText();
-    var path = path(quality) + "/" + POD + uid;
-    tree.prepare(path, PodLimits.of(pod, quality, podPidsMax, hugePages));
+    var path = driver.path(quality, uid);
+    writer.prepare(path, PodLimits.of(pod, quality, podPidsMax, hugePages));
     if (quality == QosClass.BURSTABLE) {
       lock.lock();
       try {
@@ -85,13 +100,13 @@ public final class PodCgroups {
   /** The limits of one of a pod's containers on this machine. */
   public ContainerResources resources(ObjectNode pod, JsonNode container, long machineMemoryBytes) {
     return ContainerResources.of(pod, container, machineMemoryBytes)
-        .with(tree.containerFiles(TOP), hugePages.limits(Amounts.limits(container)));
+        .with(tree.containerFiles(driver.top()), hugePages.limits(Amounts.limits(container)));
   }
 
   /** Removes a pod's group; nothing of the pod may run any more. One that is not there is no failure. */
   public void remove(String podUid) throws IOException {
     for (var quality : QosClass.values()) {
-      tree.remove(path(quality) + "/" + POD + podUid);
+      writer.remove(driver.path(quality, podUid));
     }
     lock.lock();
     try {
@@ -107,8 +122,7 @@ public final class PodCgroups {
   public Set<String> podUids() throws IOException {
     var uids = new HashSet<String>();
     for (var quality : QosClass.values()) {
-      tree.children(path(quality)).stream().filter(name -> name.startsWith(POD))
-          .forEach(name -> uids.add(name.substring(POD.length())));
+      tree.children(driver.path(quality)).forEach(name -> driver.podUid(quality, name).ifPresent(uids::add));
     }
     return uids;
   }
@@ -120,7 +134,7 @@ public final class PodCgroups {
 
   /** What all pods use together. */
   public Optional<Usage> usage() throws IOException {
-    return tree.usage(TOP);
+    return tree.usage(driver.top());
   }
 
   /** Empty when the pod has no group. */
@@ -128,29 +142,44 @@ public final class PodCgroups {
     return tree.usage(path(pod));
   }
 
+  /** Of one of the {@link #containerGroups}; empty when it is gone. */
+  public Optional<Usage> usage(String group) throws IOException {
+    return tree.usage(group.substring(1));
+  }
+
   /** The ids of a pod's containers, its sandbox's among them. */
   public Set<String> containerIds(ObjectNode pod) throws IOException {
-    return tree.children(path(pod));
+    return containerGroups(pod).keySet();
   }
 
   /** By the ids of a pod's containers, its sandbox's among them. */
   public Map<String, Usage> containerUsages(ObjectNode pod) throws IOException {
     var usages = new TreeMap<String, Usage>();
-    for (var id : tree.children(path(pod))) {
-      tree.usage(path(pod) + "/" + id).ifPresent(usage -> usages.put(id, usage));
+    for (var group : containerGroups(pod).entrySet()) {
+      usage(group.getValue()).ifPresent(usage -> usages.put(group.getKey(), usage));
     }
     return usages;
   }
 
-  /** Of one container of a pod, or of its sandbox. */
-  public Transfers transfers(ObjectNode pod, String containerId) throws IOException {
-    return tree.transfers(path(pod) + "/" + containerId);
+  /** The absolute paths of the groups of a pod's containers and sandbox, by their ids. */
+  public Map<String, String> containerGroups(ObjectNode pod) throws IOException {
+    var groups = new TreeMap<String, String>();
+    var path = path(pod);
+    for (var name : tree.children(path)) {
+      driver.containerId(name).ifPresent(id -> groups.put(id, "/" + path + "/" + name));
+    }
+    return groups;
   }
 
-  /** Any process of a pod, which sees the pod's network; empty when none runs. */
+  /** Of one of the {@link #containerGroups}. */
+  public Transfers transfers(String group) throws IOException {
+    return tree.transfers(group.substring(1));
+  }
+
+  /** Any process of a pod's containers, which sees the pod's network; empty when none runs. */
   public Optional<Long> process(ObjectNode pod) throws IOException {
-    for (var id : tree.children(path(pod))) {
-      var processes = tree.processes(path(pod) + "/" + id);
+    for (var group : containerGroups(pod).values()) {
+      var processes = tree.processes(group.substring(1));
       if (!processes.isEmpty()) {
         return Optional.of(processes.getFirst());
       }
@@ -158,22 +187,23 @@ public final class PodCgroups {
     return Optional.empty();
   }
 
+  /** The absolute path of the group of all pods. */
+  public String top() {
+    return "/" + driver.top();
+  }
+
   /** What a runtime takes for the parent of a pod's groups. */
   public String parent(ObjectNode pod) {
     return "/" + path(pod);
   }
 
-  private static String path(ObjectNode pod) {
-    return path(QosClass.of(pod)) + "/" + POD + pod.path("metadata").path("uid").asText();
-  }
-
-  private static String path(QosClass quality) {
-    return quality.directory().isEmpty() ? TOP : TOP + "/" + quality.directory();
+  private String path(ObjectNode pod) {
+    return driver.path(QosClass.of(pod), pod.path("metadata").path("uid").asText());
   }
 
   /** All burstable pods together have as much as each has asked for. */
   private void shareBurstable() throws IOException {
     long millis = burstableMillis.values().stream().mapToLong(Long::longValue).sum();
-    tree.prepare(path(QosClass.BURSTABLE), GroupLimits.ofShares(CpuShare.shares(millis)));
+    writer.prepare(driver.path(QosClass.BURSTABLE), GroupLimits.ofShares(CpuShare.shares(millis)));
   }
 }

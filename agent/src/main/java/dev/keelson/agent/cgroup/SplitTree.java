@@ -94,13 +94,18 @@ record SplitTree(Map<String, Path> places) implements GroupTree {
   }
 
   @Override
+  public boolean exists(String path) {
+    return Files.isDirectory(group("memory", path));
+  }
+
+  @Override
   public Set<String> children(String path) throws IOException {
     return ControlFiles.children(group("memory", path));
   }
 
   @Override
   public Optional<Usage> usage(String path) throws IOException {
-    if (!Files.isDirectory(group("memory", path))) {
+    if (!exists(path)) {
       return Optional.empty();
     }
     var cpu = ControlFiles.table(group("cpu", path), "cpu.stat");

@@ -123,6 +123,11 @@ record UnifiedTree(Path root) implements GroupTree {
   }
 
   @Override
+  public boolean exists(String path) {
+    return Files.isDirectory(root.resolve(path));
+  }
+
+  @Override
   public Set<String> children(String path) throws IOException {
     return ControlFiles.children(root.resolve(path));
   }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** The properties of a machine that do not change while it runs; read once. */
@@ -46,6 +47,13 @@ public final class LinuxMachine {
   /** What of it pods may have, as kubelet counts it. */
   public Map<String, String> allocatable(int podsMax, Reserve reserve) {
     return Allocatable.of(capacity(podsMax), reserve);
+  }
+
+  /** How many processes and threads all pods together may have; empty unless {@code pid} is reserved. */
+  public OptionalLong allocatableProcesses(Reserve reserve) throws IOException {
+    var reserved = reserve.quantities().get("pid");
+    return reserved == null ? OptionalLong.empty()
+        : OptionalLong.of(Math.max(1, files.processes().capacity() - Math.max(0, reserved.value())));
   }
 
   public long processors() {

@@ -1,6 +1,7 @@
 package dev.keelson.agent.machine;
 
 import dev.keelson.orchestrator.value.Quantity;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -13,5 +14,11 @@ import java.util.Map;
 public record Reserve(Map<String, Quantity> quantities, Quantity memoryFree, Quantity diskFree) {
   public Reserve {
     quantities = Map.copyOf(quantities);
+  }
+
+  public Reserve plus(Map<String, Quantity> more) {
+    var sums = new HashMap<>(quantities);
+    more.forEach((resource, amount) -> sums.merge(resource, amount, Quantity::plus));
+    return new Reserve(sums, memoryFree, diskFree);
   }
 }

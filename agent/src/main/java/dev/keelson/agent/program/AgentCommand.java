@@ -157,6 +157,9 @@ public final class AgentCommand implements Callable<Integer> {
   private Map<String, String> reserved = Map.of();
 
   @Mixin
+  private CgroupFlags cgroups = new CgroupFlags();
+
+  @Mixin
   private EvictionFlags eviction = new EvictionFlags();
 
   @Option(names = "--allowed-unsafe-sysctls", paramLabel = "NAME", split = ",",
@@ -206,7 +209,7 @@ public final class AgentCommand implements Callable<Integer> {
         Optional.ofNullable(runtime).map(socket -> Path.of(socket.replaceFirst("^unix://", ""))),
         new AgentSettings.Containers(pauseImage, ociRuntime, registries), images,
         new AgentSettings.Cluster(credentials, servers, dns, domain, dnsOptions.resolvers(), proxyMode, chains()),
-        Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels, taints.parse(), limits());
+        Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels, taints.parse(), limits(), cgroups);
     var broken = new NodeAgent(settings, new RestClient(transport), new RestClient(everywhere), parts).run();
     throw new IOException("the agent cannot go on: " + broken, broken);
   }

@@ -23,7 +23,7 @@ import java.util.Optional;
 record AgentSettings(
     Path data, String name, List<String> addresses, int port, Optional<Path> runtime, Containers containers,
     Path imageDirectory, Cluster cluster, Optional<Path> manifests, Map<String, String> labels, List<Taint> taints,
-    Limits limits) {
+    Limits limits, CgroupFlags cgroups) {
   AgentSettings {
     addresses = List.copyOf(addresses);
   }

@@ -24,7 +24,6 @@ import dev.keelson.agent.lifecycle.Reports;
 import dev.keelson.agent.linux.OomScore;
 import dev.keelson.agent.machine.LinuxMachine;
 import dev.keelson.agent.machine.MachinePaths;
-import dev.keelson.agent.machine.Reserve;
 import dev.keelson.agent.manifest.MirrorPods;
 import dev.keelson.agent.manifest.StaticPods;
 import dev.keelson.agent.network.FormerNetworks;
@@ -46,6 +45,7 @@ import dev.keelson.agent.runtime.PodAdmission;
 import dev.keelson.agent.runtime.PodNode;
 import dev.keelson.agent.runtime.RuntimeHealth;
 import dev.keelson.agent.runtime.RuntimePods;
+import dev.keelson.agent.runtime.RuntimeStart;
 import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.server.Figures;
@@ -69,7 +69,6 @@ import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -90,7 +89,6 @@ final class NodeAgent {
   static final Path LOGS = Path.of("/var/log/pods");
   static final Path CONTAINERD_STATE = Path.of("/run/keelson/containerd");
 
-  private static final Duration RUNTIME_PAUSE = Duration.ofMillis(100);
   private static final int REPORTS_IN_FLIGHT = 8;
 
   private final AgentSettings settings;
@@ -131,10 +129,11 @@ final class NodeAgent {
 
   private void start() throws IOException, InterruptedException, CriFailure {
     OomScore.protect(Path.of("/proc/self"), "the agent");
+    var cgroups = new NodeCgroups(settings);
     NodeBaseline.record(settings);
-    var socket = socket();
+    var socket = socket(cgroups);
     var cri = parts.add(Cri.open(socket));
-    var runtime = await(cri);
+    var runtime = RuntimeStart.await(cri, socket, settings.runtime().isEmpty());
     var events = parts.add(EventWriter.start(client, SystemTime.CLOCK))
         .recorder(new EventSource("kubelet", settings.name()));
     var archives = importArchives(new CtrImageStore(runtime.getRuntimeName(), socket, name -> has(cri, name)), events);
@@ -142,8 +141,8 @@ final class NodeAgent {
     endOldShims(socket, cri, contents);
     var machine = LinuxMachine.open(MachinePaths.USUAL, settings.data());
     int podsMax = settings.limits().podsMax();
-    var reserve = settings.limits().reserve(machine);
-    var allocatable = machine.allocatable(podsMax, reserve);
+    var allocatable = machine.allocatable(podsMax, cgroups.reserve(machine));
+    var podGroups = cgroups.open(cri, machine);
     var pressures = new AtomicReference<Set<Pressure>>(Set.of());
     var vitals = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
     var info = new NodeInfo(settings.name(), settings.addresses(), machine.capacity(podsMax),
@@ -156,7 +155,7 @@ final class NodeAgent {
     var nodes = parts.add(Informer.start(cluster, ResourceTypes.NODES, Selection.ALL, random));
     var _ = nodes.listen(heartbeats::nodeChanged); // ends with the informer
     var names = NodeDns.start(settings.cluster(), cluster, random, readiness, parts);
-    var equipment = equipment(cri, allocatable, reserve);
+    var equipment = equipment(cri, allocatable, podGroups);
     equipment.volumes().reportTo(events, readiness.part("volume setup"));
     var place = runtimeSettings(machine, runtime.getRuntimeName());
     var reports = parts.add(
@@ -218,10 +217,9 @@ final class NodeAgent {
         machine.memoryBytes(), runtimeName);
   }
 
-  private PodDependencies equipment(Cri cri, Map<String, String> allocatable, Reserve reserve) throws IOException {
+  private PodDependencies equipment(Cri cri, Map<String, String> allocatable, PodCgroups cgroups) throws IOException {
     var commands = new CriCommands(cri);
     var objects = new Objects(client);
-    var cgroups = PodCgroups.open(Path.of("/proc"), allocatable, reserve.memoryFree(), settings.limits().podPidsMax());
     long memoryBytes = Quantity.parse(allocatable.getOrDefault("memory", "0")).value();
     var volumes = parts.add(
         Volumes.open(settings.data().resolve("pods"), client, settings.name(), memoryBytes, SystemTime.CLOCK));
@@ -229,14 +227,14 @@ final class NodeAgent {
         parts.add(Prober.start(commands, SystemTime.CLOCK, random)), new Hooks(commands, SystemTime.CLOCK));
   }
 
-  private Path socket() throws IOException, InterruptedException {
+  private Path socket(NodeCgroups cgroups) throws IOException, InterruptedException {
     if (settings.runtime().isPresent()) {
       return settings.runtime().get();
     }
     var root = settings.data().resolve("containerd");
     var config = new ContainerdConfig(root, CONTAINERD_STATE, Connections.NETWORKS,
         settings.containers().pauseImage(), settings.containers().ociRuntime(), settings.containers().registries())
-        .withPlugins(CniPlugins.find(CniPlugins.DIRECTORIES));
+        .withPlugins(CniPlugins.find(CniPlugins.DIRECTORIES)).withSystemdCgroup(cgroups.isSystemd());
     Tools.HERE.run(config.ociRuntime(), "--version"); // containerd would only say with each pod that it is missing
     parts.add(Containerd.start(config, settings.data().resolve("containerd.log")));
     return config.socket();
@@ -244,20 +242,6 @@ final class NodeAgent {
 
   private static String nameAndVersion(VersionResponse runtime) {
     return runtime.getRuntimeName() + "://" + runtime.getRuntimeVersion().replaceFirst("~.*", "");
-  }
-
-  /** Returns when the runtime answers. */
-  private static VersionResponse await(Cri cri) throws InterruptedException {
-    for (int attempt = 0; ; attempt++) {
-      try {
-        return cri.version();
-      } catch (CriFailure absent) {
-        if (attempt % 100 == 50) {
-          LOG.warn("still waiting for the container runtime: {}", absent.text());
-        }
-        Thread.sleep(RUNTIME_PAUSE);
-      }
-    }
   }
 
   /** While the node object is unknown, the checks that need it are skipped. */

@@ -140,7 +140,7 @@ final class CadvisorPage {
   }
 
   private static List<String> labels(PodReading pod, ContainerReading container) {
-    return labels(container.name(), pod.group() + "/" + container.id(), container.image(), container.id(),
+    return labels(container.name(), container.group(), container.image(), container.id(),
         pod.namespace(), pod.name());
   }
 

@@ -9,10 +9,11 @@ import java.time.Instant;
  * The resource usage of a container at one moment.
  *
  * @param name {@link #SANDBOX} for the one that holds the pod's namespaces
+ * @param group the path of its cgroup
  * @param spec as the pod has it; missing for a sandbox
  */
-record ContainerReading(
-    String name, String id, String image, Instant startedAt, JsonNode spec, Usage usage, Transfers transfers) {
+record ContainerReading(String name, String id, String group, String image, Instant startedAt, JsonNode spec,
+    Usage usage, Transfers transfers) {
   /** As dashboards know it, to leave it out. */
   static final String SANDBOX = "POD";
 

@@ -86,7 +86,7 @@ public final class NodeFigures implements Figures {
     return page((now, readings) -> {
       var groups = new LinkedHashMap<String, Usage>();
       groups.put("/", cgroups.nodeUsage().orElse(NOTHING));
-      groups.put("/kubepods", cgroups.usage().orElse(NOTHING));
+      groups.put(cgroups.top(), cgroups.usage().orElse(NOTHING));
       return CadvisorPage.write(now, about.processors(), about.memoryBytes(), groups, readings);
     });
   }

@@ -44,9 +44,12 @@ record PodReader(Path proc, PodCgroups cgroups) {
       pod.path("status").path(list).forEach(status -> statuses.put(id(status), status));
     }
     var readings = new ArrayList<ContainerReading>();
-    for (var entry : cgroups.containerUsages(pod).entrySet()) {
-      readings.add(container(pod, entry.getKey(), entry.getValue(),
-          statuses.getOrDefault(entry.getKey(), MissingNode.getInstance())));
+    for (var entry : cgroups.containerGroups(pod).entrySet()) {
+      var usage = cgroups.usage(entry.getValue());
+      if (usage.isPresent()) {
+        readings.add(container(pod, entry.getKey(), entry.getValue(), usage.get(),
+            statuses.getOrDefault(entry.getKey(), MissingNode.getInstance())));
+      }
     }
     return readings;
   }
@@ -58,12 +61,13 @@ record PodReader(Path proc, PodCgroups cgroups) {
   }
 
   /** What has no status is the sandbox. */
-  private ContainerReading container(ObjectNode pod, String id, Usage usage, JsonNode status) throws IOException {
+  private ContainerReading container(ObjectNode pod, String id, String group, Usage usage, JsonNode status)
+      throws IOException {
     var name = status.path("name").asText(ContainerReading.SANDBOX);
     var started = status.isMissingNode() ? pod.path("status").path("startTime")
         : status.path("state").path("running").path("startedAt");
-    return new ContainerReading(name, id, status.path("image").asText(""), time(started), spec(pod, name), usage,
-        cgroups.transfers(pod, id));
+    return new ContainerReading(name, id, group, status.path("image").asText(""), time(started), spec(pod, name),
+        usage, cgroups.transfers(group));
   }
 
   private static JsonNode spec(ObjectNode pod, String name) {

@@ -37,10 +37,10 @@ final class PagesTest {
   private static PodReading pod() {
     var pod = Pods.of("web", "{'requests': {'cpu': '250m'}}");
     var containers = List.of(
-        new ContainerReading("c0", "a1", "nginx:1.27", NOW.minusSeconds(10), pod.at("/spec/containers/0"),
-            usage(1_500_000_000, 1_048), TRANSFERS),
-        new ContainerReading(
-            ContainerReading.SANDBOX, "b2", "", NOW, MissingNode.getInstance(), usage(0, 24), TRANSFERS));
+        new ContainerReading("c0", "a1", GROUP + "/a1", "nginx:1.27", NOW.minusSeconds(10),
+            pod.at("/spec/containers/0"), usage(1_500_000_000, 1_048), TRANSFERS),
+        new ContainerReading(ContainerReading.SANDBOX, "b2", GROUP + "/b2", "", NOW, MissingNode.getInstance(),
+            usage(0, 24), TRANSFERS));
     var eth0 = new NetworkReading("eth0", new Traffic(100, 10, 1, 2), new Traffic(200, 20, 3, 4));
     return new PodReading(pod, GROUP, usage(2_000_000_000, 2_072), containers, List.of(eth0));
   }

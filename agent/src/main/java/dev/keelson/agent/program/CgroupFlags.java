@@ -1,0 +1,71 @@
+package dev.keelson.agent.program;
+
+import dev.keelson.agent.cgroup.CgroupDriver;
+import dev.keelson.orchestrator.value.InvalidValue;
+import dev.keelson.orchestrator.value.Quantity;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The flags of {@code keelson agent} for the cgroups of pods. */
+final class CgroupFlags {
+  @Option(names = "--kube-reserved", paramLabel = "RESOURCE=QUANTITY", split = ",",
+      converter = {ResourceName.class, Amount.class},
+      description = "Resources reserved for Keelson and the container runtime, in addition to --system-reserved: cpu,"
+          + " memory, ephemeral-storage or pid, for example cpu=200m,memory=1Gi.")
+  private Map<String, String> kubeReserved = Map.of();
+
+  @Option(names = "--cgroup-driver", paramLabel = "DRIVER", converter = Driver.class,
+      description = "Cgroup driver: cgroupfs or systemd (default: systemd where it is the init; with"
+          + " --runtime-endpoint, the driver of that runtime).")
+  private @Nullable CgroupDriver driver;
+
+  Optional<CgroupDriver> driver() {
+    return Optional.ofNullable(driver);
+  }
+
+  Map<String, Quantity> kubeReserved() {
+    return kubeReserved.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, entry -> Quantity.parse(entry.getValue())));
+  }
+
+  static final class Driver implements ITypeConverter<CgroupDriver> {
+    @Override
+    public CgroupDriver convert(String text) {
+      return Stream.of(CgroupDriver.values()).filter(driver -> driver.toString().equals(text)).findFirst()
+          .orElseThrow(() -> new TypeConversionException("\"" + text + "\" is neither cgroupfs nor systemd"));
+    }
+  }
+
+  static final class ResourceName implements ITypeConverter<String> {
+    private static final List<String> NAMES = List.of("cpu", "memory", "ephemeral-storage", "pid");
+
+    @Override
+    public String convert(String text) {
+      if (!NAMES.contains(text.strip())) {
+        throw new TypeConversionException("\"" + text + "\" cannot be reserved; use " + String.join(", ", NAMES));
+      }
+      return text.strip();
+    }
+  }
+
+  static final class Amount implements ITypeConverter<String> {
+    @Override
+    public String convert(String text) {
+      try {
+        if (Quantity.parse(text.strip()).amount().signum() >= 0) {
+          return text.strip();
+        }
+      } catch (InvalidValue _) {
+        // Reported like a negative one.
+      }
+      throw new TypeConversionException("\"" + text + "\" is not a quantity of 0 or more; write it like 500m or 1Gi");
+    }
+  }
+}

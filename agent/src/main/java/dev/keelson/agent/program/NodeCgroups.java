@@ -1,0 +1,63 @@
+package dev.keelson.agent.program;
+
+import dev.keelson.agent.cgroup.CgroupDriver;
+import dev.keelson.agent.cgroup.CgroupRemoval;
+import dev.keelson.agent.cgroup.DriverChoice;
+import dev.keelson.agent.cgroup.PodCgroups;
+import dev.keelson.agent.cri.Cri;
+import dev.keelson.agent.cri.CriFailure;
+import dev.keelson.agent.linux.Mount;
+import dev.keelson.agent.machine.LinuxMachine;
+import dev.keelson.agent.machine.MachinePaths;
+import dev.keelson.agent.machine.Reserve;
+import dev.keelson.agent.runtime.RuntimeCgroupDriver;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sets up the cgroups of a node, with the same driver for agent and container runtime. */
+final class NodeCgroups {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeCgroups.class);
+  private static final Path PROC = MachinePaths.USUAL.proc();
+
+  private final AgentSettings settings;
+  private final DriverChoice choice;
+  /** Empty with {@code --runtime-endpoint}. */
+  private final Optional<CgroupDriver> own;
+
+  /** Changes nothing yet. Throws with cause and remedy if this machine cannot run pods with these settings. */
+  NodeCgroups(AgentSettings settings) throws IOException {
+    this.settings = settings;
+    this.choice = DriverChoice.read(Path.of("/"), settings.cgroups().driver());
+    this.own = settings.runtime().isPresent()
+        ? Optional.empty() : Optional.of(choice.forOwnRuntime(settings.containers().ociRuntime()));
+  }
+
+  /** For the configuration of the agent's own containerd. */
+  boolean isSystemd() {
+    return own.equals(Optional.of(CgroupDriver.SYSTEMD));
+  }
+
+  /** Everything that pods may not use. */
+  Reserve reserve(LinuxMachine machine) {
+    return settings.limits().reserve(machine).plus(settings.cgroups().kubeReserved());
+  }
+
+  /** The runtime must be responding. */
+  PodCgroups open(Cri cri, LinuxMachine machine) throws IOException, InterruptedException, CriFailure {
+    var driver = own.isPresent() ? own.get() : choice.forOtherRuntime(RuntimeCgroupDriver.of(cri));
+    LOG.info("Using the cgroup driver {}", driver);
+    var reserve = reserve(machine);
+    Map<String, String> limits = new HashMap<>(machine.allocatable(settings.limits().podsMax(), reserve));
+    machine.allocatableProcesses(reserve).ifPresent(count -> limits.put("pid", Long.toString(count)));
+    CgroupRemoval.of(Mount.table(PROC.resolve("self/mountinfo"))).removeAllBut(driver);
+    return switch (driver) {
+      case CGROUPFS -> PodCgroups.open(PROC, limits, reserve.memoryFree(), settings.limits().podPidsMax());
+      case SYSTEMD -> PodCgroups.openSlices(PROC, limits, reserve.memoryFree(), settings.limits().podPidsMax());
+    };
+  }
+}
