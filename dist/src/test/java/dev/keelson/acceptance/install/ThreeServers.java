@@ -48,6 +48,7 @@ final class ThreeServers {
     assertEquals(readySince, operator().succeeds(READY_SINCE), "the node has been Ready all the time");
     assertEquals("page\n", operator().succeeds("systemctl stop fetch; sort -u /root/fetches"));
     changeSettings();
+    reloadSystemd();
     resetAll();
   }
 
@@ -152,6 +153,13 @@ final class ThreeServers {
     manual.play("Settings", operator());
     operator().until("50", "kubectl get node m4 -o jsonpath='{.status.capacity.pods}'");
     assertEquals(before, operator().succeeds(containers));
+  }
+
+  /** Pods run in slices, whose limits systemd must know, because it writes them again at a reload. */
+  private void reloadSystemd() {
+    operator().untilContains("kubepods-besteffort-pod", "systemctl list-units --plain --no-legend 'kubepods-*'");
+    var limit = "cd /sys/fs/cgroup; cat memory/kubepods.slice/memory.limit_in_bytes || cat kubepods.slice/memory.max";
+    assertEquals(operator().succeeds(limit), operator().succeeds("systemctl daemon-reload; " + limit));
   }
 
   private void resetAll() {
