@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.program;
 
 import dev.keelson.api.etcd.Supervisor;
+import dev.keelson.api.etcd.config.LogSettings;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.api.log.Logs;
@@ -66,8 +67,8 @@ final class ApiProgram {
   }
 
   /** Serves until a signal or a fault ends the process. */
-  int run(StoreOpening opening) throws Exception {
-    Logs.start("info", List.of("stderr"), true);
+  int run(LogSettings log, StoreOpening opening) throws Exception {
+    Logs.start(log.level(), log.outputs(), log.json());
     HeapGrowth.limit(HeapGrowth.SERVER_BYTES);
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(this::stop));
     try {

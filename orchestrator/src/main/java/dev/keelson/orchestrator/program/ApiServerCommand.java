@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.program;
 
+import dev.keelson.api.etcd.config.LogSettings;
 import dev.keelson.orchestrator.storage.etcd.EtcdEndpoints;
 import dev.keelson.orchestrator.storage.etcd.EtcdEndpoints.ClientCertificate;
 import dev.keelson.orchestrator.storage.etcd.EtcdStore;
@@ -42,7 +43,7 @@ public final class ApiServerCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     var endpoints = EtcdEndpoints.of(etcdServers, Optional.ofNullable(etcdAuthority), etcdClient());
     var program = new ApiProgram(flags, Path.of("keelson-pki"), endpoints.addresses(), ApiProgram.Inside.NOTHING);
-    return program.run(closing -> closing.add(EtcdStore.open(endpoints, SystemTime.CLOCK)));
+    return program.run(LogSettings.DEFAULT, closing -> closing.add(EtcdStore.open(endpoints, SystemTime.CLOCK)));
   }
 
   private Optional<ClientCertificate> etcdClient() {

@@ -165,7 +165,7 @@ public final class ServerCommand implements Callable<Integer> {
         closing.add(virtual.get().share(server));
       }
     });
-    return program.run(closing -> {
+    return program.run(settings.log(), closing -> {
       started.complete(start.openStore(closing));
       var _ = started.join().ended().thenAccept(program::end);
       flags.names.setVirtualAddress(virtualAddress());
