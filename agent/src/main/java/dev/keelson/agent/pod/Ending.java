@@ -18,6 +18,7 @@ import dev.keelson.agent.pod.Stage.Initialising;
 import dev.keelson.agent.pod.Stage.Preparing;
 import dev.keelson.agent.pod.Stage.Renewing;
 import dev.keelson.agent.pod.Stage.Stopping;
+import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.RestartPolicy;
@@ -100,6 +101,7 @@ final class Ending {
       case Preparing _ when mutableRun.containers.stream().noneMatch(ContainerRun::hasRun) ->
           end(mutableRun, new Verdict(refused.reason(), "Pod was rejected: " + refused.message()));
       case Preparing _, Initialising _, Working _, Renewing _ -> mutableRun.stage = new Stopping(verdict, killAt);
+      case Suspended(var due, _) -> mutableRun.stage = new Stopping(verdict, due).atLatest(killAt, verdict);
       case Stopping stopping -> mutableRun.stage = stopping.atLatest(killAt, verdict);
       case Ended _ -> {
         return;
@@ -147,7 +149,7 @@ final class Ending {
   }
 
   /** A container that is being started is stopped when it runs. */
-  private static boolean isBusy(ContainerRun run) {
+  static boolean isBusy(ContainerRun run) {
     return run.isAlive() || run.state() instanceof Creating;
   }
 

@@ -7,6 +7,7 @@ import dev.keelson.agent.pod.Stage.Initialising;
 import dev.keelson.agent.pod.Stage.Preparing;
 import dev.keelson.agent.pod.Stage.Renewing;
 import dev.keelson.agent.pod.Stage.Stopping;
+import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.PodSpec;
 import java.time.Instant;
@@ -39,7 +40,7 @@ public final class PodMachine {
     return switch (step.run().stage()) {
       case Preparing _ -> with(step, new Action.CreateSandbox());
       case Ended _ when run.hasEnded() -> with(step, new Action.RemoveSandbox());
-      case Initialising _, Working _, Renewing _, Stopping _, Ended _ -> step;
+      case Initialising _, Working _, Renewing _, Suspended _, Stopping _, Ended _ -> step;
     };
   }
 
@@ -76,6 +77,7 @@ public final class PodMachine {
       case Signal.SandboxLost _ -> Renewal.begin(mutableRun);
       case Signal.SandboxRemoved _ -> Ending.cleared(mutableRun);
       case Signal.PodRejected refused -> Ending.refused(mutableRun, refused);
+      case Signal.NodeShutdown(var graceMax) -> Suspension.begin(mutableRun, graceMax);
       case Signal.Tick _ -> { }
     }
     return settle(mutableRun);
@@ -98,6 +100,7 @@ public final class PodMachine {
         case Initialising _ -> Progress.initialise(mutableRun);
         case Working _ -> Progress.work(mutableRun);
         case Renewing renewing -> Renewal.go(mutableRun, renewing);
+        case Suspended suspended -> Suspension.go(mutableRun, suspended);
         case Stopping stopping -> Ending.stop(mutableRun, stopping);
         case Preparing _, Ended _ -> { }
       }

@@ -7,6 +7,7 @@ import dev.keelson.agent.pod.Stage.Initialising;
 import dev.keelson.agent.pod.Stage.Preparing;
 import dev.keelson.agent.pod.Stage.Renewing;
 import dev.keelson.agent.pod.Stage.Stopping;
+import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.PodSpec;
@@ -40,6 +41,11 @@ public record PodRun(
     return stage instanceof Ended;
   }
 
+  /** Whether a container runs, or is being started. */
+  public boolean hasProcesses() {
+    return containers.stream().anyMatch(Ending::isBusy);
+  }
+
   /** Whether the API may delete the pod's object. Its address, name and volumes can be reused from then on. */
   public boolean isRemovable() {
     return stage instanceof Ended(_, boolean cleared) && cleared && spec.deleting();
@@ -60,7 +66,7 @@ public record PodRun(
     return switch (stage) {
       case Preparing _, Initialising _, Working _ -> Stream.concat(
           deadline().stream(), containers.stream().flatMap(each -> each.wakeAt().stream())).min(Instant::compareTo);
-      case Renewing _, Stopping _, Ended _ -> Optional.empty();
+      case Renewing _, Suspended _, Stopping _, Ended _ -> Optional.empty();
     };
   }
 
@@ -88,6 +94,7 @@ public record PodRun(
     return switch (stage) {
       case Stopping(_, var killAt) -> Optional.of(killAt);
       case Renewing(var killAt) -> Optional.of(killAt);
+      case Suspended(var killAt, _) -> Optional.of(killAt);
       case Preparing _, Initialising _, Working _, Ended _ -> Optional.empty();
     };
   }
@@ -97,7 +104,7 @@ public record PodRun(
     return switch (stage) {
       case Stopping(var cause, _) -> Optional.of(cause);
       case Ended(var cause, _) -> Optional.of(cause);
-      case Preparing _, Initialising _, Working _, Renewing _ -> Optional.empty();
+      case Preparing _, Initialising _, Working _, Renewing _, Suspended _ -> Optional.empty();
     };
   }
 

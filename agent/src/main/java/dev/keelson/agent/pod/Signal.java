@@ -92,6 +92,9 @@ public sealed interface Signal {
     }
   }
 
+  /** The machine is shutting down. The pod gets its own grace period, but at most this one. */
+  record NodeShutdown(Duration graceMax) implements Signal {}
+
   /** Time has passed. */
   record Tick() implements Signal {}
 }

@@ -18,6 +18,7 @@ import dev.keelson.agent.pod.Stage.Initialising;
 import dev.keelson.agent.pod.Stage.Preparing;
 import dev.keelson.agent.pod.Stage.Renewing;
 import dev.keelson.agent.pod.Stage.Stopping;
+import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.ContainerSpec;
@@ -90,6 +91,7 @@ final class SpecUpdate {
     var killAt = mutableRun.now.plus(mutableRun.spec.grace());
     switch (mutableRun.stage) {
       case Preparing _, Initialising _, Working _, Renewing _ -> mutableRun.stage = new Stopping(new Deleted(), killAt);
+      case Suspended(var due, _) -> mutableRun.stage = new Stopping(new Deleted(), due).atLatest(killAt, new Deleted());
       case Stopping stopping -> {
         boolean through = stopping.cause() instanceof Through;
         mutableRun.stage = stopping.atLatest(killAt, through ? new Deleted() : stopping.cause());

@@ -1,6 +1,7 @@
 package dev.keelson.agent.pod;
 
 import java.time.Instant;
+import java.util.Set;
 
 /** The phases of a pod on its node. The only way back is from Renewing to Preparing. */
 public sealed interface Stage {
@@ -17,6 +18,13 @@ public sealed interface Stage {
    * Its sandbox was lost: remaining containers are stopped, and killed at {@code killAt}; then everything starts again.
    */
   record Renewing(Instant killAt) implements Stage {}
+
+  /**
+   * Its node is shutting down: containers are stopped, and killed at {@code killAt}. The next agent starts them again.
+   *
+   * @param interrupted the names of the containers that had not finished
+   */
+  record Suspended(Instant killAt, Set<String> interrupted) implements Stage {}
 
   /** Running containers are stopped, sidecars last; remaining ones are killed at {@code killAt}. */
   record Stopping(Cause cause, Instant killAt) implements Stage {
@@ -49,6 +57,8 @@ public sealed interface Stage {
     record Verdict(String reason, String message) implements Cause {
       static final Verdict DEADLINE = new Verdict(
           "DeadlineExceeded", "Pod was active on the node longer than the specified deadline");
+      static final Verdict SHUTDOWN = new Verdict(
+          "Terminated", "Pod was terminated in response to imminent node shutdown.");
     }
   }
 }

@@ -170,7 +170,7 @@ final class PodMachinePropertiesTest {
       case Stage.Initialising _ -> 1;
       case Stage.Working _ -> 2;
       case Stage.Renewing _ -> RENEWING;
-      case Stage.Stopping _ -> 4;
+      case Stage.Suspended _, Stage.Stopping _ -> 4;
       case Stage.Ended _ -> 5;
     };
   }

@@ -16,6 +16,7 @@ import dev.keelson.agent.pod.ContainerState.Idle;
 import dev.keelson.agent.pod.ContainerState.Live;
 import dev.keelson.agent.pod.Instance;
 import dev.keelson.agent.pod.PodRun;
+import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Termination;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.gotext.GoDuration;
@@ -32,7 +33,7 @@ final class ContainerStatus {
     var status = JSON.objectNode();
     status.put("name", run.name());
     status.set("state", state(run, pod));
-    status.set("lastState", lastState(run));
+    status.set("lastState", lastState(run, pod));
     status.put("ready", isReady(run));
     status.put("restartCount", run.restarts());
     status.put("image", run.instance().map(Instance::image).orElse(run.spec().image()));
@@ -60,6 +61,8 @@ final class ContainerStatus {
       case Halting halting -> running(halting.was());
       case Done _ -> run.last().map(ContainerStatus::terminated).orElseGet(JSON::objectNode);
       case Crashed _ -> isPaused(run) ? paused(run, pod) : ended(run, pod);
+      case Idle _ when pod.stage() instanceof Suspended ->
+          waiting("NodeShutdown", "The container starts when its node has booted.");
       case Idle _, Fetching _, Creating _ -> ended(run, pod);
       case FetchFailed failed -> waiting(failed.reason(), failed.message());
       case FetchDelayed delayed -> waiting("ImagePullBackOff",
@@ -85,11 +88,12 @@ final class ContainerStatus {
   }
 
   /** The newest end that {@code state} does not show. */
-  private static ObjectNode lastState(ContainerRun run) {
+  private static ObjectNode lastState(ContainerRun run, PodRun pod) {
     boolean further = switch (run.state()) {
       case Live _, Halting _, FetchFailed _, FetchDelayed _, CreateFailed _ -> true;
       case Crashed _ -> isPaused(run);
-      case Done _, Idle _, Fetching _, Creating _ -> false;
+      case Idle _ -> pod.stage() instanceof Suspended;
+      case Done _, Fetching _, Creating _ -> false;
     };
     return (further ? run.last() : run.beforeLast()).map(ContainerStatus::terminated).orElseGet(JSON::objectNode);
   }

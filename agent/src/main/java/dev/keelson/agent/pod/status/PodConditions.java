@@ -10,6 +10,7 @@ import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.Signal.PodRejected;
 import dev.keelson.agent.pod.Stage.Cause.Verdict;
 import dev.keelson.agent.pod.Stage.Ended;
+import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Instant;
@@ -44,7 +45,8 @@ final class PodConditions {
     ready();
     containersReady("ContainersReady");
     add("PodScheduled", true, "", "");
-    if (run.cause().orElse(null) instanceof Verdict(var reason, var message) && reason.equals("Evicted")) {
+    if (run.cause().orElse(null) instanceof Verdict(var reason, var message)
+        && (reason.equals("Evicted") || reason.equals("Terminated"))) {
       add("DisruptionTarget", true, "TerminationByKubelet", message);
     } else if (run.cause().orElse(null) instanceof Verdict(var reason, _) && reason.equals(PodRejected.PREEMPTING)) {
       add("DisruptionTarget", true, "TerminationByKubelet",
@@ -67,6 +69,10 @@ final class PodConditions {
   }
 
   private void ready() {
+    if (run.stage() instanceof Suspended) { // At once, so that Services drop the pod during its preStop hook.
+      add("Ready", false, "NodeShutdown", "The node is shutting down.");
+      return;
+    }
     var missing = pod.path("spec").path("readinessGates").valueStream()
         .map(gate -> gate.path("conditionType").asText())
         .filter(type -> !condition(pod.path("status"), type).path("status").asText().equals("True"))

@@ -9,6 +9,7 @@ import dev.keelson.agent.pod.ContainerRun;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.Stage.Cause.Verdict;
 import dev.keelson.agent.pod.Stage.Ended;
+import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Instant;
 import java.util.List;
@@ -37,6 +38,10 @@ public final class PodStatus {
     status.set("conditions", new PodConditions(run, pod, before, now).all());
     addresses(status, "hostIP", hostAddresses);
     addresses(status, "podIP", run.addresses());
+    if (run.stage() instanceof Suspended && run.addresses().isEmpty()) {
+      // The address is released, and the next agent concludes from its absence that the pod needs a sandbox.
+      status.putNull("podIP").putNull("podIPs");
+    }
     status.put("startTime", Times.seconds(run.startTime()));
     containers(status, "initContainerStatuses", run.inits(), run);
     containers(status, "containerStatuses", run.mains().sorted(comparing(ContainerRun::name)), run);

@@ -1,0 +1,47 @@
+package dev.keelson.agent.pod;
+
+import dev.keelson.agent.pod.ContainerState.Idle;
+import dev.keelson.agent.pod.Stage.Cause.Verdict;
+import dev.keelson.agent.pod.Stage.Ended;
+import dev.keelson.agent.pod.Stage.Initialising;
+import dev.keelson.agent.pod.Stage.Preparing;
+import dev.keelson.agent.pod.Stage.Renewing;
+import dev.keelson.agent.pod.Stage.Stopping;
+import dev.keelson.agent.pod.Stage.Suspended;
+import dev.keelson.agent.pod.Stage.Working;
+import dev.keelson.agent.pod.spec.ContainerRole;
+import dev.keelson.agent.pod.spec.RestartPolicy;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Stops a pod for the shutdown of its node. It starts again after the boot, unless its restart policy is Never. */
+final class Suspension {
+  private Suspension() {}
+
+  static void begin(MutableRun mutableRun, Duration graceMax) {
+    var killAt = mutableRun.now.plus(Collections.min(List.of(mutableRun.spec.grace(), graceMax)));
+    switch (mutableRun.stage) {
+      case Preparing _, Initialising _, Working _, Renewing _ -> {
+        boolean fails = mutableRun.spec.restartPolicy() == RestartPolicy.NEVER
+            && mutableRun.containers.stream().anyMatch(run -> run.hasRun() || Ending.isBusy(run));
+        var interrupted = mutableRun.containers.stream()
+            .filter(run -> !run.isDone() && !run.is(ContainerRole.EPHEMERAL))
+            .map(ContainerRun::name).collect(Collectors.toSet());
+        mutableRun.stage = fails ? new Stopping(Verdict.SHUTDOWN, killAt) : new Suspended(killAt, interrupted);
+      }
+      case Stopping stopping -> mutableRun.stage = stopping.atLatest(killAt, stopping.cause());
+      case Suspended _, Ended _ -> { }
+    }
+  }
+
+  /** An interrupted container has not finished its work, even if it exits with code 0. */
+  static void go(MutableRun mutableRun, Suspended suspended) {
+    if (Ending.quieten(mutableRun, suspended.killAt())) {
+      mutableRun.addresses = List.of();
+    }
+    mutableRun.containers.replaceAll(
+        run -> run.isDone() && suspended.interrupted().contains(run.name()) ? run.in(new Idle()) : run);
+  }
+}
