@@ -3,7 +3,7 @@ package dev.keelson.agent.eviction;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /** The priority of a pod. Critical pods are always accepted and never evicted. */
-final class Importance {
+public final class Importance {
   /** Of the classes that Kubernetes has itself: no user's pod can have so much. */
   private static final int CRITICAL_MIN = 2_000_000_000;
 
@@ -12,7 +12,7 @@ final class Importance {
   private Importance() {}
 
   /** Such pods are always taken, and never evicted. */
-  static boolean isCritical(JsonNode pod) {
+  public static boolean isCritical(JsonNode pod) {
     var source = pod.path("metadata").path("annotations").path(SOURCE).asText("api");
     return !source.equals("api") || priority(pod) >= CRITICAL_MIN;
   }

@@ -26,6 +26,8 @@ import org.slf4j.LoggerFactory;
 public final class Joining {
   private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
 
+  static final String REMEDY =
+      ": start the agent with --join=TOKEN@SERVER (\"keelson token\" on a server prints that)";
   /** After that, a wrong address is more likely than a slow start. A supervisor starts the agent again anyway. */
   private static final Duration SERVER_START_MAX = Duration.ofSeconds(45);
 
@@ -63,8 +65,7 @@ public final class Joining {
     if (problem.isEmpty()) {
       return ticket.isPresent() ? compare(ticket.get()) : List.of();
     }
-    var given = ticket.orElseThrow(() -> new UserError(problem.get()
-        + ": start the agent with --join=TOKEN@SERVER (\"keelson token\" on a server prints that)"));
+    var given = ticket.orElseThrow(() -> new UserError(problem.get() + REMEDY));
     LOG.info("Joining {}, because {}", String.join(", ", given.servers()), problem.get());
     ServerWait.await(given.servers(), SERVER_START_MAX, clock);
     var cluster = ClusterDiscovery.verify(given, clock, SIGNING_MAX);

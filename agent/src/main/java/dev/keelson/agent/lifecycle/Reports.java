@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +41,7 @@ public final class Reports implements AutoCloseable {
   private final ApiClient client;
   private final Optional<UnsentReports> unsent;
   private final Map<ObjectKey, Report> newest = new ConcurrentHashMap<>();
+  private final AtomicInteger writing = new AtomicInteger();
   private final WorkQueue<ObjectKey> keys;
   private final List<Thread> workers = new ArrayList<>();
 
@@ -109,13 +111,20 @@ public final class Reports implements AutoCloseable {
     }
   }
 
+  /** Whether no report is waiting or being written. */
+  public boolean areWritten() {
+    return newest.isEmpty() && writing.get() == 0;
+  }
+
   private void write(ObjectKey key) {
+    writing.incrementAndGet();
     try {
       var report = newest.remove(key);
       if (report != null) {
         tryToWrite(key, report);
       }
     } finally {
+      writing.decrementAndGet();
       keys.done(key);
     }
   }

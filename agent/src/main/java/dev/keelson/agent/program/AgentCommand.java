@@ -9,11 +9,9 @@ import dev.keelson.agent.join.Membership;
 import dev.keelson.agent.proxy.ProxySettings;
 import dev.keelson.agent.proxy.iptables.Layout;
 import dev.keelson.agent.registry.Registries;
-import dev.keelson.api.http.HostAddress;
 import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.gotext.HostName;
 import dev.keelson.gotext.UserError;
-import dev.keelson.orchestrator.client.ClientProgram;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
@@ -167,13 +165,16 @@ public final class AgentCommand implements Callable<Integer> {
           + " kernel.msg*.")
   private List<String> sysctls = List.of();
 
+  @Mixin
+  private LifeFlags lifeFlags = new LifeFlags();
+
   @Override
   public Integer call() throws Exception {
-    return ClientProgram.run(this::start);
+    return AgentLife.run(lifeFlags, this::start);
   }
 
   /** Returns only when the agent cannot go on. */
-  private void start(Closer parts) throws Exception {
+  private void start(Closer parts, AgentLife life) throws Exception {
     for (var address : addresses) {
       if (IpSyntax.parse(address).isEmpty()) {
         throw new IOException("--node-ip: \"" + address + "\" is no IP address such as 10.0.0.7");
@@ -199,18 +200,18 @@ public final class AgentCommand implements Callable<Integer> {
     var credentials = kubeconfigs.isEmpty() ? membership.kubeconfigs() : kubeconfigs;
     var servers = KnownServers.open(data, credentials, unverified);
     Transport transport = kubeconfigs.isEmpty()
-        ? parts.add(MemberTransport.open(membership, servers.learned(), SystemTime.CLOCK))
+        ? parts.add(MemberTransport.open(membership, servers.learned(), SystemTime.CLOCK, life::exit))
         : parts.add(ServerRing.read(kubeconfigs, servers.learned(), "kubelet"));
     Transport everywhere = kubeconfigs.isEmpty()
         ? parts.add(new AccountTransport(credentials, servers.learned(), transport, NETWORK_READER, SystemTime.CLOCK))
         : transport;
     var settings = new AgentSettings(data.toAbsolutePath(), nodeName,
-        addresses.isEmpty() ? List.of(HostAddress.advertised("0.0.0.0")) : addresses, port,
+        addresses.isEmpty() ? List.of(MachineRouting.nodeAddress(credentials, parts, life)) : addresses, port,
         Optional.ofNullable(runtime).map(socket -> Path.of(socket.replaceFirst("^unix://", ""))),
         new AgentSettings.Containers(pauseImage, ociRuntime, registries), images,
         new AgentSettings.Cluster(credentials, servers, dns, domain, dnsOptions.resolvers(), proxyMode, chains()),
         Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels, taints.parse(), limits(), cgroups);
-    var broken = new NodeAgent(settings, new RestClient(transport), new RestClient(everywhere), parts).run();
+    var broken = new NodeAgent(settings, new RestClient(transport), new RestClient(everywhere), parts, life).run();
     throw new IOException("the agent cannot go on: " + broken, broken);
   }
 

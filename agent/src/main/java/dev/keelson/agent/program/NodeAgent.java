@@ -43,6 +43,7 @@ import dev.keelson.agent.runtime.CriContents;
 import dev.keelson.agent.runtime.CriStreams;
 import dev.keelson.agent.runtime.PodAdmission;
 import dev.keelson.agent.runtime.PodNode;
+import dev.keelson.agent.runtime.PodShutdown;
 import dev.keelson.agent.runtime.RuntimeHealth;
 import dev.keelson.agent.runtime.RuntimePods;
 import dev.keelson.agent.runtime.RuntimeStart;
@@ -97,14 +98,17 @@ final class NodeAgent {
   private final Closer parts;
   private final SecureRandom random = new SecureRandom();
   private final Readiness readiness = new Readiness();
-  private final CompletableFuture<Throwable> fault = new CompletableFuture<>();
+  private final CompletableFuture<Throwable> fault;
+  private final AgentLife life;
 
   /** @param cluster sees what connects pods, on all nodes; {@code client} this node and its pods */
-  NodeAgent(AgentSettings settings, ApiClient client, ApiClient cluster, Closer parts) {
+  NodeAgent(AgentSettings settings, ApiClient client, ApiClient cluster, Closer parts, AgentLife life) {
     this.settings = settings;
     this.client = client;
     this.cluster = cluster;
     this.parts = parts;
+    this.life = life;
+    this.fault = life.fault();
   }
 
   /** Returns what ends it: an error that it cannot go on with, also while its start still waits for the API. */
@@ -145,12 +149,7 @@ final class NodeAgent {
     var podGroups = cgroups.open(cri, machine);
     var pressures = new AtomicReference<Set<Pressure>>(Set.of());
     var vitals = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
-    var info = new NodeInfo(settings.name(), settings.addresses(), machine.capacity(podsMax),
-        settings.labels(), settings.taints(), machine.machine(nameAndVersion(runtime), KUBELET_VERSION));
-    var heartbeats = parts.add(Heartbeats.start(client,
-        new LiveNode(info, allocatable, machine.ids(), settings.port(), vitals, events),
-        new StoredRegistration(settings.data(), new RemovedNodes(client), fault::completeExceptionally),
-        SystemTime.CLOCK, random));
+    var heartbeats = register(machine, runtime, allocatable, vitals, events);
     vitals.start(heartbeats::reportNow);
     var nodes = parts.add(Informer.start(cluster, ResourceTypes.NODES, Selection.ALL, random));
     var _ = nodes.listen(heartbeats::nodeChanged); // ends with the informer
@@ -163,10 +162,13 @@ final class NodeAgent {
     var mirrors = parts.add(MirrorPods.start(
         client, () -> nodes.indexer().get(ObjectKey.of(settings.name())), reports::offer, SystemTime.CLOCK));
     var statics = parts.add(new StaticPods(settings.manifests(), settings.name(), mirrors, SystemTime.CLOCK));
+    life.started();
     archives.awaitImported();
-    var admission = new PreemptingAdmission(gate(nodes, pressures::get), nodes, settings.name());
+    var admission = new PreemptingAdmission(life.guard(gate(nodes, pressures::get)), nodes, settings.name());
     var node = parts.add(PodNode.start(equipment, place, new PodNode.Dependencies(
         statics.reports(reports::offer), events, admission, SystemTime.CLOCK, fault::complete)));
+    life.supervise(new NodeShutdown(new PodShutdown(node, cri), readiness, reports,
+        () -> nodes.indexer().get(ObjectKey.of(settings.name()))));
     followPodNetwork(nodes, node);
     statics.start(node::podChanged);
 
@@ -186,6 +188,16 @@ final class NodeAgent {
       heartbeats.reportNow();
     }, parts);
     startServer(cri, pods, upkeep.figures(machine));
+  }
+
+  private Heartbeats register(LinuxMachine machine, VersionResponse runtime, Map<String, String> allocatable,
+      RuntimeHealth vitals, EventRecorder events) throws IOException {
+    var info = new NodeInfo(settings.name(), settings.addresses(), machine.capacity(settings.limits().podsMax()),
+        settings.labels(), settings.taints(), machine.machine(nameAndVersion(runtime), KUBELET_VERSION));
+    return parts.add(Heartbeats.start(client,
+        new LiveNode(info, allocatable, machine.ids(), settings.port(), vitals, events),
+        new StoredRegistration(settings.data(), new RemovedNodes(client), fault::completeExceptionally),
+        SystemTime.CLOCK, random));
   }
 
   private ImageArchives importArchives(ImageStore store, EventRecorder events) {

@@ -17,6 +17,7 @@ import dev.keelson.agent.network.NetworkRemoval;
 import dev.keelson.agent.network.PodNetwork;
 import dev.keelson.agent.node.StoredRegistration;
 import dev.keelson.agent.proxy.IptablesRemoval;
+import dev.keelson.agent.systemd.Scopes;
 import dev.keelson.agent.tool.Tools;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -97,6 +98,7 @@ public final class NodeReset {
       MachineProcesses.terminate(processes, grace);
     }
     containerd.removeShims(linux);
+    Scopes.stopAll();
     if (!groups.remove(pods)) {
       notices.accept("Kept the cgroup kubepods: it has processes that are not from pods of this node.");
     }

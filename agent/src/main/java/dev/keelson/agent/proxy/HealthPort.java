@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Answers whatever is asked by HTTP from what it is told, and ends the connection. If another program has the port, it
  * waits until that program ends.
  */
-final class HealthPort implements AutoCloseable {
+public final class HealthPort implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HealthPort.class);
 
   /** Requests of health checks are small and quick; all others are rejected. */
@@ -43,13 +43,13 @@ final class HealthPort implements AutoCloseable {
    * @param status such as {@code 200 OK}
    * @param headers each with its end of line
    */
-  record Answer(String status, String headers, String body) {
+  public record Answer(String status, String headers, String body) {
     static Answer json(boolean well, String headers, String body) {
       return new Answer(well ? "200 OK" : "503 Service Unavailable",
           "Content-Type: application/json\r\nX-Content-Type-Options: nosniff\r\n" + headers, body);
     }
 
-    static Answer text(String status, String body) {
+    public static Answer text(String status, String body) {
       return new Answer(status, "Content-Type: text/plain; charset=utf-8\r\nX-Content-Type-Options: nosniff\r\n", body);
     }
 
@@ -70,7 +70,7 @@ final class HealthPort implements AutoCloseable {
    *
    * @param answers for each path
    */
-  static HealthPort open(InetSocketAddress address, Function<String, Answer> answers) {
+  public static HealthPort open(InetSocketAddress address, Function<String, Answer> answers) {
     var port = new HealthPort(address, answers);
     try {
       port.listen();

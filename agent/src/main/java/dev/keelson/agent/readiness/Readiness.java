@@ -14,6 +14,7 @@ public final class Readiness {
 
   /** Sorted, so that the same failures always give the same message. */
   private final Map<String, String> causeByPart = new ConcurrentSkipListMap<>();
+  private volatile boolean shuttingDown;
   private volatile Runnable changed = () -> { };
 
   /**
@@ -43,6 +44,12 @@ public final class Readiness {
     };
   }
 
+  /** Makes the node NotReady for the rest of this process. */
+  public void shuttingDown() {
+    shuttingDown = true;
+    changed.run();
+  }
+
   /** Sets what runs when a part begins or ceases to fail. It must not block. */
   public void onChange(Runnable changed) {
     this.changed = changed;
@@ -50,6 +57,9 @@ public final class Readiness {
 
   /** One message for each failing part; empty when all work. */
   public List<String> problems() {
+    if (shuttingDown) {
+      return List.of("node is shutting down");
+    }
     return causeByPart.entrySet().stream().map(each -> each.getKey() + " is not working: " + each.getValue()).toList();
   }
 }

@@ -18,6 +18,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
@@ -102,6 +103,17 @@ public final class PodNode implements AutoCloseable {
   public void refuse(String uid, String reason, String message, Duration graceMax) {
     loop.post(() -> lifecycle.pods().stream().filter(pod -> pod.uid().equals(uid)).findFirst()
         .ifPresent(pod -> lifecycle.handle(pod, new Signal.PodRejected(reason, message, graceMax))));
+  }
+
+  /** Returns when the loop has run a task, or the calling thread is interrupted. */
+  public void awaitLoop() {
+    var done = new CountDownLatch(1);
+    loop.post(done::countDown);
+    try {
+      done.await();
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** On the loop, for threads that wait for the answer. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.environment.FakeApi;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.https.LearnedServers;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -23,6 +24,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +75,16 @@ final class MembershipTest {
     assertEquals("https://10.0.0.1:6443", after.server());
     assertNotEquals(before, Files.readString(membership().kubeconfigs().getLast()));
     assertTrue(membership().renewalDue().isAfter(now));
+  }
+
+  @Test
+  void a_certificate_that_expires_while_the_agent_runs_ends_it() throws Exception {
+    now = BEGIN.plus(Duration.ofDays(101));
+    var reason = new CompletableFuture<String>();
+    try (var _ = MemberTransport.open(membership(), new LearnedServers(), () -> now, reason::complete)) {
+      var message = reason.get(60, TimeUnit.SECONDS);
+      assertTrue(message.startsWith("this node's certificate expired at ") && message.contains("--join="), message);
+    }
   }
 
   /** An API in which every request was granted before it was made. */

@@ -1,5 +1,8 @@
 package dev.keelson.acceptance.operations;
 
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoopGroup;
@@ -12,27 +15,36 @@ import io.netty.channel.unix.DomainSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** The socket that systemd names in {@code NOTIFY_SOCKET}. */
 final class NotifySocket implements AutoCloseable {
   private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
-  private final CompletableFuture<String> received = new CompletableFuture<>();
+  private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
 
   NotifySocket(Path file) throws InterruptedException {
     new Bootstrap().group(group).channel(EpollDomainDatagramChannel.class)
         .handler(new SimpleChannelInboundHandler<DomainDatagramPacket>() {
           @Override
           protected void channelRead0(ChannelHandlerContext context, DomainDatagramPacket packet) {
-            received.complete(packet.content().toString(StandardCharsets.UTF_8));
+            received.add(packet.content().toString(StandardCharsets.UTF_8));
           }
         }).bind(new DomainSocketAddress(file.toFile())).sync();
   }
 
-  /** The first message. */
-  String await(Duration limit) throws Exception {
-    return received.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+  /** The next message. */
+  String await(Duration limit) throws InterruptedException {
+    return requireNonNull(received.poll(limit.toMillis(), TimeUnit.MILLISECONDS), "no message in time");
+  }
+
+  /** Skips other messages. */
+  void await(String message, Duration limit) throws InterruptedException {
+    long end = System.nanoTime() + limit.toNanos();
+    while (!await(limit).equals(message)) {
+      assertTrue(System.nanoTime() - end < 0, "no " + message + " in time");
+    }
   }
 
   @Override

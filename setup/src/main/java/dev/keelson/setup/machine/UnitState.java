@@ -11,7 +11,7 @@ package dev.keelson.setup.machine;
 public record UnitState(boolean installed, boolean enabled, String active, String sub, int restarts) {
   /** Whether the program runs; it need not be ready. */
   public boolean isActive() {
-    return active.equals("active");
+    return active.equals("active") || sub.equals("start");
   }
 
   /** Whether the program neither runs nor is about to be restarted. */

@@ -1,0 +1,115 @@
+package dev.keelson.agent.node;
+
+import dev.keelson.agent.readiness.Worker;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Chooses the address of a node without {@code --node-ip}, and notices when it has to change. */
+public final class NodeAddress implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeAddress.class);
+  private static final Duration POLL = Duration.ofMillis(250);
+  private static final Duration PERIOD = Duration.ofSeconds(5);
+  /** How long a node whose server is on loopback waits for IPv4, which DHCP often provides later than IPv6. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final String LOOPBACK = "127.0.0.1";
+
+  private final Routing routing;
+  private final String address;
+  /** Whether the address is only a substitute for that of a default route. */
+  private final boolean provisional;
+  private Optional<Thread> watcher = Optional.empty();
+
+  /** The machine's source addresses at this moment. None is a loopback or link-local address. */
+  public interface Routing {
+    Optional<String> ipv4Default();
+
+    Optional<String> ipv6Default();
+
+    Optional<String> towardsServer();
+
+    boolean isServerOnLoopback();
+
+    /** Whether an interface has this address. */
+    boolean has(String address);
+  }
+
+  private NodeAddress(Routing routing, String address, boolean provisional) {
+    this.routing = routing;
+    this.address = address;
+    this.provisional = provisional;
+  }
+
+  /** Blocks until the machine has an address. */
+  public static NodeAddress await(Routing routing) throws InterruptedException {
+    for (var waited = Duration.ZERO; ; waited = waited.plus(POLL)) {
+      var found = choose(routing, waited);
+      if (found.isPresent()) {
+        return found.get();
+      }
+      if (waited.toMillis() % PATIENCE.toMillis() == 0) {
+        LOG.warn("Waiting for an IP address: this machine has no IPv4 default route and no network route to its API"
+            + " server; bring up the network, or set --node-ip");
+      }
+      Thread.sleep(POLL);
+    }
+  }
+
+  static Optional<NodeAddress> choose(Routing routing, Duration waited) {
+    var usual = routing.ipv4Default();
+    if (usual.isPresent()) {
+      return Optional.of(new NodeAddress(routing, usual.get(), false));
+    }
+    var other = routing.towardsServer();
+    if (other.isEmpty() && routing.isServerOnLoopback() && waited.compareTo(PATIENCE) >= 0) {
+      // A cluster on one machine also works without a network.
+      other = routing.ipv6Default().or(() -> Optional.of(LOOPBACK));
+      LOG.warn("Using {} as the node's address until the machine has an IPv4 default route", other.get());
+    }
+    return other.map(found -> new NodeAddress(routing, found, true));
+  }
+
+  public String address() {
+    return address;
+  }
+
+  /** Checks regularly. {@code outdated} is called at most once, with the reason. */
+  public void watch(Consumer<String> outdated) {
+    var thread = Worker.thread("node address", () -> {
+      try {
+        var reason = Optional.<String>empty();
+        while (reason.isEmpty()) {
+          Thread.sleep(PERIOD);
+          reason = change();
+        }
+        outdated.accept(reason.get());
+      } catch (InterruptedException ending) {
+        Thread.currentThread().interrupt();
+      }
+    });
+    watcher = Optional.of(thread);
+    thread.start();
+  }
+
+  /** An address that is lost without a replacement is kept: it usually returns with the link. */
+  Optional<String> change() {
+    var usual = routing.ipv4Default();
+    var next = provisional && usual.isPresent() ? usual
+        : usual.equals(Optional.of(address)) || routing.has(address) ? Optional.<String>empty()
+        : choose(routing, Duration.ZERO).map(NodeAddress::address).or(this::sameFamily);
+    return next.filter(found -> !found.equals(address)).map(found -> "the machine's address has changed from "
+        + address + " to " + found + "; the agent exits and uses the new one at its next start, while pods keep"
+        + " running (--node-ip sets a fixed address)");
+  }
+
+  private Optional<String> sameFamily() {
+    return address.contains(":") ? routing.ipv6Default() : Optional.empty();
+  }
+
+  @Override
+  public void close() {
+    watcher.ifPresent(Thread::interrupt);
+  }
+}

@@ -1,0 +1,142 @@
+package dev.keelson.agent.program;
+
+import dev.keelson.agent.pod.Signal;
+import dev.keelson.agent.proxy.HealthPort;
+import dev.keelson.agent.runtime.PodAdmission;
+import dev.keelson.agent.systemd.SystemState;
+import dev.keelson.agent.systemd.Watchdog;
+import dev.keelson.api.lifecycle.Closer;
+import dev.keelson.api.lifecycle.NotifySocket;
+import dev.keelson.api.lifecycle.StopSignal;
+import dev.keelson.orchestrator.client.ClientProgram;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The agent as a service: its messages to systemd, its health port, and what it does when it is stopped. */
+final class AgentLife {
+  private static final Logger LOG = LoggerFactory.getLogger(AgentLife.class);
+  /** A start that still waits for a server, the network or the runtime counts as done, so that no boot hangs. */
+  private static final Duration START_MAX = Duration.ofSeconds(10);
+  /** Less than the time that the health port gives a request. */
+  private static final Duration HEALTH_MAX = Duration.ofSeconds(4);
+  private static final List<String> HEALTH_PATHS = List.of("/healthz", "/healthz/ping", "/healthz/syncloop");
+
+  /** The launcher moves systemd's variables to properties, so that no child process inherits them. */
+  private final String socket = System.getProperty("keelson.notify.socket", "");
+  private final Watchdog watchdog = Watchdog.start(
+      Optional.of(Long.getLong("keelson.watchdog.usec", 0)).filter(micros -> micros > 0)
+          .map(micros -> Duration.ofNanos(TimeUnit.MICROSECONDS.toNanos(micros))), () -> send("WATCHDOG=1"));
+  private final CompletableFuture<Throwable> fault = new CompletableFuture<>();
+  private final AtomicBoolean started = new AtomicBoolean();
+  private final Closer parts = new Closer();
+  private final LifeFlags flags;
+  private volatile Optional<NodeShutdown> shutdown = Optional.empty();
+  private volatile boolean shuttingDown;
+
+  /** Starts the agent; returns only when it cannot go on. */
+  @FunctionalInterface
+  interface Start {
+    void start(Closer parts, AgentLife life) throws Exception;
+  }
+
+  private AgentLife(LifeFlags flags) {
+    this.flags = flags;
+  }
+
+  static int run(LifeFlags flags, Start start) throws Exception {
+    return ClientProgram.run(atExit -> {
+      var _ = flags.gracePeriods();
+      var life = new AgentLife(flags);
+      atExit.add(life::stop);
+      CompletableFuture.delayedExecutor(START_MAX.toMillis(), TimeUnit.MILLISECONDS).execute(life::started);
+      start.start(life.parts, life);
+    });
+  }
+
+  /** Completes with the reason why the agent cannot go on. */
+  CompletableFuture<Throwable> fault() {
+    return fault;
+  }
+
+  /** Makes the agent exit with this message and code 1, so that its supervisor starts it again. */
+  void exit(String message) {
+    fault.completeExceptionally(new IOException(message));
+  }
+
+  /** Opens the health port and notifies systemd, the first time that it is called. */
+  void started() {
+    if (started.compareAndSet(false, true)) {
+      flags.health().ifPresent(address -> parts.add(HealthPort.open(address, this::health)));
+      send("READY=1");
+    }
+  }
+
+  /** From now on, the watchdog checks the loop of these pods, and a shutdown of the machine stops them. */
+  void supervise(NodeShutdown node) {
+    watchdog.watch(node.pods().node()::awaitLoop);
+    shutdown = Optional.of(node);
+  }
+
+  /** Refuses all new pods during a shutdown, with kubelet's reason and message. */
+  PodAdmission guard(PodAdmission gate) {
+    return (running, pod) -> shuttingDown
+        ? Optional.of(new Signal.PodRejected("NodeShutdown", "Pod was rejected as the node is shutting down."))
+        : gate.refusal(running, pod);
+  }
+
+  private HealthPort.Answer health(String path) {
+    if (!HEALTH_PATHS.contains(path)) {
+      return HealthPort.Answer.text("404 Not Found", "404 page not found\n");
+    }
+    try {
+      if (path.endsWith("/ping") || watchdog.responds(HEALTH_MAX)) {
+        return HealthPort.Answer.text("200 OK", "ok");
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+    return HealthPort.Answer.text("500 Internal Server Error", "[-]syncloop failed: no response\n");
+  }
+
+  private void send(String message) {
+    if (!socket.isEmpty() && !NotifySocket.send(socket, message)) {
+      LOG.warn("Failed to send {} to systemd at {}", message, socket);
+    }
+  }
+
+  /** Runs in the shutdown hook, while all parts still work. */
+  private void stop() throws InterruptedException {
+    started.set(true);
+    boolean requested = StopSignal.received().isPresent();
+    try {
+      if (requested) {
+        send("STOPPING=1");
+        stopPodsForShutdown();
+      }
+    } finally {
+      watchdog.close();
+      parts.close();
+    }
+    if (requested) {
+      Runtime.getRuntime().halt(0); // Java would exit with 143, which systemd counts as a failure.
+    }
+  }
+
+  private void stopPodsForShutdown() throws InterruptedException {
+    var periods = flags.gracePeriods();
+    var node = shutdown;
+    if (periods.isPresent() && node.isPresent() && SystemState.isShuttingDown()) {
+      shuttingDown = true;
+      // TimeoutStopSec need not follow the flags. The extra time is for closing the parts.
+      send("EXTEND_TIMEOUT_USEC=" + TimeUnit.MICROSECONDS.convert(NodeShutdown.limit(periods.get()).plusSeconds(30)));
+      node.get().run(periods.get());
+    }
+  }
+}

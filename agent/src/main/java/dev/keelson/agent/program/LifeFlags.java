@@ -1,0 +1,84 @@
+package dev.keelson.agent.program;
+
+import dev.keelson.gotext.GoDuration;
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The agent's flags for its health port and for the shutdown of its machine. */
+public final class LifeFlags {
+  @Option(names = "--healthz-port", paramLabel = "PORT", defaultValue = "10248", converter = Port.class,
+      description = "Port of the plain HTTP endpoint /healthz; 0 disables it (default: ${DEFAULT-VALUE}).")
+  private int healthPort;
+
+  @Option(names = "--healthz-bind-address", paramLabel = "ADDRESS", defaultValue = "127.0.0.1",
+      converter = Address.class, description = "IP address of that endpoint (default: ${DEFAULT-VALUE}).")
+  private InetAddress healthAddress = InetAddress.getLoopbackAddress();
+
+  @Option(names = "--shutdown-grace-period", paramLabel = "DURATION", defaultValue = "60s", converter = Period.class,
+      description = "Total time for pods to stop when systemd reboots or powers off the machine; 0s disables the"
+          + " graceful node shutdown (default: ${DEFAULT-VALUE}).")
+  private Duration total = Duration.ZERO;
+
+  @Option(names = "--shutdown-grace-period-critical-pods", paramLabel = "DURATION", converter = Period.class,
+      description = "The part of that time that is reserved for critical pods, which stop last (default: a quarter).")
+  private @Nullable Duration critical;
+
+  /** The longest grace periods of the two groups of pods. */
+  public record GracePeriods(Duration ordinary, Duration critical) {}
+
+  Optional<InetSocketAddress> health() {
+    return healthPort == 0 ? Optional.empty() : Optional.of(new InetSocketAddress(healthAddress, healthPort));
+  }
+
+  /**
+   * Empty if the graceful shutdown is disabled.
+   *
+   * @throws UserError if the two flags contradict each other
+   */
+  public Optional<GracePeriods> gracePeriods() {
+    var last = critical == null ? total.dividedBy(4) : critical;
+    if (last.compareTo(total) > 0) {
+      throw new UserError("--shutdown-grace-period-critical-pods (" + GoDuration.format(last) + ") is a part of"
+          + " --shutdown-grace-period (" + GoDuration.format(total) + ") and cannot be longer: change one of them");
+    }
+    return total.isZero() ? Optional.empty() : Optional.of(new GracePeriods(total.minus(last), last));
+  }
+
+  static final class Port implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String text) {
+      if (!text.matches("\\d{1,5}") || Integer.parseInt(text) > 65_535) {
+        throw new TypeConversionException("\"" + text + "\" is not a port: give a number from 0 to 65535");
+      }
+      return Integer.valueOf(text);
+    }
+  }
+
+  static final class Address implements ITypeConverter<InetAddress> {
+    @Override
+    public InetAddress convert(String text) {
+      if (IpSyntax.parse(text).isEmpty()) {
+        throw new TypeConversionException("\"" + text + "\" is not an IP address such as 127.0.0.1");
+      }
+      return InetAddress.ofLiteral(text);
+    }
+  }
+
+  /** kubelet's rule for these periods. */
+  static final class Period implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      return GoDuration.find(text).filter(period -> period.isZero() || period.toSeconds() >= 1).orElseThrow(
+          () -> new TypeConversionException("\"" + text + "\" is not a grace period: give 0s, or at least one second"
+              + " as in 30s or 1m30s"));
+    }
+  }
+}

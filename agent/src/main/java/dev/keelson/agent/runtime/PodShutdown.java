@@ -1,0 +1,74 @@
+package dev.keelson.agent.runtime;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.cri.Cri;
+import dev.keelson.agent.cri.CriFailure;
+import dev.keelson.agent.pod.Signal;
+import dev.keelson.agent.runtime.container.Inventory;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stops the pods of a node whose machine is shutting down. Used by one thread, which blocks. */
+public record PodShutdown(PodNode node, Cri cri) {
+  private static final Logger LOG = LoggerFactory.getLogger(PodShutdown.class);
+  private static final Duration POLL = Duration.ofMillis(100);
+  /** After a hook that uses up the grace period, a container still gets two seconds, and then has to be killed. */
+  public static final Duration KILL_MAX = Duration.ofSeconds(5);
+  public static final Duration REMOVAL_MAX = Duration.ofSeconds(15);
+
+  /** Stops the selected pods at the same time. Returns when they have stopped, or their time is over. */
+  public void stop(Predicate<JsonNode> selected, Duration graceMax) throws InterruptedException {
+    var signalled = new HashSet<String>();
+    for (var left = graceMax; ; left = left.minus(POLL)) {
+      // An agent that has just started may still be learning of its pods.
+      var signal = new Signal.NodeShutdown(left.isNegative() ? Duration.ZERO : left);
+      List<String> running = node.ask(lifecycle -> {
+        var pods = lifecycle.pods().stream().filter(pod -> selected.test(pod.pod())).toList();
+        pods.stream().filter(pod -> signalled.add(pod.uid())).forEach(pod -> lifecycle.handle(pod, signal));
+        return pods.stream().filter(pod -> pod.run().hasProcesses()).map(pod -> pod.run().spec().name()).toList();
+      });
+      if (running.isEmpty()) {
+        return;
+      }
+      if (left.plus(KILL_MAX).isNegative()) {
+        LOG.warn("These pods did not stop within the shutdown grace period: {}", String.join(", ", running));
+        return;
+      }
+      Thread.sleep(POLL);
+    }
+  }
+
+  /** Leaves no shim that would delay the shutdown, and no reserved pod address. Volumes and logs stay. */
+  public void removeSandboxes() throws InterruptedException {
+    var uids = node.ask(lifecycle -> lifecycle.pods().stream().map(RuntimePod::uid).toList());
+    var removal = Thread.startVirtualThread(() -> {
+      try {
+        var threads = cri.sandboxes().list().stream().filter(sandbox -> uids.contains(Inventory.podUid(sandbox)))
+            .map(sandbox -> Thread.startVirtualThread(() -> remove(sandbox.getId()))).toList();
+        for (var thread : threads) {
+          thread.join();
+        }
+      } catch (CriFailure failed) {
+        LOG.warn("Failed to list the pod sandboxes: {}", failed.text());
+      } catch (InterruptedException ending) {
+        Thread.currentThread().interrupt();
+      }
+    });
+    if (!removal.join(REMOVAL_MAX)) {
+      LOG.warn("The container runtime did not remove the pod sandboxes within {} s", REMOVAL_MAX.toSeconds());
+    }
+  }
+
+  private void remove(String id) {
+    try {
+      cri.sandboxes().stop(id);
+      cri.sandboxes().remove(id);
+    } catch (CriFailure failed) {
+      LOG.warn("Failed to remove the pod sandbox {}: {}", id, failed.text());
+    }
+  }
+}
