@@ -19,9 +19,6 @@ import java.util.TreeMap;
 public final class PullCredentials {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Docker's own registry has several names; its credentials stand under the oldest. */
-  private static final String DOCKER_HUB = "index.docker.io";
-
   private static final byte[] NOTHING = {};
 
   private final Objects objects;
@@ -30,18 +27,19 @@ public final class PullCredentials {
     this.objects = objects;
   }
 
-  /** The credentials for the image's registry. As in kubelet, missing or invalid secrets are ignored. */
+  /** The credentials for the image, the most specific first. As in kubelet, missing or invalid secrets are ignored. */
   public List<AuthConfig> of(ObjectNode pod, String image) throws InterruptedException {
     var namespace = pod.path("metadata").path("namespace").asText();
-    var found = new ArrayList<AuthConfig>();
+    var found = new TreeMap<CredentialKey, List<AuthConfig>>(CredentialKey.MOST_SPECIFIC_FIRST);
     for (var reference : pod.path("spec").path("imagePullSecrets")) {
       for (var entry : entries(namespace, reference.path("name").asText()).properties()) {
-        if (host(entry.getKey()).equals(registry(image))) {
-          found.add(credentials(entry.getValue(), registry(image)));
+        var key = CredentialKey.parse(entry.getKey());
+        if (key.matches(ImageName.of(image))) {
+          found.computeIfAbsent(key, _ -> new ArrayList<>()).add(credentials(entry.getValue(), registry(image)));
         }
       }
     }
-    return found;
+    return found.values().stream().flatMap(List::stream).toList();
   }
 
   private JsonNode entries(String namespace, String secret) throws InterruptedException {
@@ -69,7 +67,7 @@ public final class PullCredentials {
 
   /** Containerd uses credentials only if this is a URL with the very host that it asks, so no mirror sees them. */
   private static String url(String registry) {
-    return "https://" + (registry.equals(DOCKER_HUB) ? "registry-1.docker.io" : registry);
+    return "https://" + (registry.equals(CredentialKey.DOCKER_HUB) ? "registry-1.docker.io" : registry);
   }
 
   private static byte[] decoded(String text) {
@@ -81,11 +79,6 @@ public final class PullCredentials {
   }
 
   public static String registry(String image) {
-    return host(ImageName.of(image).registry());
-  }
-
-  private static String host(String key) {
-    var host = key.replaceFirst("^https?://", "").replaceFirst("/.*", "");
-    return host.equals("docker.io") || host.equals("registry-1.docker.io") ? DOCKER_HUB : host;
+    return CredentialKey.canonical(ImageName.of(image).registry());
   }
 }
