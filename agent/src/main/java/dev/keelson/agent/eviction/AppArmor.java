@@ -3,6 +3,7 @@ package dev.keelson.agent.eviction;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.eviction.Admission.Refusal;
+import dev.keelson.agent.pod.spec.AppArmorProfile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,13 +28,9 @@ public final class AppArmor {
   public static Optional<Refusal> refusal(boolean enabled, ObjectNode pod) {
     var spec = pod.path("spec");
     boolean wanted = Stream.of(spec.path("initContainers"), spec.path("containers")).flatMap(JsonNode::valueStream)
-        .map(container -> container.path("securityContext")).anyMatch(own -> isProfile(
-            own.has("appArmorProfile") ? own : spec.path("securityContext")));
+        .flatMap(container -> AppArmorProfile.of(pod, container).stream())
+        .anyMatch(profile -> profile.type() != AppArmorProfile.Type.UNCONFINED);
     return enabled || !wanted ? Optional.empty()
         : Optional.of(new Refusal("AppArmor", "Cannot enforce AppArmor: AppArmor is not enabled on the host"));
-  }
-
-  private static boolean isProfile(JsonNode securityContext) {
-    return !securityContext.path("appArmorProfile").path("type").asText("Unconfined").equals("Unconfined");
   }
 }

@@ -54,6 +54,8 @@ final class KernelRightsTest {
         new Refusal("AppArmor", "Cannot enforce AppArmor: AppArmor is not enabled on the host")),
         AppArmor.refusal(false, pod));
     assertEquals(Optional.empty(), AppArmor.refusal(true, pod));
+    assertTrue(AppArmor.refusal(false, Pods.json("{'metadata': {'annotations': {'container.apparmor.security.beta"
+        + ".kubernetes.io/c': 'localhost/web'}}, 'spec': {'containers': [{'name': 'c'}]}}")).isPresent());
     assertEquals(Optional.empty(), AppArmor.refusal(false, Pods.json(
         "{'spec': {'securityContext': {'appArmorProfile': {'type': 'RuntimeDefault'}},"
         + " 'containers': [{'name': 'c', 'securityContext': {'appArmorProfile': {'type': 'Unconfined'}}}]}}")));

@@ -31,6 +31,9 @@ import java.util.Map;
 public record ContainerRequest(
     ObjectNode pod, JsonNode container, int attempt, String imageId, Map<String, String> environment,
     List<MountPoint> mounts) {
+  private static final List<String> PRIVATE_VOLUMES =
+      List.of("emptyDir", "configMap", "secret", "downwardAPI", "projected");
+
   /** The log's path below the pod's directory of logs. */
   public static String log(String container, int attempt) {
     return container + "/" + attempt + ".log";
@@ -86,9 +89,26 @@ public record ContainerRequest(
     return limits.build();
   }
 
-  private static Mount mount(MountPoint point) {
+  /**
+   * Whether the files belong to this pod alone, so that the runtime may give them the pod's SELinux label. Those of
+   * hostPath volumes and claims are shared with the node or with other pods.
+   */
+  private boolean isPrivate(MountPoint point) {
+    var names = container.path("volumeMounts").valueStream()
+        .filter(mount -> point.containerPath().equals(absolute(mount.path("mountPath").asText())))
+        .map(mount -> mount.path("name").asText()).toList();
+    return pod.path("spec").path("volumes").valueStream().filter(volume -> names.contains(volume.path("name").asText()))
+        .allMatch(volume -> PRIVATE_VOLUMES.stream().anyMatch(volume::has));
+  }
+
+  private static String absolute(String path) {
+    return path.startsWith("/") ? path : "/" + path;
+  }
+
+  private Mount mount(MountPoint point) {
     return Mount.newBuilder().setContainerPath(point.containerPath()).setHostPath(point.hostPath())
         .setReadonly(point.readOnly()).setRecursiveReadOnly(point.recursiveReadOnly())
+        .setSelinuxRelabel(isPrivate(point))
         .setPropagation(switch (point.propagation()) {
           case NONE -> MountPropagation.PROPAGATION_PRIVATE;
           case HOST_TO_CONTAINER -> MountPropagation.PROPAGATION_HOST_TO_CONTAINER;

@@ -11,6 +11,7 @@ import dev.keelson.agent.cri.proto.ProfileType;
 import dev.keelson.agent.cri.proto.SELinuxOption;
 import dev.keelson.agent.cri.proto.SecurityProfile;
 import dev.keelson.agent.environment.ConfigFailure;
+import dev.keelson.agent.pod.spec.AppArmorProfile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,7 @@ public final class SecurityContext {
 
   private final JsonNode pod;
   private final JsonNode own;
+  private final Optional<AppArmorProfile> appArmor;
 
   /** Whom a message is about. */
   private final String subject;
@@ -40,6 +42,7 @@ public final class SecurityContext {
   private SecurityContext(ObjectNode pod, JsonNode container) {
     this.pod = pod.path("spec").path("securityContext");
     this.own = container.path("securityContext");
+    this.appArmor = AppArmorProfile.of(pod, container);
     var metadata = pod.path("metadata");
     this.subject = "(pod: \"" + metadata.path("name").asText() + "_" + metadata.path("namespace").asText() + "("
         + metadata.path("uid").asText() + ")\", container: " + container.path("name").asText() + ")";
@@ -65,8 +68,8 @@ public final class SecurityContext {
         .setReadonlyRootfs(own.path("readOnlyRootFilesystem").asBoolean(false))
         .setNoNewPrivs(!own.path("allowPrivilegeEscalation").asBoolean(true))
         .setSeccomp(seccomp(privileged));
-    if (!privileged && either("appArmorProfile").has("type")) {
-      security.setApparmor(appArmor(either("appArmorProfile")));
+    if (!privileged && appArmor.isPresent()) {
+      security.setApparmor(appArmor(appArmor.get()));
     }
     seLinux(either("seLinuxOptions")).ifPresent(security::setSelinuxOptions);
     if (!own.path("procMount").asText("").equals("Unmasked") && !privileged) {
@@ -131,13 +134,14 @@ public final class SecurityContext {
   }
 
   /** A profile that is named is loaded in the kernel, and the runtime says so if it is not. */
-  private static SecurityProfile appArmor(JsonNode profile) {
+  private SecurityProfile appArmor(AppArmorProfile profile) throws ConfigFailure {
     var built = SecurityProfile.newBuilder();
-    return switch (profile.path("type").asText()) {
-      case "RuntimeDefault" -> built.setProfileType(ProfileType.RuntimeDefault).build();
-      case "Localhost" -> built.setProfileType(ProfileType.Localhost)
-          .setLocalhostRef(profile.path("localhostProfile").asText()).build();
-      default -> built.setProfileType(ProfileType.Unconfined).build();
+    return switch (profile.type()) {
+      case RUNTIME_DEFAULT -> built.setProfileType(ProfileType.RuntimeDefault).build();
+      case LOCALHOST -> built.setProfileType(ProfileType.Localhost).setLocalhostRef(profile.name()).build();
+      case UNCONFINED -> built.setProfileType(ProfileType.Unconfined).build();
+      case INVALID -> throw new ConfigFailure("invalid AppArmor profile name: \"" + profile.name()
+          + "\"; use runtime/default, unconfined or localhost/NAME " + subject);
     };
   }
 

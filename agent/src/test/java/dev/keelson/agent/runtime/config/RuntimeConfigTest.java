@@ -12,6 +12,7 @@ import dev.keelson.agent.cgroup.ContainerResources;
 import dev.keelson.agent.cri.proto.Image;
 import dev.keelson.agent.cri.proto.Int64Value;
 import dev.keelson.agent.cri.proto.LinuxContainerSecurityContext;
+import dev.keelson.agent.cri.proto.Mount;
 import dev.keelson.agent.cri.proto.NamespaceMode;
 import dev.keelson.agent.cri.proto.PodSandboxConfig;
 import dev.keelson.agent.cri.proto.ProfileType;
@@ -19,10 +20,13 @@ import dev.keelson.agent.cri.proto.Signal;
 import dev.keelson.agent.environment.ConfigFailure;
 import dev.keelson.agent.environment.DnsConfig;
 import dev.keelson.agent.runtime.image.PullCredentials;
+import dev.keelson.agent.volume.MountPoint;
+import dev.keelson.agent.volume.Propagation;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,6 +100,45 @@ final class RuntimeConfigTest {
     assertEquals(ProfileType.Localhost, security.getApparmor().getProfileType());
     assertEquals("web", security.getApparmor().getLocalhostRef());
     assertFalse(security("{'containers': [{'name': 'c'}]}", ROOTS).hasApparmor());
+  }
+
+  private static LinuxContainerSecurityContext annotated(String value, String own)
+      throws JsonProcessingException, ConfigFailure {
+    var pod = pod("{'securityContext': {'appArmorProfile': {'type': 'Localhost', 'localhostProfile': 'of-pod'}},"
+        + " 'containers': [{'name': 'c', 'securityContext': {" + own + "}}]}");
+    pod.withObject("/metadata/annotations").put("container.apparmor.security.beta.kubernetes.io/c", value);
+    return SecurityContext.of(Namespaces.of(pod.path("spec")), pod, pod.at("/spec/containers/0"), ROOTS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"unconfined, Unconfined, ''", "runtime/default, RuntimeDefault, ''", "localhost/web, Localhost, web",
+      "'', Localhost, of-pod"})
+  void the_apparmor_annotation_overrides_the_pods_profile(String value, ProfileType type, String name)
+      throws JsonProcessingException, ConfigFailure {
+    var profile = annotated(value, "").getApparmor();
+    assertEquals(List.of(type, name), List.of(profile.getProfileType(), profile.getLocalhostRef()));
+    assertEquals(ProfileType.Unconfined,
+        annotated(value, "'appArmorProfile': {'type': 'Unconfined'}").getApparmor().getProfileType());
+  }
+
+  @Test
+  void an_invalid_apparmor_annotation_starts_no_container() {
+    assertTrue(assertThrows(ConfigFailure.class, () -> annotated("web", "")).text()
+        .startsWith("invalid AppArmor profile name: \"web\""));
+  }
+
+  @Test
+  void only_the_pods_own_files_are_relabelled() throws JsonProcessingException, ConfigFailure {
+    var pod = pod("{'volumes': [{'name': 's', 'secret': {}}, {'name': 'h', 'hostPath': {}}, {'name': 'v',"
+        + " 'persistentVolumeClaim': {}}], 'containers': [{'name': 'c', 'volumeMounts': [{'name': 's', 'mountPath':"
+        + " '/s'}, {'name': 'h', 'mountPath': 'h', 'subPath': 'etc'}, {'name': 'v', 'mountPath': '/v'}]}]}");
+    var container = pod.at("/spec/containers/0");
+    var mounts = Stream.of("/s", "/h", "/v", "/etc/hosts")
+        .map(path -> new MountPoint(path, "/pods/u1/x", false, false, Propagation.NONE)).toList();
+    var config = new ContainerRequest(pod, container, 0, "sha256:1", Map.of(), mounts)
+        .config(LinuxContainerSecurityContext.getDefaultInstance(), ContainerResources.of(pod, container, 1 << 30));
+    assertEquals(List.of("/s", "/etc/hosts"),
+        config.getMountsList().stream().filter(Mount::getSelinuxRelabel).map(Mount::getContainerPath).toList());
   }
 
   @Test

@@ -28,6 +28,7 @@ public final class PodChanges {
   public static void changed(FieldValue pod, FieldValue old) {
     Pods.common(pod);
     mirror(pod, old);
+    AppArmorAnnotations.changed(pod, old);
     var spec = pod.at("spec");
     var before = old.at("spec");
     for (var list : IMAGED) {

@@ -13,6 +13,7 @@ public final class Pods {
 
   public static void created(FieldValue pod) {
     common(pod);
+    AppArmorAnnotations.created(pod);
     var spec = pod.at("spec");
     LabelKeys.check(spec); // an update cannot change them
     if (!spec.at("ephemeralContainers").blank()) {
