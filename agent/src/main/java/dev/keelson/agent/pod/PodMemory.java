@@ -78,7 +78,9 @@ public final class PodMemory {
     var ended = terminated(reported.path("state"));
     var earlier = terminated(reported.path("lastState"));
     var id = reported.path("containerID").asText("");
-    var instance = Optional.of(new Instance(id, reported.path("image").asText(), reported.path("imageID").asText()))
+    boolean recursive = reported.path("volumeMounts").findValuesAsText("recursiveReadOnly").contains("Enabled");
+    var instance = Optional
+        .of(new Instance(id, reported.path("image").asText(), reported.path("imageID").asText(), recursive))
         .filter(_ -> !id.isEmpty());
     return new ContainerRun(asked, state(asked, reported, ended), reported.path("restartCount").asInt(), instance,
         ended.or(() -> earlier), ended.flatMap(_ -> earlier), Backoff.NONE, Backoff.NONE);

@@ -19,6 +19,7 @@ import dev.keelson.agent.cri.proto.ListImagesRequest;
 import dev.keelson.agent.cri.proto.ListImagesResponse;
 import dev.keelson.agent.cri.proto.ListPodSandboxRequest;
 import dev.keelson.agent.cri.proto.ListPodSandboxResponse;
+import dev.keelson.agent.cri.proto.Mount;
 import dev.keelson.agent.cri.proto.PodSandbox;
 import dev.keelson.agent.cri.proto.PodSandboxNetworkStatus;
 import dev.keelson.agent.cri.proto.PodSandboxState;
@@ -69,6 +70,7 @@ import java.util.function.Supplier;
 final class FakeRuntime implements AutoCloseable {
   private final Map<String, PodSandbox> sandboxes = new TreeMap<>();
   private final Map<String, Container> containers = new TreeMap<>();
+  private final Map<String, List<Mount>> mounts = new TreeMap<>();
   private final List<Long> graces = new ArrayList<>();
   private final Random random;
   private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -299,6 +301,7 @@ final class FakeRuntime implements AutoCloseable {
           throw Status.UNKNOWN.withDescription("no privileged container allowed in sandbox").asRuntimeException();
         }
         var id = "c" + ++made;
+        mounts.put(id, request.getConfig().getMountsList());
         containers.put(id, Container.newBuilder().setId(id).setPodSandboxId(request.getPodSandboxId())
             .putAllAnnotations(request.getConfig().getAnnotationsMap())
             .setMetadata(request.getConfig().getMetadata()).setState(ContainerState.CONTAINER_CREATED).build());
@@ -359,6 +362,7 @@ final class FakeRuntime implements AutoCloseable {
       answer(caller, () -> {
         var container = found(containers, request.getContainerId());
         return ContainerStatusResponse.newBuilder().setStatus(ContainerStatus.newBuilder().setId(container.getId())
+            .addAllMounts(found(mounts, container.getId()))
             .setMetadata(container.getMetadata()).setState(container.getState()).setExitCode(1)).build();
       });
     }

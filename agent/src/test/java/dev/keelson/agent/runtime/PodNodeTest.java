@@ -51,6 +51,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node's pods on a runtime that fails by chance, while time runs fifty times as fast. */
@@ -209,6 +210,42 @@ final class PodNodeTest {
       assertEquals(1, runtime.handlers().size());
       runtime.report(StatusResponse.getDefaultInstance());
       await(List.of(pod(1), host), "Running");
+    }
+  }
+
+  private ObjectNode podWithMount(String recursiveReadOnly) {
+    var pod = pod(1);
+    pod.withArray("/spec/volumes").addObject().put("name", "v").putObject("hostPath").put("path", directory.toString());
+    pod.withArray("/spec/containers/0/volumeMounts").addObject().put("name", "v").put("mountPath", "/v")
+        .put("readOnly", true).put("recursiveReadOnly", recursiveReadOnly);
+    return pod;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"IfPossible, false, Disabled", "IfPossible, true, Enabled", "Enabled, true, Enabled"})
+  void a_mount_is_recursive_where_the_handler_supports_it(String mode, boolean supported, String expected)
+      throws Exception {
+    var running = new CompletableFuture<String>();
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock"));
+        var node = node(cri, (_, report) -> Optional.of(report.status().at("/containerStatuses/0"))
+            .filter(status -> status.path("state").has("running"))
+            .ifPresent(status -> running.complete(status.at("/volumeMounts/0/recursiveReadOnly").asText())))) {
+      var status = StatusResponse.newBuilder();
+      status.addRuntimeHandlersBuilder().getFeaturesBuilder().setRecursiveReadOnlyMounts(supported);
+      runtime.report(status.build());
+      node.podChanged(Optional.empty(), Optional.of(podWithMount(mode)));
+      assertEquals(expected, running.get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+    }
+  }
+
+  @Test
+  void a_mount_that_must_be_recursive_is_refused_by_a_runtime_without_the_feature() throws Exception {
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
+      node.podChanged(Optional.empty(), Optional.of(podWithMount("Enabled")));
+      awaitEventWith("volume \"v\" requested recursive read-only mode, but it is not supported by the runtime");
+      assertEquals(List.of(), runtime.running().stream().filter(each -> each.startsWith("p1/a/")).toList());
     }
   }
 

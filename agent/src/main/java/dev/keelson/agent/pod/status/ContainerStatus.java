@@ -42,7 +42,8 @@ final class ContainerStatus {
     if (!run.is(ContainerRole.EPHEMERAL)) {
       status.put("started", run.isStarted());
     }
-    mounts(run.spec().json().path("volumeMounts"), status);
+    mounts(run.spec().json().path("volumeMounts"), run.instance().filter(Instance::recursiveIfPossible).isPresent(),
+        status);
     return status;
   }
 
@@ -136,7 +137,7 @@ final class ContainerStatus {
   }
 
   /** Since 1.31, kubelet reports for each read-only mount whether it is recursive. */
-  private static void mounts(JsonNode asked, ObjectNode status) {
+  private static void mounts(JsonNode asked, boolean recursiveIfPossible, ObjectNode status) {
     if (asked.isEmpty()) {
       return;
     }
@@ -145,7 +146,9 @@ final class ContainerStatus {
       var mount = mounts.addObject().put("name", each.path("name").asText())
           .put("mountPath", each.path("mountPath").asText());
       if (each.path("readOnly").asBoolean(false)) {
-        mount.put("readOnly", true).put("recursiveReadOnly", each.path("recursiveReadOnly").asText("Disabled"));
+        var mode = each.path("recursiveReadOnly").asText("");
+        boolean recursive = mode.equals("Enabled") || (mode.equals("IfPossible") && recursiveIfPossible);
+        mount.put("readOnly", true).put("recursiveReadOnly", recursive ? "Enabled" : "Disabled");
       }
     }
   }

@@ -51,6 +51,7 @@ public final class ContainerWork {
   private final PodDependencies podDependencies;
   private final RuntimeSettings settings;
   private final PodFiles files;
+  private final RecursiveMounts recursiveMounts;
   private final InstantSource clock;
 
   public ContainerWork(PodDependencies podDependencies, RuntimeSettings settings, InstantSource clock) {
@@ -58,6 +59,7 @@ public final class ContainerWork {
     this.podDependencies = podDependencies;
     this.settings = settings;
     this.files = new PodFiles(settings);
+    this.recursiveMounts = new RecursiveMounts(podDependencies.cri());
   }
 
   /**
@@ -176,7 +178,8 @@ public final class ContainerWork {
     try {
       var addresses = new Addresses(sandbox.addresses(), settings.nodeAddresses());
       var environment = podDependencies.environment().of(pod, container, addresses);
-      var mounts = new ArrayList<>(podDependencies.volumes().mounts(pod, container, environment));
+      var mounts = new ArrayList<>(recursiveMounts.resolve(
+          podDependencies.volumes().mounts(pod, container, environment), container, sandbox.id()));
       mounts.addAll(files.mounts(pod, container, place.attempt(), sandbox.addresses()));
       var order = new ContainerRequest(pod, container, place.attempt(), image.getId(), environment, mounts);
       var config = order.config(
@@ -216,7 +219,7 @@ public final class ContainerWork {
   private Instance instance(String id, JsonNode container, Image image) {
     var digest = image.getRepoDigestsList().stream().findFirst().orElse(image.getId());
     var name = image.getRepoTagsList().stream().findFirst().orElse(container.path("image").asText());
-    return new Instance(settings.runtimeName() + "://" + id, name, digest);
+    return new Instance(settings.runtimeName() + "://" + id, name, digest, recursiveMounts.werePossible(container, id));
   }
 
   /**
