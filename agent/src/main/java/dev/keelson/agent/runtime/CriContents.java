@@ -67,7 +67,8 @@ public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<St
         .resolve(ContainerRequest.log(name, container.getMetadata().getAttempt()));
     return new KeptContainer(container.getId(), uid, name,
         container.getState() == ContainerState.CONTAINER_RUNNING,
-        Instant.EPOCH.plusNanos(container.getCreatedAt()), container.getImageRef(), log);
+        Instant.EPOCH.plusNanos(container.getCreatedAt()),
+        container.getImageId().isEmpty() ? container.getImageRef() : container.getImageId(), log);
   }
 
   @Override

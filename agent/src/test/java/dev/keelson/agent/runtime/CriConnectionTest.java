@@ -6,14 +6,19 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.keelson.agent.collect.KeptContainer;
 import dev.keelson.agent.cri.Cri;
 import dev.keelson.agent.cri.CriFailure;
+import dev.keelson.agent.cri.proto.ListContainersRequest;
+import dev.keelson.agent.cri.proto.ListContainersResponse;
 import dev.keelson.agent.cri.proto.RuntimeServiceGrpc;
 import dev.keelson.agent.cri.proto.StartContainerRequest;
 import dev.keelson.agent.cri.proto.StartContainerResponse;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -39,6 +44,26 @@ final class CriConnectionTest {
     assertEquals(List.of(),
         List.copyOf(reported.list).stream().filter(each -> each.getLevel().isGreaterOrEqual(Level.WARN))
         .map(ILoggingEvent::getFormattedMessage).toList());
+  }
+
+  @Test
+  void the_image_of_a_container_is_known_by_its_id_where_the_runtime_has_one(@TempDir Path directory) throws Exception {
+    var listed = ListContainersResponse.newBuilder();
+    listed.addContainersBuilder().setImageRef("r.example/app@sha256:2").setImageId("of-cri-o");
+    listed.addContainersBuilder().setImageRef("sha256:of-containerd-1");
+    var service = new RuntimeServiceGrpc.RuntimeServiceImplBase() {
+      @Override
+      public void listContainers(ListContainersRequest request, StreamObserver<ListContainersResponse> caller) {
+        caller.onNext(listed.build());
+        caller.onCompleted();
+      }
+    };
+    try (var _ = new FakeRuntime(directory.resolve("cri.sock"), service);
+        var cri = Cri.open(directory.resolve("cri.sock"))) {
+      assertEquals(List.of("of-cri-o", "sha256:of-containerd-1"),
+          new CriContents(cri, directory, "pause", Set::of).containers().stream().map(KeptContainer::imageId).toList());
+      assertEquals(Optional.empty(), cri.runtimeConfig());
+    }
   }
 
   /** Answers nothing by itself. */
