@@ -6,7 +6,10 @@ import dev.keelson.agent.machine.Gauge;
 import dev.keelson.agent.machine.Resource;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -27,7 +30,8 @@ final class GarbageCollection {
   private final GarbageCollectionSettings settings;
   private final InstantSource clock;
   private final ReentrantLock lock = new ReentrantLock();
-  private final ImageAges ages = new ImageAges();
+  private final ImageAges ages;
+  private final Instant started;
   private final OldGroups groups;
   private final DiskReserve reserve;
   private boolean looked;
@@ -41,6 +45,15 @@ final class GarbageCollection {
     this.podUids = podUids;
     this.settings = settings;
     this.clock = clock;
+    this.ages = new ImageAges(settings.imageLifetime());
+    this.started = clock.instant();
+  }
+
+  /** A maximum age below the usual period would otherwise be exceeded several times over. */
+  Duration period(CleanupTask task) {
+    var age = settings.imageLifetime().max();
+    return task != CleanupTask.IMAGES || age.isZero() ? task.period()
+        : Duration.ofSeconds(Math.clamp(age.toSeconds() / 2, 10, task.period().toSeconds()));
   }
 
   void run(CleanupTask cleanupTask) {
@@ -76,6 +89,7 @@ final class GarbageCollection {
   private void rotateLogs() throws IOException {
     var now = clock.instant();
     var running = runtimeContents.containers().stream().filter(KeptContainer::running).toList();
+    ages.noteUse(running.stream().map(KeptContainer::imageId).collect(Collectors.toSet()), now);
     Cleanup.each(running, "rotate a log",
         container -> settings.rotation().rotate(container, runtimeContents, now));
   }
@@ -103,11 +117,19 @@ final class GarbageCollection {
     var images = runtimeContents.images();
     var used = runtimeContents.containers().stream().map(KeptContainer::imageId).collect(Collectors.toSet());
     if (!looked) { // what was here before us is not new
-      ages.note(images, used, now.minus(ImageAges.AGE_MIN));
+      ages.note(images, used, now.minus(settings.imageLifetime().min()));
       looked = true;
     }
     ages.note(images, used, now);
-    var unneeded = ages.unneeded(images, used, bytesToFree, now);
+    // What was used before the agent started is unknown.
+    var expired = now.isBefore(started.plus(settings.imageLifetime().max()))
+        ? List.<KeptImage>of() : ages.expired(images, used, now);
+    Cleanup.each(expired, "remove an image", image -> {
+      runtimeContents.removeImage(image.id());
+      LOG.info("Removed image {}, which was unused for longer than --image-maximum-gc-age", image.names());
+    });
+    var unneeded = ages.unneeded(images.stream().filter(image -> !expired.contains(image)).toList(), used,
+        bytesToFree - expired.stream().mapToLong(KeptImage::sizeBytes).sum(), now);
     Cleanup.each(unneeded, "remove an image", image -> runtimeContents.removeImage(image.id()));
     if (!unneeded.isEmpty()) {
       LOG.atInfo().addKeyValue("images", unneeded.size()).log("images were removed: the disk is full");

@@ -8,9 +8,5 @@ import java.nio.file.Path;
  * @param logs where each pod has a directory of logs
  * @param reserve a directory for {@link DiskReserve}, on the disk of the container runtime
  */
-public record GarbageCollectionSettings(LogRotation rotation, ImageDisk imageDisk, Path logs, Path reserve) {
-  /** As much as kubelet keeps. */
-  public static GarbageCollectionSettings usual(Path logs, Path reserve) {
-    return new GarbageCollectionSettings(LogRotation.USUAL, ImageDisk.USUAL, logs, reserve);
-  }
-}
+public record GarbageCollectionSettings(
+    LogRotation rotation, ImageDisk imageDisk, ImageLifetime imageLifetime, Path logs, Path reserve) {}

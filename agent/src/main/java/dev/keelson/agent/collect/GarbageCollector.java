@@ -35,7 +35,7 @@ public final class GarbageCollector implements AutoCloseable {
     var keeper = new GarbageCollector(new GarbageCollection(runtimeContents, cgroups, gauge, podUids, settings, clock),
         clock);
     for (var task : CleanupTask.values()) {
-      keeper.due.addAfter(task, task.period());
+      keeper.due.addAfter(task, keeper.work.period(task));
     }
     keeper.due.add(CleanupTask.IMAGES); // from now on it is known which are new
     keeper.due.add(CleanupTask.RESERVE); // the first pod may fill the disk
@@ -53,7 +53,7 @@ public final class GarbageCollector implements AutoCloseable {
       for (var task = due.take(); task.isPresent(); task = due.take()) {
         work.run(task.get());
         due.done(task.get());
-        due.addAfter(task.get(), task.get().period());
+        due.addAfter(task.get(), work.period(task.get()));
       }
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();

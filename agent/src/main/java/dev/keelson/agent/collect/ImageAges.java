@@ -1,6 +1,5 @@
 package dev.keelson.agent.collect;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,12 +10,26 @@ import java.util.Set;
 
 /** Remembers when each image was first seen and last used. Used by one thread at a time. */
 final class ImageAges {
-  /** An image that was just pulled is about to be used (kubelet's imageMinimumGCAge). */
-  static final Duration AGE_MIN = Duration.ofMinutes(2);
-
   private final Map<String, Age> ages = new HashMap<>();
+  private final ImageLifetime lifetime;
 
   private record Age(Instant found, Instant used) {}
+
+  ImageAges(ImageLifetime lifetime) {
+    this.lifetime = lifetime;
+  }
+
+  /** Notes images that are in use; a short-lived container would be missed between two calls of {@link #note}. */
+  void noteUse(Set<String> used, Instant now) {
+    used.forEach(id -> ages.compute(id, (_, age) -> new Age(age == null ? now : age.found(), now)));
+  }
+
+  /** Those that have been unused for longer than the maximum age. All must have been noted. */
+  List<KeptImage> expired(List<KeptImage> images, Set<String> used, Instant now) {
+    var limit = now.minus(lifetime.max());
+    return lifetime.max().isZero() ? List.of() : images.stream().filter(image -> !image.pinned()
+        && !used.contains(image.id()) && found(image).isBefore(limit) && used(image).isBefore(limit)).toList();
+  }
 
   /**
    * Notes what is here.
@@ -36,7 +49,7 @@ final class ImageAges {
     var chosen = new ArrayList<KeptImage>();
     long freed = 0;
     for (var image : images.stream().sorted(Comparator.comparing(this::used).thenComparing(this::found)).toList()) {
-      boolean old = !now.isBefore(found(image).plus(AGE_MIN));
+      boolean old = !now.isBefore(found(image).plus(lifetime.min()));
       if (freed < bytesToFree && old && !image.pinned() && !used.contains(image.id())) {
         chosen.add(image);
         freed += image.sizeBytes();

@@ -18,9 +18,6 @@ import java.util.List;
  * @param filesMax of one container, with the one that is written
  */
 public record LogRotation(long bytesMax, int filesMax) {
-  /** Kubelet's containerLogMaxSize and containerLogMaxFiles. */
-  public static final LogRotation USUAL = new LogRotation(10 << 20, 5);
-
   private static final DateTimeFormatter SUFFIX =
       DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").withZone(ZoneOffset.UTC);
 

@@ -120,6 +120,9 @@ public final class AgentCommand implements Callable<Integer> {
   private String domain = "";
 
   @Mixin
+  private final RuntimeOptions runtimeOptions = new RuntimeOptions();
+
+  @Mixin
   private final DnsOptions dnsOptions = new DnsOptions();
 
   @Option(names = "--proxy-mode", paramLabel = "MODE", defaultValue = "nftables",
@@ -188,6 +191,7 @@ public final class AgentCommand implements Callable<Integer> {
     if (!Files.isDirectory(images) && !images.equals(data.resolve("images").toAbsolutePath().normalize())) {
       throw new IOException("--image-dir: " + images + " is not a directory; create it or correct the path");
     }
+    runtimeOptions.validate();
     var registries = new RegistryHosts(Optional.ofNullable(mirror), registries());
     validate();
     var ticket = ticket();
@@ -208,7 +212,7 @@ public final class AgentCommand implements Callable<Integer> {
     var settings = new AgentSettings(data.toAbsolutePath(), nodeName,
         addresses.isEmpty() ? List.of(MachineRouting.nodeAddress(credentials, parts, life)) : addresses, port,
         Optional.ofNullable(runtime).map(socket -> Path.of(socket.replaceFirst("^unix://", ""))),
-        new AgentSettings.Containers(pauseImage, ociRuntime, registries), images,
+        new AgentSettings.Containers(pauseImage, ociRuntime, registries, runtimeOptions), images,
         new AgentSettings.Cluster(credentials, servers, dns, domain, dnsOptions.resolvers(), proxyMode, chains()),
         Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels, taints.parse(), limits(), cgroups);
     var broken = new NodeAgent(settings, new RestClient(transport), new RestClient(everywhere), parts, life).run();

@@ -33,8 +33,8 @@ record AgentSettings(
     return addresses.getFirst();
   }
 
-  /** For a containerd of our own. */
-  record Containers(String pauseImage, String ociRuntime, RegistryHosts registries) {}
+  /** All but {@code options} are for a containerd of our own. */
+  record Containers(String pauseImage, String ociRuntime, RegistryHosts registries, RuntimeOptions options) {}
 
   /**
    * What the node needs to know of its cluster.

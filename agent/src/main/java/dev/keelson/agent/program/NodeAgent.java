@@ -226,7 +226,8 @@ final class NodeAgent {
   private RuntimeSettings runtimeSettings(LinuxMachine machine, String runtimeName) {
     return new RuntimeSettings(settings.data().resolve("pods"), LOGS, settings.name(), settings.addresses(),
         settings.cluster().dns(), settings.cluster().domain(), settings.cluster().resolvers(),
-        machine.memoryBytes(), runtimeName);
+        machine.memoryBytes(), runtimeName,
+        settings.containers().options().seccompDefault());
   }
 
   private PodDependencies equipment(Cri cri, Map<String, String> allocatable, PodCgroups cgroups) throws IOException {

@@ -2,7 +2,6 @@ package dev.keelson.agent.program;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.collect.DiskUse;
-import dev.keelson.agent.collect.GarbageCollectionSettings;
 import dev.keelson.agent.collect.GarbageCollector;
 import dev.keelson.agent.collect.RuntimeContents;
 import dev.keelson.agent.collect.figure.NodeFigures;
@@ -52,7 +51,7 @@ final class NodeMaintenance {
   void start(PodNode node, Path logs, EventRecorder events, Consumer<Set<Pressure>> pressed, Closer parts) {
     var housekeeper = parts.add(GarbageCollector.start(
         runtimeContents, podDependencies.cgroups(), gauge, this::podUids,
-        GarbageCollectionSettings.usual(logs, settings.data().resolve("reserve")), SystemTime.CLOCK));
+        settings.containers().options().collection(logs, settings.data().resolve("reserve")), SystemTime.CLOCK));
     var dependencies =
         new LocalNodeView(gauge, podDependencies.cgroups(), disk(), housekeeper, this::running);
     Consumer<String> reclaiming = resource -> events.record(NodeEvents.reference(settings.name()), EventType.WARNING,

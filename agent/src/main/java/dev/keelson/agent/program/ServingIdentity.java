@@ -48,6 +48,7 @@ final class ServingIdentity {
     var kubelet = configuration.withObjectProperty("kubeletconfig");
     settings.limits().eviction().describe(kubelet);
     settings.taints().forEach(taint -> kubelet.withArrayProperty("registerWithTaints").add(taint.json()));
+    settings.containers().options().describe(configuration.withObjectProperty("kubeletconfig"));
     return configuration;
   }
 }

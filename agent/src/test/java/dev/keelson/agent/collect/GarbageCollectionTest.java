@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.agent.machine.Capacity;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -43,7 +44,7 @@ final class GarbageCollectionTest {
   @Test
   void the_image_that_was_of_use_longest_ago_goes_first() {
     var images = Stream.of("a", "b", "c", "pause").map(id -> image(id, 10)).toList();
-    var ages = new ImageAges();
+    var ages = new ImageAges(ImageLifetime.USUAL);
     ages.note(images, Set.of("a", "b", "c"), START);
     ages.note(images, Set.of("b", "c"), START.plusSeconds(60));
     ages.note(images, Set.of("c"), START.plusSeconds(120));
@@ -56,10 +57,31 @@ final class GarbageCollectionTest {
   @Test
   void an_image_that_has_just_come_stays() {
     var images = List.of(image("a", 10));
-    var ages = new ImageAges();
+    var ages = new ImageAges(ImageLifetime.USUAL);
     ages.note(images, Set.of(), START);
     assertEquals(List.of(), ids(ages.unneeded(images, Set.of(), 10, START.plusSeconds(119))));
     assertEquals(List.of("a"), ids(ages.unneeded(images, Set.of(), 10, START.plusSeconds(120))));
+  }
+
+  @Test
+  void an_image_expires_when_it_has_been_unused_for_the_maximum_age() {
+    var images = Stream.of("never", "briefly", "always", "pause").map(id -> image(id, 10)).toList();
+    var ages = new ImageAges(new ImageLifetime(Duration.ZERO, Duration.ofSeconds(100)));
+    var used = Set.of("always");
+    ages.note(images, used, START);
+    ages.noteUse(Set.of("briefly"), START.plusSeconds(50));
+    assertEquals(List.of(), ids(ages.expired(images, used, START.plusSeconds(100))));
+    assertEquals(List.of("never"), ids(ages.expired(images, used, START.plusSeconds(101))));
+    assertEquals(List.of("never", "briefly"), ids(ages.expired(images, used, START.plusSeconds(151))));
+  }
+
+  @Test
+  void by_default_no_image_expires_and_a_threshold_of_100_frees_nothing() {
+    var images = List.of(image("a", 10));
+    var ages = new ImageAges(ImageLifetime.USUAL);
+    ages.note(images, Set.of(), START);
+    assertEquals(List.of(), ages.expired(images, Set.of(), START.plus(Duration.ofDays(1_000))));
+    assertEquals(0, new ImageDisk(100, 80).bytesToFree(new Capacity(0, 1_000)));
   }
 
   private static List<String> ids(List<KeptImage> images) {

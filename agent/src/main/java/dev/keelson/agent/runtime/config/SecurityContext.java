@@ -52,22 +52,24 @@ public final class SecurityContext {
    * The options for one container.
    *
    * @param image specifies the user if nothing else does
+   * @param seccompDefault whether a container without a profile gets the runtime's default instead of none
    * @throws ConfigFailure if the container must not run as root and would
    */
   public static LinuxContainerSecurityContext of(
-      NamespaceOption namespaces, ObjectNode pod, JsonNode container, Image image)
+      NamespaceOption namespaces, ObjectNode pod, JsonNode container, Image image, boolean seccompDefault)
       throws ConfigFailure {
-    return new SecurityContext(pod, container).build(namespaces, image);
+    return new SecurityContext(pod, container).build(namespaces, image, seccompDefault);
   }
 
-  private LinuxContainerSecurityContext build(NamespaceOption namespaces, Image image) throws ConfigFailure {
+  private LinuxContainerSecurityContext build(NamespaceOption namespaces, Image image, boolean seccompDefault)
+      throws ConfigFailure {
     boolean privileged = own.path("privileged").asBoolean(false);
     var security = LinuxContainerSecurityContext.newBuilder()
         .setPrivileged(privileged)
         .setNamespaceOptions(namespaces)
         .setReadonlyRootfs(own.path("readOnlyRootFilesystem").asBoolean(false))
         .setNoNewPrivs(!own.path("allowPrivilegeEscalation").asBoolean(true))
-        .setSeccomp(seccomp(privileged));
+        .setSeccomp(seccomp(privileged, seccompDefault));
     if (!privileged && appArmor.isPresent()) {
       security.setApparmor(appArmor(appArmor.get()));
     }
@@ -122,10 +124,10 @@ public final class SecurityContext {
     }
   }
 
-  private SecurityProfile seccomp(boolean privileged) {
+  private SecurityProfile seccomp(boolean privileged, boolean seccompDefault) {
     var profile = either("seccompProfile");
     var built = SecurityProfile.newBuilder();
-    return switch (privileged ? "" : profile.path("type").asText("")) {
+    return switch (privileged ? "" : profile.path("type").asText(seccompDefault ? "RuntimeDefault" : "")) {
       case "RuntimeDefault" -> built.setProfileType(ProfileType.RuntimeDefault).build();
       case "Localhost" -> built.setProfileType(ProfileType.Localhost)
           .setLocalhostRef(SECCOMP_PROFILES.resolve(profile.path("localhostProfile").asText()).toString()).build();

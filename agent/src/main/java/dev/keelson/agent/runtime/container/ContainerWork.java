@@ -183,7 +183,8 @@ public final class ContainerWork {
       mounts.addAll(files.mounts(pod, container, place.attempt(), sandbox.addresses()));
       var order = new ContainerRequest(pod, container, place.attempt(), image.getId(), environment, mounts);
       var config = order.config(
-          SecurityContext.of(Namespaces.of(pod.path("spec"), place.target()), pod, container, image),
+          SecurityContext.of(Namespaces.of(pod.path("spec"), place.target()), pod, container, image,
+              settings.seccompDefault()),
           podDependencies.cgroups().resources(pod, container, settings.memoryBytes()));
       return podDependencies.cri().containers()
           .create(sandbox.id(), config, SandboxConfig.current(sandbox.config(), pod));

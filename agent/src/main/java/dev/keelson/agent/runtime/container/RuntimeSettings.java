@@ -13,10 +13,11 @@ import java.util.List;
  * @param dns where cluster DNS answers; empty for none
  * @param domain of the cluster
  * @param runtimeName as the container runtime calls itself; the ids of containers begin with it
+ * @param seccompDefault whether containers without a seccomp profile get the runtime's default
  */
 public record RuntimeSettings(
     Path pods, Path logs, String nodeName, List<String> nodeAddresses, String dns, String domain,
-    NodeResolvers resolvers, long memoryBytes, String runtimeName) {
+    NodeResolvers resolvers, long memoryBytes, String runtimeName, boolean seccompDefault) {
   public RuntimeSettings {
     nodeAddresses = List.copyOf(nodeAddresses);
   }

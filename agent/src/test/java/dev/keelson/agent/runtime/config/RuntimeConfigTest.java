@@ -49,7 +49,8 @@ final class RuntimeConfigTest {
       throws JsonProcessingException, ConfigFailure {
     var pod = pod(spec);
     var tree = pod.path("spec");
-    return SecurityContext.of(Namespaces.of(tree, Optional.empty()), pod, tree.path("containers").path(0), image);
+    return SecurityContext.of(Namespaces.of(tree, Optional.empty()), pod, tree.path("containers").path(0), image,
+        false);
   }
 
   @Test
@@ -107,7 +108,7 @@ final class RuntimeConfigTest {
     var pod = pod("{'securityContext': {'appArmorProfile': {'type': 'Localhost', 'localhostProfile': 'of-pod'}},"
         + " 'containers': [{'name': 'c', 'securityContext': {" + own + "}}]}");
     pod.withObject("/metadata/annotations").put("container.apparmor.security.beta.kubernetes.io/c", value);
-    return SecurityContext.of(Namespaces.of(pod.path("spec")), pod, pod.at("/spec/containers/0"), ROOTS);
+    return SecurityContext.of(Namespaces.of(pod.path("spec")), pod, pod.at("/spec/containers/0"), ROOTS, false);
   }
 
   @ParameterizedTest
@@ -139,6 +140,16 @@ final class RuntimeConfigTest {
         .config(LinuxContainerSecurityContext.getDefaultInstance(), ContainerResources.of(pod, container, 1 << 30));
     assertEquals(List.of("/s", "/etc/hosts"),
         config.getMountsList().stream().filter(Mount::getSelinuxRelabel).map(Mount::getContainerPath).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '"', value = {"{} | false | Unconfined", "{} | true | RuntimeDefault",
+      "{'seccompProfile': {'type': 'Unconfined'}} | true | Unconfined", "{'privileged': true} | true | Unconfined"})
+  void the_default_seccomp_profile_is_for_containers_that_name_none(String own, boolean enabled, ProfileType expected)
+      throws JsonProcessingException, ConfigFailure {
+    var pod = pod("{'containers': [{'name': 'c', 'securityContext': " + own + "}]}");
+    assertEquals(expected, SecurityContext.of(Namespaces.of(pod.path("spec")), pod, pod.at("/spec/containers/0"), ROOTS,
+        enabled).getSeccomp().getProfileType());
   }
 
   @Test

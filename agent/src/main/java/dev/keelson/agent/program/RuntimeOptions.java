@@ -1,0 +1,124 @@
+package dev.keelson.agent.program;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.collect.GarbageCollectionSettings;
+import dev.keelson.agent.collect.ImageDisk;
+import dev.keelson.agent.collect.ImageLifetime;
+import dev.keelson.agent.collect.LogRotation;
+import dev.keelson.gotext.GoDuration;
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.value.InvalidValue;
+import dev.keelson.orchestrator.value.Quantity;
+import java.nio.file.Path;
+import java.time.Duration;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The agent's flags for containers, images and logs, with kubelet's names and defaults. */
+public final class RuntimeOptions {
+  @Option(names = "--seccomp-default",
+      description = "Use the RuntimeDefault seccomp profile for containers that name none (default: false).")
+  private boolean seccompDefault;
+
+  @Option(names = "--image-gc-high-threshold", paramLabel = "PERCENT", converter = Percent.class,
+      description = "Disk usage at which unused images are removed; 100 turns this off (default: ${DEFAULT-VALUE}).")
+  private int imageHigh = ImageDisk.USUAL.high();
+
+  @Option(names = "--image-gc-low-threshold", paramLabel = "PERCENT", converter = Percent.class,
+      description = "Disk usage down to which unused images are removed (default: ${DEFAULT-VALUE}).")
+  private int imageLow = ImageDisk.USUAL.low();
+
+  @Option(names = "--minimum-image-ttl-duration", paramLabel = "DURATION", converter = Age.class,
+      description = "Minimum age of an image before it can be removed (default: 2m).")
+  private Duration imageAgeMin = ImageLifetime.USUAL.min();
+
+  @Option(names = "--image-maximum-gc-age", paramLabel = "DURATION", converter = Age.class,
+      description = "Remove images that have been unused for this long, for example 168h (default: 0s, never).")
+  private Duration imageAgeMax = ImageLifetime.USUAL.max();
+
+  @Option(names = "--container-log-max-size", paramLabel = "QUANTITY", defaultValue = "10Mi", converter = Size.class,
+      description = "Size at which a container's log file is rotated (default: ${DEFAULT-VALUE}).")
+  private String logSize = "10Mi";
+
+  @Option(names = "--container-log-max-files", paramLabel = "COUNT", converter = FileCount.class,
+      description = "Number of log files kept for each container, at least 2 (default: ${DEFAULT-VALUE}).")
+  private int logFiles = 5;
+
+  /**
+   * Checks the flags against each other.
+   *
+   * @throws UserError that names the flags
+   */
+  public void validate() {
+    if (imageLow >= imageHigh) {
+      throw new UserError("--image-gc-low-threshold (" + imageLow + ") must be less than --image-gc-high-threshold ("
+          + imageHigh + ")");
+    }
+    if (!imageAgeMax.isZero() && imageAgeMax.compareTo(imageAgeMin) <= 0) {
+      throw new UserError("--image-maximum-gc-age (" + GoDuration.format(imageAgeMax)
+          + ") must be greater than --minimum-image-ttl-duration (" + GoDuration.format(imageAgeMin) + ")");
+    }
+  }
+
+  boolean seccompDefault() {
+    return seccompDefault;
+  }
+
+  GarbageCollectionSettings collection(Path logs, Path reserve) {
+    return new GarbageCollectionSettings(new LogRotation(Quantity.parse(logSize).value(), logFiles),
+        new ImageDisk(imageHigh, imageLow), new ImageLifetime(imageAgeMin, imageAgeMax), logs, reserve);
+  }
+
+  /** Adds the values to the {@code kubeletconfig} of {@code /configz}. */
+  void describe(ObjectNode configuration) {
+    configuration.put("seccompDefault", seccompDefault)
+        .put("imageGCHighThresholdPercent", imageHigh).put("imageGCLowThresholdPercent", imageLow)
+        .put("imageMinimumGCAge", GoDuration.format(imageAgeMin))
+        .put("imageMaximumGCAge", GoDuration.format(imageAgeMax))
+        .put("containerLogMaxSize", logSize).put("containerLogMaxFiles", logFiles);
+  }
+
+  static final class Percent implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String text) {
+      if (!text.matches("\\d{1,2}|100")) {
+        throw new TypeConversionException("give a whole number from 0 to 100, without a percent sign");
+      }
+      return Integer.valueOf(text);
+    }
+  }
+
+  static final class Age implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      return GoDuration.find(text).filter(age -> !age.isNegative()).orElseThrow(
+          () -> new TypeConversionException("give a duration such as 90s, 2m or 168h; the largest unit is h"));
+    }
+  }
+
+  static final class Size implements ITypeConverter<String> {
+    @Override
+    public String convert(String text) {
+      try {
+        // "10m" is a hundredth of a byte.
+        if (Quantity.parse(text).value() > 0 && !text.matches(".*[mun]")) {
+          return text;
+        }
+      } catch (InvalidValue _) {
+        // The same remedy applies.
+      }
+      throw new TypeConversionException("give a positive size such as 512Ki, 10Mi or 1Gi");
+    }
+  }
+
+  static final class FileCount implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String text) {
+      if (!text.matches("\\d{1,9}") || Integer.parseInt(text) < 2) {
+        throw new TypeConversionException("give a whole number of at least 2");
+      }
+      return Integer.valueOf(text);
+    }
+  }
+}
