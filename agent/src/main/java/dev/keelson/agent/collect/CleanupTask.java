@@ -6,6 +6,7 @@ import java.time.Duration;
 enum CleanupTask {
   RESERVE(Duration.ofSeconds(10)),
   LOGS(Duration.ofSeconds(10)),
+  LOG_DISK(Duration.ofSeconds(10)),
   CONTAINERS(Duration.ofMinutes(1)),
   SANDBOXES(Duration.ofMinutes(1)),
   IMAGES(Duration.ofMinutes(5));

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -34,10 +35,12 @@ final class GarbageCollection {
   private final Instant started;
   private final OldGroups groups;
   private final DiskReserve reserve;
+  private final Optional<LogDisk> logDisk;
   private boolean looked;
 
   GarbageCollection(RuntimeContents runtimeContents, PodCgroups cgroups, Gauge gauge, Supplier<Set<String>> podUids,
-      GarbageCollectionSettings settings, InstantSource clock) {
+      GarbageCollectionSettings settings, Optional<LogDisk> logDisk, InstantSource clock) {
+    this.logDisk = logDisk;
     this.groups = new OldGroups(cgroups);
     this.reserve = new DiskReserve(settings.reserve());
     this.runtimeContents = runtimeContents;
@@ -62,6 +65,7 @@ final class GarbageCollection {
       switch (cleanupTask) {
         case RESERVE -> reserve.adjust(Files.getFileStore(settings.reserve().getParent()).getUnallocatedSpace());
         case LOGS -> rotateLogs();
+        case LOG_DISK -> Cleanup.each(logDisk.stream().toList(), "check the disk of the logs", LogDisk::check);
         case CONTAINERS -> removeContainers();
         case SANDBOXES -> removeSandboxes();
         case IMAGES -> removeImages(settings.imageDisk().bytesToFree(disk()));

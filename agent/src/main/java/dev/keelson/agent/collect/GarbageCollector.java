@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.client.queue.Backoff;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -28,12 +29,13 @@ public final class GarbageCollector implements AutoCloseable {
    * Starts the collection.
    *
    * @param podUids of all pods of this node. The list must be complete, because everything else is removed
+   * @param logDisk present if the logs have a file system of their own
    */
   public static GarbageCollector start(RuntimeContents runtimeContents, PodCgroups cgroups, Gauge gauge,
-      Supplier<Set<String>> podUids,
-      GarbageCollectionSettings settings, InstantSource clock) {
-    var keeper = new GarbageCollector(new GarbageCollection(runtimeContents, cgroups, gauge, podUids, settings, clock),
-        clock);
+      Supplier<Set<String>> podUids, GarbageCollectionSettings settings, Optional<LogDisk> logDisk,
+      InstantSource clock) {
+    var keeper = new GarbageCollector(
+        new GarbageCollection(runtimeContents, cgroups, gauge, podUids, settings, logDisk, clock), clock);
     for (var task : CleanupTask.values()) {
       keeper.due.addAfter(task, keeper.work.period(task));
     }

@@ -2,12 +2,14 @@ package dev.keelson.agent.cri;
 
 import dev.keelson.agent.cri.proto.AuthConfig;
 import dev.keelson.agent.cri.proto.Image;
+import dev.keelson.agent.cri.proto.ImageFsInfoRequest;
 import dev.keelson.agent.cri.proto.ImageServiceGrpc;
 import dev.keelson.agent.cri.proto.ImageSpec;
 import dev.keelson.agent.cri.proto.ImageStatusRequest;
 import dev.keelson.agent.cri.proto.ListImagesRequest;
 import dev.keelson.agent.cri.proto.PullImageRequest;
 import dev.keelson.agent.cri.proto.RemoveImageRequest;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +41,13 @@ public final class Images {
 
   public List<Image> list() throws CriFailure {
     return cri.call(ImageServiceGrpc.getListImagesMethod(), ListImagesRequest.getDefaultInstance()).getImagesList();
+  }
+
+  /** A directory on the file system of the images, as the runtime sees it; empty if it names none. */
+  public Optional<Path> directory() throws CriFailure {
+    return cri.call(ImageServiceGrpc.getImageFsInfoMethod(), ImageFsInfoRequest.getDefaultInstance())
+        .getImageFilesystemsList().stream().map(usage -> usage.getFsId().getMountpoint())
+        .filter(path -> !path.isEmpty()).map(Path::of).findFirst();
   }
 
   /** May be called again. */

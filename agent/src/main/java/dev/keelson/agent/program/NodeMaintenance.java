@@ -40,7 +40,8 @@ final class NodeMaintenance {
     this.podDependencies = podDependencies;
     this.runtimePods = runtimePods;
     this.runtimeContents = runtimeContents;
-    this.gauge = new Gauge(MachinePaths.USUAL, new NativeLinux(), settings.data(), settings.data());
+    this.gauge = new Gauge(MachinePaths.USUAL, new NativeLinux(), settings.data(),
+        NodeDisks.images(podDependencies.cri(), settings.data()));
   }
 
   /**
@@ -49,15 +50,17 @@ final class NodeMaintenance {
    * @param pressed is called with the resources that are short, whenever they change
    */
   void start(PodNode node, Path logs, EventRecorder events, Consumer<Set<Pressure>> pressed, Closer parts) {
+    var disks = new NodeDisks(pressed);
     var housekeeper = parts.add(GarbageCollector.start(
         runtimeContents, podDependencies.cgroups(), gauge, this::podUids,
-        settings.containers().options().collection(logs, settings.data().resolve("reserve")), SystemTime.CLOCK));
+        settings.containers().options().collection(logs, settings.data().resolve("reserve")),
+        disks.logs(logs, settings, events), SystemTime.CLOCK));
     var dependencies =
         new LocalNodeView(gauge, podDependencies.cgroups(), disk(), housekeeper, this::running);
     Consumer<String> reclaiming = resource -> events.record(NodeEvents.reference(settings.name()), EventType.WARNING,
         "EvictionThresholdMet", "Attempting to reclaim " + resource);
-    parts.add(
-        Evictor.start(dependencies, settings.limits().eviction(), node::refuse, reclaiming, pressed, SystemTime.CLOCK));
+    parts.add(Evictor.start(dependencies, settings.limits().eviction(), node::refuse, reclaiming,
+        disks::evictionPressures, SystemTime.CLOCK));
   }
 
   Figures figures(LinuxMachine machine) {
