@@ -11,6 +11,7 @@ import dev.keelson.agent.containerd.CniPlugins;
 import dev.keelson.agent.containerd.Containerd;
 import dev.keelson.agent.containerd.ContainerdConfig;
 import dev.keelson.agent.containerd.OldShims;
+import dev.keelson.agent.containerd.ToolPaths;
 import dev.keelson.agent.cri.Cri;
 import dev.keelson.agent.cri.CriFailure;
 import dev.keelson.agent.cri.proto.VersionResponse;
@@ -242,6 +243,7 @@ final class NodeAgent {
 
   private Path socket(NodeCgroups cgroups) throws IOException, InterruptedException {
     if (settings.runtime().isPresent()) {
+      ToolPaths.HERE.create(settings.runtime().get(), settings.data());
       return settings.runtime().get();
     }
     var root = settings.data().resolve("containerd");
@@ -250,6 +252,7 @@ final class NodeAgent {
         .withPlugins(CniPlugins.find(CniPlugins.DIRECTORIES)).withSystemdCgroup(cgroups.isSystemd());
     Tools.HERE.run(config.ociRuntime(), "--version"); // containerd would only say with each pod that it is missing
     parts.add(Containerd.start(config, settings.data().resolve("containerd.log")));
+    ToolPaths.HERE.create(config.socket(), settings.data());
     return config.socket();
   }
 

@@ -4,6 +4,7 @@ import dev.keelson.agent.balancer.BalancerRemoval;
 import dev.keelson.agent.baseline.Baseline;
 import dev.keelson.agent.cgroup.CgroupRemoval;
 import dev.keelson.agent.containerd.ContainerdRemoval;
+import dev.keelson.agent.containerd.ToolPaths;
 import dev.keelson.agent.cri.Cri;
 import dev.keelson.agent.cri.CriFailure;
 import dev.keelson.agent.dns.DnsRemoval;
@@ -162,6 +163,7 @@ public final class NodeReset {
       }
     }
     NetworkRemoval.removeFiles(files, Connections.NETWORKS, containerd.resources());
+    ToolPaths.HERE.remove(files);
     for (var path : NodeBaseline.SHARED) {
       if (baseline.isRecorded(path) && !baseline.had(path)) {
         try {
