@@ -3,6 +3,7 @@ package dev.keelson.agent.dns;
 import dev.keelson.agent.address.Network;
 import dev.keelson.agent.readiness.PartHealth;
 import dev.keelson.agent.service.ServiceBook;
+import dev.keelson.agent.systemd.Scopes;
 import dev.keelson.agent.tool.ToolFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -136,12 +137,12 @@ public final class DnsProcess implements AutoCloseable {
     }
   }
 
-  /** In a session of its own, so that a signal to the agent's process group does not reach it. */
+  /** In a session and a scope of its own, so that a signal to the agent's process group or unit does not reach it. */
   private String[] command() {
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    return Stream.of(List.of("env", "CLASSPATH=" + System.getProperty("java.class.path"), "setsid", java), JAVA_OPTIONS,
-        List.of(main.getName()), DnsProgram.arguments(settings, handover))
-        .flatMap(List::stream).toArray(String[]::new);
+    var words = Stream.of(List.of("env", "CLASSPATH=" + System.getProperty("java.class.path"), "setsid", java),
+        JAVA_OPTIONS, List.of(main.getName()), DnsProgram.arguments(settings, handover)).flatMap(List::stream).toList();
+    return Scopes.around("dns", words).toArray(String[]::new);
   }
 
   /** The server continues with the records that it has. */
