@@ -12,8 +12,8 @@ import java.util.Set;
 /** Removes a node's nftables tables, and the empty tables and chains that iptables has created for it. */
 public final class TableRemoval {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Set<String> OWN = Set.of(
-      "keelson-balancers", "keelson-network", "keelson-policies", "keelson-reserved", "keelson-services");
+  private static final Set<String> OWN = Set.of("keelson-balancers", "keelson-network", "keelson-policies",
+      "keelson-reserved", "keelson-self-test", "keelson-services");
   /** Newer versions of the CNI plugin for host ports write this table on machines without iptables. */
   private static final String HOST_PORTS = "cni_hostport";
   private static final Set<String> OF_IPTABLES = Set.of("ip nat", "ip filter", "ip6 nat", "ip6 filter");

@@ -77,7 +77,12 @@ public final class PodNetwork implements AutoCloseable {
 
   /** Whether an earlier run has configured the container runtime, which can then connect pods from its start on. */
   public static boolean isConfigured(Path configurations) {
-    return Files.exists(configurations.resolve(CniConfiguration.FILE));
+    return Files.exists(configuration(configurations));
+  }
+
+  /** The file by which the container runtime attaches pods. */
+  public static Path configuration(Path configurations) {
+    return configurations.resolve(CniConfiguration.FILE);
   }
 
   /** Completes when pods can be connected: the node has its pod network, and the runtime is configured. */

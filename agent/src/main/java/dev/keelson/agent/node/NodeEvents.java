@@ -35,6 +35,9 @@ public final class NodeEvents {
 
   void changed(List<Condition> conditions) {
     for (var condition : conditions) {
+      if (condition.type().equals(Condition.SELF_TEST_FAILED)) {
+        continue; // Each failure has a warning of its own.
+      }
       var reason = condition.eventReason();
       normal(reason, "Node " + live.info().name() + " status is now: " + reason);
     }

@@ -1,6 +1,7 @@
 package dev.keelson.agent.node;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The health of a node, and what it stores. Called every few seconds, so it must return immediately. */
@@ -25,6 +26,11 @@ public interface NodeHealth {
 
   /** Why no pod can run here now, for people; none when the node is ready. */
   List<String> problems();
+
+  /** Those problems that the agent's tests of its own parts have found; absent on a node that has no such tests. */
+  default Optional<List<String>> failures() {
+    return Optional.empty();
+  }
 
   Set<Pressure> pressures();
 

@@ -3,6 +3,7 @@ package dev.keelson.agent.node;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -10,7 +11,8 @@ import java.util.Set;
  *
  * @param images the largest, in one order, however the runtime lists them: else each look would find a change
  */
-record NodeReading(List<String> problems, Set<Pressure> pressures, List<NodeImage> images) {
+record NodeReading(
+    List<String> problems, Optional<List<String>> failures, Set<Pressure> pressures, List<NodeImage> images) {
   /** Schedulers prefer nodes that have large images (kubelet's nodeStatusMaxImages). */
   private static final int IMAGES_MAX = 50;
 
@@ -34,17 +36,24 @@ record NodeReading(List<String> problems, Set<Pressure> pressures, List<NodeImag
   }
 
   static NodeReading of(NodeHealth nodeHealth) {
-    return new NodeReading(nodeHealth.problems(), nodeHealth.pressures(), nodeHealth.images());
+    return new NodeReading(nodeHealth.problems(), nodeHealth.failures(), nodeHealth.pressures(), nodeHealth.images());
   }
 
-  /** In kubelet's order. */
+  /** In kubelet's order, with Ready last: scripts rely on that. */
   List<Condition> conditions() {
     var conditions = new ArrayList<Condition>();
     for (var pressure : Pressure.values()) {
       conditions.add(pressure.condition(pressures.contains(pressure)));
     }
+    failures.map(NodeReading::selfTest).ifPresent(conditions::add);
     conditions.add(ready());
     return conditions;
+  }
+
+  private static Condition selfTest(List<String> failures) {
+    return failures.isEmpty()
+        ? new Condition(Condition.SELF_TEST_FAILED, "False", "NoFailure", "the agent has found no failure")
+        : new Condition(Condition.SELF_TEST_FAILED, "True", "SelfTestFailed", String.join(". ", failures));
   }
 
   private Condition ready() {

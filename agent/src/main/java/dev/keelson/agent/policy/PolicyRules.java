@@ -5,6 +5,7 @@ import dev.keelson.agent.firewall.Container;
 import dev.keelson.agent.firewall.Family;
 import dev.keelson.agent.firewall.RuleSet;
 import dev.keelson.agent.firewall.RuleSetBuilder;
+import dev.keelson.agent.firewall.SelfTestMark;
 import dev.keelson.orchestrator.client.ObjectKey;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,6 +60,7 @@ final class PolicyRules {
       rules.add("icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept");
     }
     rules.add(side + "vmap @" + pods);
+    rules.add("meta mark " + SelfTestMark.VALUE + " accept");
     // A pod that has just got its address is closed until its policies are known here.
     protectedNode.podNetworks(draft.family()).forEach(network -> rules.add(side + network + " drop"));
     // Addresses by which pods on one bridge reach each other and that no policy can name.

@@ -50,11 +50,11 @@ final class Connections {
   }
 
   /** Returns the listener for the pods of this node. */
-  Listener open(Informer nodes, NodeDns dns, Closer parts) throws IOException {
+  Listener open(Informer nodes, NodeDns dns, NodeSelfTest selfTest, Closer parts) throws IOException {
     boolean connected = PodNetwork.isConfigured(NETWORKS);
     var policies = parts.add(NetworkPolicies.start(new PolicySettings(settings.name(), Tools.HERE), client, nodes,
         SystemTime.CLOCK, random, reporter("network policy enforcement")));
-    parts.add(PodNetwork.start(NetworkSettings.of(settings.name(), NETWORKS), nodes, policies.ready(),
+    var network = parts.add(PodNetwork.start(NetworkSettings.of(settings.name(), NETWORKS), nodes, policies.ready(),
         SystemTime.CLOCK, reporter("pod network")));
     var services = dns.services();
     var cluster = settings.cluster();
@@ -66,6 +66,7 @@ final class Connections {
     var proxy = parts.add(ServiceProxy.start(new ProxySettings(settings.name(), cluster.proxyMode(), cluster.chains(),
         settings.port(), dns.address(), Tools.HERE), services, nodes, SystemTime.CLOCK,
         reporter("service proxy")));
+    parts.add(selfTest.start(nodes, dns, network.ready(), proxy.ready()));
     parts.add(HealthPorts.start(settings.name(), services, proxy::isHealthy));
     parts.add(ProxyPorts.open(cluster.proxyMode(), proxy::isHealthy,
         () -> nodes.indexer().get(ObjectKey.of(settings.name())), SystemTime.CLOCK));

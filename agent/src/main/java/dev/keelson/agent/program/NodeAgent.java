@@ -149,6 +149,7 @@ final class NodeAgent {
     var allocatable = machine.allocatable(podsMax, cgroups.reserve(machine));
     var podGroups = cgroups.open(cri, machine);
     var pressures = new AtomicReference<Set<Pressure>>(Set.of());
+    var selfTest = new NodeSelfTest(settings, readiness, events);
     var vitals = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
     var heartbeats = register(machine, runtime, allocatable, vitals, events);
     vitals.start(heartbeats::reportNow);
@@ -177,7 +178,7 @@ final class NodeAgent {
     heartbeats.awaitRegistered();
     LOG.info("registered as node {}", settings.name());
     var network = new Connections(settings, cluster, random, events, readiness, fault::complete)
-        .open(nodes, names, parts);
+        .open(nodes, names, selfTest, parts);
     parts.add(LocalVolumes.start(cluster, client, settings.data().resolve("volumes"), settings.name(), events,
         SystemTime.CLOCK, random));
     reports.catchUp();

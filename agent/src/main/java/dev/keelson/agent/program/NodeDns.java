@@ -2,6 +2,7 @@ package dev.keelson.agent.program;
 
 import dev.keelson.agent.dns.DnsProcess;
 import dev.keelson.agent.dns.DnsProgram;
+import dev.keelson.agent.dns.DnsReplacement;
 import dev.keelson.agent.dns.DnsSettings;
 import dev.keelson.agent.proxy.EarlyDnsRedirect;
 import dev.keelson.agent.readiness.Readiness;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -48,6 +50,12 @@ record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Completable
 
   Optional<InetSocketAddress> address() {
     return settings.map(DnsSettings::address);
+  }
+
+  /** Says whether the cluster has DNS pods of its own at present. */
+  BooleanSupplier replacement() {
+    return address().<BooleanSupplier>map(server -> new DnsReplacement(services, server.getAddress()))
+        .orElse(() -> false);
   }
 
   /** Waits until pods can resolve services, unless the server of an earlier agent does that already. */

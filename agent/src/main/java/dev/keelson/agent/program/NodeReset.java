@@ -178,6 +178,7 @@ public final class NodeReset {
 
   /** The last step, after the data directories are deleted. */
   public void forget() throws IOException {
+    Files.deleteIfExists(NodeSelfTest.FAILURE_MARKER);
     Files.deleteIfExists(NodeBaseline.DATA_LINK);
     files.deleteIfEmpty(NodeBaseline.RUN);
   }

@@ -11,6 +11,7 @@ import dev.keelson.agent.readiness.Worker;
 import dev.keelson.agent.runtime.container.RuntimeState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -102,6 +103,11 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   @Override
   public List<String> problems() {
     return Stream.concat(problems.stream(), readiness.problems().stream()).toList();
+  }
+
+  @Override
+  public Optional<List<String>> failures() {
+    return Optional.of(readiness.failures());
   }
 
   @Override

@@ -3,13 +3,14 @@ package dev.keelson.agent.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class NodeReadingTest {
   private static NodeReading signs(List<NodeImage> images) {
-    return new NodeReading(List.of(), Set.of(), images);
+    return new NodeReading(List.of(), Optional.empty(), Set.of(), images);
   }
 
   @Test
@@ -31,7 +32,15 @@ final class NodeReadingTest {
 
   @Test
   void several_troubles_are_one_message() {
-    var ready = new NodeReading(List.of("no network", "no runtime"), Set.of(), List.of()).conditions().getLast();
+    var ready = new NodeReading(List.of("no network", "no runtime"), Optional.of(List.of()), Set.of(), List.of())
+        .conditions().getLast();
     assertEquals(new Condition("Ready", "False", "KubeletNotReady", "[no network, no runtime]"), ready);
+  }
+
+  @Test
+  void failures_are_a_condition_of_their_own() {
+    var failures = List.of("DNS is down", "so is forwarding");
+    assertEquals(new Condition("SelfTestFailed", "True", "SelfTestFailed", "DNS is down. so is forwarding"),
+        new NodeReading(failures, Optional.of(failures), Set.of(), List.of()).conditions().get(3));
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.agent.readiness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -43,8 +44,24 @@ final class ReadinessTest {
   }
 
   @Test
+  void waiting_is_no_failure_and_each_failure_is_announced_with_its_cause() {
+    var announced = new ArrayList<String>();
+    readiness.onFailure(announced::add);
+    var done = readiness.waitFor("not tested yet");
+    assertEquals(List.of("not tested yet"), readiness.problems());
+    assertEquals(List.of(), readiness.failures());
+
+    readiness.part("proxy").failing("first attempt");
+    readiness.part("proxy").failing("second attempt");
+    done.run();
+    assertEquals(List.of("proxy is not working: first attempt"), announced);
+    assertEquals(List.of("proxy is not working: second attempt"), readiness.problems());
+    assertEquals(readiness.problems(), readiness.failures());
+  }
+
+  @Test
   void a_long_cause_is_shortened() {
     readiness.part("proxy").failing("x".repeat(100_000));
-    assertEquals(List.of("proxy is not working: " + "x".repeat(500) + "..."), readiness.problems());
+    assertEquals(List.of("proxy is not working: " + "x".repeat(900) + "..."), readiness.problems());
   }
 }

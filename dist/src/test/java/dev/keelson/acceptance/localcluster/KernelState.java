@@ -13,13 +13,13 @@ final class KernelState {
 
   /**
    * Of a node: processes but those that look, mounts, namespaces, interfaces, control groups, addresses, rules. The
-   * warnings of nft would come in the middle of some rule.
+   * warnings of nft would come in the middle of some rule. The self-test's devices come and go with the agent.
    */
   private static final String LIST = """
       ps -N -C sh,ps -o pid=,comm=
       cut -d" " -f5 /proc/1/mountinfo
       lsns -n -o NS,TYPE
-      ls /sys/class/net
+      ls /sys/class/net | grep -v ^keelson-test
       find /sys/fs/cgroup -mindepth 2 -type d
       find /run/netns /var/lib/cni/networks -type f
       nft list ruleset 2>/dev/null""";

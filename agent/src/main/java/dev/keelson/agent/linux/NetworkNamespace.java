@@ -1,0 +1,85 @@
+package dev.keelson.agent.linux;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import jnr.ffi.LibraryLoader;
+
+/**
+ * A network namespace without a name. The kernel removes it, with its devices, when it and its sockets are closed or
+ * this process exits.
+ */
+public final class NetworkNamespace implements AutoCloseable {
+  private static final int CLONE_NEWNET = 0x4000_0000;
+  private static final String OF_THREAD = "/proc/thread-self/ns/net";
+  private static final Namespaces NAMESPACES = LibraryLoader.create(Namespaces.class).load("c");
+
+  private final int file;
+
+  private NetworkNamespace(int file) {
+    this.file = file;
+  }
+
+  /** What is used of the C library. */
+  public interface Namespaces {
+    int unshare(int flags);
+
+    int setns(int file, int type);
+  }
+
+  /** Work in a namespace. It must start neither threads nor programs: threads would stay in the namespace for good. */
+  public interface Work<T> {
+    T run() throws IOException;
+  }
+
+  public static NetworkNamespace create() throws IOException {
+    var library = Calls.LIBC; // loaded by this thread, because loading may start others
+    return onOwnThread(() -> {
+      Calls.check(NAMESPACES.unshare(CLONE_NEWNET), "create", "a network namespace");
+      var path = (OF_THREAD + "\0").getBytes(StandardCharsets.US_ASCII);
+      return new NetworkNamespace(Calls.check(library.open(path, Calls.O_CLOEXEC, 0), "open", OF_THREAD));
+    });
+  }
+
+  /** By which other programs, such as {@code ip} and {@code nsenter}, can name it. */
+  public Path path() {
+    return Path.of("/proc/" + ProcessHandle.current().pid() + "/fd/" + file);
+  }
+
+  /** A socket that is opened here stays in this namespace, whichever thread uses it later. */
+  public <T> T inside(Work<T> work) throws IOException {
+    return onOwnThread(() -> {
+      Calls.check(NAMESPACES.setns(file, CLONE_NEWNET), "enter", "a network namespace");
+      return work.run();
+    });
+  }
+
+  /** The namespace is a property of a kernel thread, so no other task may ever run on that thread. */
+  private static <T> T onOwnThread(Work<T> work) throws IOException {
+    var result = new CompletableFuture<T>();
+    var thread = Thread.ofPlatform().daemon().name("network namespace").start(() -> {
+      try {
+        result.complete(work.run());
+      } catch (IOException | RuntimeException | Error failed) {
+        result.completeExceptionally(failed);
+      }
+    });
+    try {
+      // Not by the future: waking a virtual thread from over there could start a carrier thread in the namespace.
+      thread.join();
+      return result.join();
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", ending);
+    } catch (CompletionException failed) {
+      throw failed.getCause() instanceof IOException cause ? cause : new IOException(failed.getCause());
+    }
+  }
+
+  @Override
+  public void close() {
+    int _ = Calls.LIBC.close(file);
+  }
+}

@@ -1,0 +1,81 @@
+package dev.keelson.agent.program;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.address.PodRanges;
+import dev.keelson.agent.network.PodNetwork;
+import dev.keelson.agent.node.NodeEvents;
+import dev.keelson.agent.node.StoredRegistration;
+import dev.keelson.agent.readiness.Readiness;
+import dev.keelson.agent.selftest.Check;
+import dev.keelson.agent.selftest.SelfTest;
+import dev.keelson.agent.selftest.SelfTestSettings;
+import dev.keelson.agent.selftest.SelfTestSettings.Scope;
+import dev.keelson.agent.tool.Tools;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.event.EventRecorder;
+import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.value.ClusterNetwork;
+import java.nio.channels.DatagramChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Connects the self-test to the node's readiness, events and network. */
+final class NodeSelfTest {
+  static final Path FAILURE_MARKER = NodeBaseline.RUN.resolve("self-test-failed");
+  private static final Path ADDRESS_STORES = Path.of("/var/lib/cni/networks");
+
+  private final String nodeName;
+  private final Readiness readiness;
+  private final Runnable decided;
+
+  /**
+   * Call before the node reports its status. A new node, and one that failed under the previous agent, is not Ready
+   * before the first result. Any other stays Ready meanwhile, so that a restart of the agent does not disturb its pods.
+   */
+  NodeSelfTest(AgentSettings settings, Readiness readiness, EventRecorder events) {
+    this.nodeName = settings.name();
+    this.readiness = readiness;
+    boolean isNew = !Files.exists(settings.data().resolve(StoredRegistration.UID_FILE))
+        && !PodNetwork.isConfigured(Connections.NETWORKS);
+    this.decided = isNew || Files.exists(FAILURE_MARKER)
+        ? readiness.waitFor("the network self-test has not passed yet") : () -> { };
+    readiness.onFailure(message ->
+        events.record(NodeEvents.reference(nodeName), EventType.WARNING, "SelfTestFailed", message));
+  }
+
+  /**
+   * Starts the test.
+   *
+   * @param network completes when pods can be attached
+   * @param proxy completes when the proxy has written its rules
+   */
+  SelfTest start(Informer nodes, NodeDns dns, CompletableFuture<Void> network, CompletableFuture<Void> proxy) {
+    var replacement = dns.replacement();
+    var server = dns.settings()
+        .map(own -> new SelfTestSettings.Dns(own.address(), own.domain(), DatagramChannel::open));
+    var settings = new SelfTestSettings(PodNetwork.configuration(Connections.NETWORKS), ADDRESS_STORES, FAILURE_MARKER,
+        server, () -> scope(nodes.indexer().get(ObjectKey.of(nodeName)), replacement.getAsBoolean()),
+        SelfTestSettings.Timing.DEFAULT, Tools.HERE);
+    var start = new SelfTest.Start(network, CompletableFuture.allOf(proxy, dns.listening()), decided);
+    return SelfTest.start(settings, start, readiness, SystemTime.CLOCK, new SecureRandom());
+  }
+
+  /** Leaves out what other programs provide. */
+  static Scope scope(Optional<? extends JsonNode> node, boolean dnsIsReplaced) {
+    var cluster = node.map(ClusterNetwork::of).orElse(ClusterNetwork.DEFAULT);
+    var checks = EnumSet.allOf(Check.class);
+    checks.removeIf(check -> cluster.mode() == ClusterNetwork.Mode.NONE || switch (check) {
+      case FORWARDING -> false;
+      case POLICIES -> !cluster.networkPolicy();
+      case SERVICES -> !cluster.serviceProxy();
+      case DNS -> dnsIsReplaced;
+    });
+    return new Scope(checks, node.map(own -> PodRanges.Claim.of(own).cluster()).orElse(List.of()));
+  }
+}
