@@ -1,6 +1,7 @@
 package dev.keelson.agent.dns;
 
 import dev.keelson.agent.environment.NodeResolvers;
+import dev.keelson.agent.linux.MachineProcesses;
 import dev.keelson.agent.tool.Tools;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,6 +13,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -24,6 +26,7 @@ public final class DnsProgram {
   static final String LISTENING = "listening";
   /** The line of output which says that it also knows all services. */
   static final String READY = "ready";
+  private static final Duration EXIT_GRACE = Duration.ofSeconds(1);
 
   private DnsProgram() {}
 
@@ -34,10 +37,11 @@ public final class DnsProgram {
   }
 
   /** Returns when a successor has taken over. */
-  public static void run(String[] args, InstantSource clock) {
+  public static void run(Class<?> main, String[] args, InstantSource clock) {
     // Half a server would go unnoticed. After an exit, the agent starts a new one.
     Thread.setDefaultUncaughtExceptionHandler((_, failure) -> exit(failure));
     var handover = Path.of(args[0]);
+    var predecessors = DnsRemoval.servers(main, handover);
     var settings = new DnsSettings(new InetSocketAddress(InetAddress.ofLiteral(args[2]), Integer.parseInt(args[3])),
         args[1], NodeResolvers.of(args[4]), Tools.HERE);
     try (var dns = ClusterDns.start(settings.address(), settings.domain(), new UpstreamServers(settings, clock),
@@ -47,9 +51,19 @@ public final class DnsProgram {
       successor.bind(UnixDomainSocketAddress.of(handover));
       System.out.println(LISTENING);
       var _ = dns.ready().thenRun(() -> System.out.println(READY));
+      terminate(predecessors);
       successor.accept().close();
     } catch (IOException | InterruptedException failed) {
       exit(failed);
+    }
+  }
+
+  /** A server that hangs ignores the handover, and the kernel would go on giving it half of all queries. */
+  private static void terminate(List<ProcessHandle> predecessors) throws InterruptedException {
+    try {
+      MachineProcesses.terminate(predecessors, EXIT_GRACE);
+    } catch (IOException stuck) {
+      System.out.println(stuck); // Half of the answers are better than none.
     }
   }
 

@@ -19,10 +19,14 @@ public final class DnsRemoval {
 
   /** Also finds a server that does not listen at the handover socket yet. */
   public static void stop(Class<?> main, Path handover) throws IOException, InterruptedException {
-    var start = List.of(main.getName(), handover.toString());
-    MachineProcesses.terminate(
-        MachineProcesses.find(words -> Collections.indexOfSubList(words, start) >= 0), Duration.ZERO);
+    MachineProcesses.terminate(servers(main, handover), Duration.ZERO);
     Files.deleteIfExists(handover);
+  }
+
+  /** Other than this process. */
+  static List<ProcessHandle> servers(Class<?> main, Path handover) {
+    var start = List.of(main.getName(), handover.toString());
+    return MachineProcesses.find(words -> Collections.indexOfSubList(words, start) >= 0);
   }
 
   /** Takes these addresses from the loopback device, if it has them. */

@@ -7,6 +7,6 @@ public final class DnsMain {
   private DnsMain() {}
 
   public static void main(String[] args) {
-    DnsProgram.run(args, SystemTime.CLOCK);
+    DnsProgram.run(DnsMain.class, args, SystemTime.CLOCK);
   }
 }

@@ -158,7 +158,7 @@ class DnsProcessTest {
   }
 
   @Test
-  void a_server_that_cannot_start_is_reported_and_one_that_is_killed_starts_again() throws Exception {
+  void a_server_that_cannot_start_is_reported_and_one_that_is_killed_or_hangs_is_replaced() throws Exception {
     var blocker = network.machine(1).inside(() -> new ServerSocket(10_253));
     try (var services = ServiceBook.start(api, new Random(1)); var _ = start(services)) {
       try (blocker) {
@@ -172,6 +172,13 @@ class DnsProcessTest {
         Thread.onSpinWait();
       }
       assertEquals(1, servers().size());
+    }
+    var hanging = servers().getFirst();
+    Tools.HERE.run("kill", "-STOP", Long.toString(hanging.pid()));
+    try (var services = ServiceBook.start(api, new Random(1)); var _ = start(services)) {
+      hanging.onExit().get();
+    } finally {
+      hanging.destroyForcibly();
     }
   }
 }
