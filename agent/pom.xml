@@ -57,6 +57,10 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-toml</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.keelson</groupId>
       <artifactId>keelson-seeds</artifactId>
       <scope>test</scope>

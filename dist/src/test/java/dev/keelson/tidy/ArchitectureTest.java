@@ -176,6 +176,10 @@ final class ArchitectureTest {
   @ArchTest
   static final ArchRule only_the_package_dns_uses_dnsjava = onlyIn("org.xbill.DNS..", "dev.keelson.agent.dns..");
 
+  @ArchTest
+  static final ArchRule only_the_package_containerd_reads_toml =
+      onlyIn("com.fasterxml.jackson.dataformat.toml..", "dev.keelson.agent.containerd..");
+
   /** Large responses are written into Netty's buffers piece by piece. */
   @ArchTest
   static final ArchRule services_of_etcd_use_only_buffers_of_netty = noClasses()

@@ -1,5 +1,6 @@
 package dev.keelson.agent.containerd;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.TreeMap;
 
@@ -16,19 +17,30 @@ import java.util.TreeMap;
  * @param systemdCgroup whether systemd creates the cgroups of containers
  */
 public record ContainerdConfig(Path root, Path state, Path networks, String pauseImage, String ociRuntime,
-    RegistryHosts hosts, Path plugins, boolean systemdCgroup) {
+    RegistryHosts hosts, Path plugins, boolean systemdCgroup, DropIns dropIns) {
   /** With the standard directory of CNI plugins and the cgroupfs driver. */
   public ContainerdConfig(
       Path root, Path state, Path networks, String pauseImage, String ociRuntime, RegistryHosts hosts) {
-    this(root, state, networks, pauseImage, ociRuntime, hosts, CniPlugins.STANDARD, false);
+    this(root, state, networks, pauseImage, ociRuntime, hosts, CniPlugins.STANDARD, false, DropIns.NONE);
   }
 
   public ContainerdConfig withPlugins(Path directory) {
-    return new ContainerdConfig(root, state, networks, pauseImage, ociRuntime, hosts, directory, systemdCgroup);
+    return new ContainerdConfig(
+        root, state, networks, pauseImage, ociRuntime, hosts, directory, systemdCgroup, dropIns);
   }
 
   public ContainerdConfig withSystemdCgroup(boolean systemd) {
-    return new ContainerdConfig(root, state, networks, pauseImage, ociRuntime, hosts, plugins, systemd);
+    return new ContainerdConfig(root, state, networks, pauseImage, ociRuntime, hosts, plugins, systemd, dropIns);
+  }
+
+  /**
+   * Runs the installed containerd to check them.
+   *
+   * @throws IOException with one sentence that names the file with a mistake
+   */
+  public ContainerdConfig withDropIns(DropIns added) throws IOException, InterruptedException {
+    added.check(base(true), this);
+    return new ContainerdConfig(root, state, networks, pauseImage, ociRuntime, hosts, plugins, systemdCgroup, added);
   }
 
   public Path socket() {
@@ -45,6 +57,14 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
    * @param mayFavour whether processes may be made less likely to be killed than this one
    */
   String toml(boolean mayFavour) {
+    return dropIns.applyTo(base(mayFavour), systemdCgroup);
+  }
+
+  /**
+   * NRI is off because 2.x would take its socket from the machine's containerd. Local pulls make 2.1 use mirrors and
+   * logins as 1.x does.
+   */
+  private String base(boolean mayFavour) {
     return """
         version = 2
         root = %s
@@ -53,6 +73,10 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
           address = %s
         [plugins."io.containerd.internal.v1.opt"]
           path = %s
+        [plugins."io.containerd.nri.v1.nri"]
+          disable = true
+        [plugins."io.containerd.cri.v1.images"]
+          use_local_image_pull = true
         [plugins."io.containerd.grpc.v1.cri"]
           sandbox_image = %s
           restrict_oom_score_adj = %s

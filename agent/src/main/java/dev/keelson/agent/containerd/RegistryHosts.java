@@ -27,6 +27,10 @@ public record RegistryHosts(Optional<String> mirror, Registries registries) {
   /** Files without it are an administrator's, and stay. */
   private static final String MARK = "# Written by keelson agent at each start.\n";
 
+  boolean isConfigured() {
+    return mirror.isPresent() || !registries.equals(Registries.NONE);
+  }
+
   /** By the name of its directory. */
   Map<String, String> files() {
     var files = new TreeMap<String, String>();

@@ -192,6 +192,7 @@ public final class AgentCommand implements Callable<Integer> {
       throw new IOException("--image-dir: " + images + " is not a directory; create it or correct the path");
     }
     runtimeOptions.validate();
+    var dropIns = runtimeOptions.dropIns(runtime == null);
     var registries = new RegistryHosts(Optional.ofNullable(mirror), registries());
     validate();
     var ticket = ticket();
@@ -212,7 +213,7 @@ public final class AgentCommand implements Callable<Integer> {
     var settings = new AgentSettings(data.toAbsolutePath(), nodeName,
         addresses.isEmpty() ? List.of(MachineRouting.nodeAddress(credentials, parts, life)) : addresses, port,
         Optional.ofNullable(runtime).map(socket -> Path.of(socket.replaceFirst("^unix://", ""))),
-        new AgentSettings.Containers(pauseImage, ociRuntime, registries, runtimeOptions), images,
+        new AgentSettings.Containers(pauseImage, ociRuntime, registries, dropIns, runtimeOptions), images,
         new AgentSettings.Cluster(credentials, servers, dns, domain, dnsOptions.resolvers(), proxyMode, chains()),
         Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels, taints.parse(), limits(), cgroups);
     var broken = new NodeAgent(settings, new RestClient(transport), new RestClient(everywhere), parts, life).run();

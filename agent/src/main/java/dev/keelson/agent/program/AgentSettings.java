@@ -1,5 +1,6 @@
 package dev.keelson.agent.program;
 
+import dev.keelson.agent.containerd.DropIns;
 import dev.keelson.agent.containerd.RegistryHosts;
 import dev.keelson.agent.environment.NodeResolvers;
 import dev.keelson.agent.join.KnownServers;
@@ -34,7 +35,8 @@ record AgentSettings(
   }
 
   /** All but {@code options} are for a containerd of our own. */
-  record Containers(String pauseImage, String ociRuntime, RegistryHosts registries, RuntimeOptions options) {}
+  record Containers(
+      String pauseImage, String ociRuntime, RegistryHosts registries, DropIns dropIns, RuntimeOptions options) {}
 
   /**
    * What the node needs to know of its cluster.

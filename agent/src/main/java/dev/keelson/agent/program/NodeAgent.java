@@ -250,7 +250,8 @@ final class NodeAgent {
     var root = settings.data().resolve("containerd");
     var config = new ContainerdConfig(root, CONTAINERD_STATE, Connections.NETWORKS,
         settings.containers().pauseImage(), settings.containers().ociRuntime(), settings.containers().registries())
-        .withPlugins(CniPlugins.find(CniPlugins.DIRECTORIES)).withSystemdCgroup(cgroups.isSystemd());
+        .withPlugins(CniPlugins.find(CniPlugins.DIRECTORIES)).withSystemdCgroup(cgroups.isSystemd())
+        .withDropIns(settings.containers().dropIns());
     Tools.HERE.run(config.ociRuntime(), "--version"); // containerd would only say with each pod that it is missing
     parts.add(Containerd.start(config, settings.data().resolve("containerd.log")));
     ToolPaths.HERE.create(config.socket(), settings.data());

@@ -5,10 +5,12 @@ import dev.keelson.agent.collect.GarbageCollectionSettings;
 import dev.keelson.agent.collect.ImageDisk;
 import dev.keelson.agent.collect.ImageLifetime;
 import dev.keelson.agent.collect.LogRotation;
+import dev.keelson.agent.containerd.DropIns;
 import dev.keelson.gotext.GoDuration;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
@@ -17,6 +19,11 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The agent's flags for containers, images and logs, with kubelet's names and defaults. */
 public final class RuntimeOptions {
+  @Option(names = "--containerd-config-dir", paramLabel = "DIRECTORY",
+      description = "Directory of *.toml files to merge into the configuration of the agent's own containerd, for"
+          + " example runtimes for RuntimeClasses (default: ${DEFAULT-VALUE}, if it exists).")
+  private Path dropInDirectory = DropIns.DEFAULT_DIRECTORY;
+
   @Option(names = "--seccomp-default",
       description = "Use the RuntimeDefault seccomp profile for containers that name none (default: false).")
   private boolean seccompDefault;
@@ -59,6 +66,20 @@ public final class RuntimeOptions {
       throw new UserError("--image-maximum-gc-age (" + GoDuration.format(imageAgeMax)
           + ") must be greater than --minimum-image-ttl-duration (" + GoDuration.format(imageAgeMin) + ")");
     }
+  }
+
+  /**
+   * Reads the drop-ins.
+   *
+   * @param ownContainerd false with {@code --runtime-endpoint}
+   */
+  public DropIns dropIns(boolean ownContainerd) throws IOException {
+    var dropIns = DropIns.read(dropInDirectory);
+    if (!ownContainerd && !dropIns.paths().isEmpty()) {
+      throw new IOException(dropIns.paths().getFirst() + " configures the agent's own containerd and would have no"
+          + " effect with --runtime-endpoint: move its settings to that runtime's configuration, or remove the flag");
+    }
+    return dropIns;
   }
 
   boolean seccompDefault() {
