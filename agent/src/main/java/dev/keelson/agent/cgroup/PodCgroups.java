@@ -27,6 +27,7 @@ public final class PodCgroups {
   private final HugePages hugePages;
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<String, Long> burstableMillis = new HashMap<>();
+  private final OomKills oomKills = new OomKills();
 
   private PodCgroups(GroupTree tree, GroupWriter writer, CgroupDriver driver, long podPidsMax, HugePages hugePages) {
     this.tree = tree;
@@ -85,6 +86,9 @@ public final class PodCgroups {
     var uid = pod.path("metadata").path("uid").asText();
     var path = driver.path(quality, uid);
     writer.prepare(path, PodLimits.of(pod, quality, podPidsMax, hugePages));
+    if (losesOomKills()) {
+      oomKills.follow(uid, tree.usage(path).map(Usage::oomKills).orElse(0L));
+    }
     if (quality == QosClass.BURSTABLE) {
       lock.lock();
       try {
@@ -103,11 +107,36 @@ public final class PodCgroups {
         .with(tree.containerFiles(driver.top()), hugePages.limits(Amounts.limits(container)));
   }
 
+  /** With version 1, a group's count does not include its children. */
+  private boolean losesOomKills() {
+    return driver == CgroupDriver.SYSTEMD && tree instanceof UnifiedTree;
+  }
+
+  /**
+   * Whether the kernel killed a container for lack of memory, where the runtime may have missed that. Must be called
+   * for each container that died of SIGKILL, so that no kill is attributed to a later one.
+   */
+  public boolean wasOomKilled(ObjectNode pod, String container, String id) {
+    if (!losesOomKills()) {
+      return false;
+    }
+    try {
+      long kills = usage(pod).map(Usage::oomKills).orElse(0L);
+      for (var other : containerUsages(pod).entrySet()) {
+        kills -= other.getKey().equals(id) ? 0 : other.getValue().oomKills();
+      }
+      return oomKills.attribute(pod.path("metadata").path("uid").asText(), container, id, kills);
+    } catch (IOException _) {
+      return false; // a group was removed meanwhile; the runtime's reason stands
+    }
+  }
+
   /** Removes a pod's group; nothing of the pod may run any more. One that is not there is no failure. */
   public void remove(String podUid) throws IOException {
     for (var quality : QosClass.values()) {
       writer.remove(driver.path(quality, podUid));
     }
+    oomKills.forget(podUid);
     lock.lock();
     try {
       if (burstableMillis.remove(podUid) != null) {

@@ -135,6 +135,22 @@ final class SlicesTest {
   }
 
   @Test
+  void an_oom_kill_is_found_after_systemd_has_removed_the_scope() throws IOException {
+    write(PATH + "/memory.events", "oom_kill 2"); // before the agent started
+    var groups = open();
+    groups.prepare(POD);
+    assertFalse(groups.wasOomKilled(POD, "c0", "aa"));
+
+    write(PATH + "/memory.events", "oom_kill 5");
+    write(PATH + "/cri-containerd-cc.scope/memory.events", "oom_kill 3");
+    assertFalse(groups.wasOomKilled(POD, "c0", "bb"), "the kills were in another container");
+    Removal.tree(root.resolve(PATH + "/cri-containerd-cc.scope"));
+    assertTrue(groups.wasOomKilled(POD, "c1", "cc"));
+    assertTrue(groups.wasOomKilled(POD, "c1", "cc"), "a second look gives the same result");
+    assertFalse(groups.wasOomKilled(POD, "c1", "dd"));
+  }
+
+  @Test
   void a_slice_is_stopped_only_when_nothing_runs_in_it() throws IOException {
     var groups = open();
     groups.prepare(POD);

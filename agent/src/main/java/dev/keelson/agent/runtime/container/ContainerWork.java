@@ -287,7 +287,7 @@ public final class ContainerWork {
     }
     require(container.path("name").asText(), status.getMetadata().getName());
     return switch (status.getState()) {
-      case CONTAINER_EXITED -> Optional.of(new End(status.getExitCode(), reason(status),
+      case CONTAINER_EXITED -> Optional.of(new End(status.getExitCode(), reason(pod, status),
           files.lastWords(pod, container, status), time(status.getStartedAt()), time(status.getFinishedAt())));
       case CONTAINER_UNKNOWN -> {
         // Its state is unknown, so it is killed, as by kubelet; the next check will find it terminated.
@@ -313,8 +313,10 @@ public final class ContainerWork {
     }
   }
 
-  private static String reason(ContainerStatus status) {
-    return status.getReason().equals("OOMKilled") ? "OOMKilled" : "";
+  private String reason(ObjectNode pod, ContainerStatus status) {
+    boolean counted = status.getExitCode() == Termination.KILLED
+        && podDependencies.cgroups().wasOomKilled(pod, status.getMetadata().getName(), status.getId());
+    return counted || status.getReason().equals("OOMKilled") ? "OOMKilled" : "";
   }
 
   private static Instant time(long nanos) {
