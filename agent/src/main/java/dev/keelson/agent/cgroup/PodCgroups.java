@@ -216,6 +216,10 @@ public final class PodCgroups {
     return Optional.empty();
   }
 
+  public CgroupDriver driver() {
+    return driver;
+  }
+
   /** The absolute path of the group of all pods. */
   public String top() {
     return "/" + driver.top();

@@ -53,7 +53,12 @@ public final class LinuxMachine {
   public OptionalLong allocatableProcesses(Reserve reserve) throws IOException {
     var reserved = reserve.quantities().get("pid");
     return reserved == null ? OptionalLong.empty()
-        : OptionalLong.of(Math.max(1, files.processes().capacity() - Math.max(0, reserved.value())));
+        : OptionalLong.of(Math.max(1, processesMax() - Math.max(0, reserved.value())));
+  }
+
+  /** How many processes and threads the kernel allows. */
+  public long processesMax() throws IOException {
+    return files.processes().capacity();
   }
 
   public long processors() {

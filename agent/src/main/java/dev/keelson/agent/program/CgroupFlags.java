@@ -1,8 +1,11 @@
 package dev.keelson.agent.program;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.CgroupDriver;
+import dev.keelson.agent.machine.Reserve;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,9 +33,24 @@ final class CgroupFlags {
     return Optional.ofNullable(driver);
   }
 
-  Map<String, Quantity> kubeReserved() {
-    return kubeReserved.entrySet().stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, entry -> Quantity.parse(entry.getValue())));
+  /** Adds {@code --kube-reserved}. More than the machine has is refused, since that limit would kill running pods. */
+  Reserve addTo(Reserve others, Map<String, String> capacity) throws IOException {
+    var reserve = others.plus(kubeReserved.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, entry -> Quantity.parse(entry.getValue()))));
+    for (var resource : kubeReserved.keySet()) {
+      var reserved = reserve.quantities().getOrDefault(resource, Quantity.ZERO);
+      var all = capacity.get(resource);
+      if (all != null && reserved.compareTo(Quantity.parse(all)) > 0) {
+        throw new IOException("--kube-reserved and --system-reserved reserve " + reserved.text() + " of " + resource
+            + ", but this machine has only " + all + "; reserve less");
+      }
+    }
+    return reserve;
+  }
+
+  /** Adds kubelet's field to what {@code /configz} serves. */
+  void describe(ObjectNode kubelet) {
+    kubeReserved.forEach((resource, amount) -> kubelet.withObjectProperty("kubeReserved").put(resource, amount));
   }
 
   static final class Driver implements ITypeConverter<CgroupDriver> {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.archive.CtrImageStore;
 import dev.keelson.agent.archive.ImageArchives;
 import dev.keelson.agent.archive.ImageStore;
+import dev.keelson.agent.cgroup.CgroupDriver;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.containerd.CniPlugins;
 import dev.keelson.agent.containerd.Containerd;
@@ -189,7 +190,7 @@ final class NodeAgent {
       pressures.set(now);
       heartbeats.reportNow();
     }, parts);
-    startServer(cri, pods, upkeep.figures(machine));
+    startServer(cri, pods, upkeep.figures(machine), podGroups.driver());
   }
 
   private Heartbeats register(LinuxMachine machine, VersionResponse runtime, Map<String, String> allocatable,
@@ -299,10 +300,10 @@ final class NodeAgent {
     }
   }
 
-  private void startServer(Cri cri, RuntimePods pods, Figures figures) throws IOException {
+  private void startServer(Cri cri, RuntimePods pods, Figures figures, CgroupDriver driver) throws IOException {
     var credentials = new ServingIdentity(settings);
     var serverSettings = new NodeServerSettings(settings.name(), credentials.listen(), credentials.serving(random),
-        credentials.authorities(), Path.of("/var/log"), credentials.configuration());
+        credentials.authorities(), Path.of("/var/log"), credentials.configuration(driver));
     parts.add(NodeServer.open(serverSettings, client, pods, new CriStreams(cri), figures, SystemTime.CLOCK));
     LOG.info("serving logs and commands on port {}", settings.port());
   }

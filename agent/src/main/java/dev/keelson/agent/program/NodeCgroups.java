@@ -43,8 +43,10 @@ final class NodeCgroups {
   }
 
   /** Everything that pods may not use. */
-  Reserve reserve(LinuxMachine machine) {
-    return settings.limits().reserve(machine).plus(settings.cgroups().kubeReserved());
+  Reserve reserve(LinuxMachine machine) throws IOException {
+    var capacity = new HashMap<>(machine.capacity(settings.limits().podsMax()));
+    capacity.put("pid", Long.toString(machine.processesMax()));
+    return settings.cgroups().addTo(settings.limits().reserve(machine), capacity);
   }
 
   /** The runtime must be responding. */

@@ -2,6 +2,7 @@ package dev.keelson.agent.program;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.cgroup.CgroupDriver;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -41,12 +42,13 @@ final class ServingIdentity {
     return Kubeconfig.authorities(settings.cluster().kubeconfigs().getFirst());
   }
 
-  ObjectNode configuration() {
+  ObjectNode configuration(CgroupDriver driver) {
     var configuration = JsonNodeFactory.instance.objectNode();
     configuration.putObject("kubeletconfig").put("port", settings.port()).put("maxPods", settings.limits().podsMax())
         .put("clusterDomain", settings.cluster().domain()).putArray("clusterDNS").add(settings.cluster().dns());
     var kubelet = configuration.withObjectProperty("kubeletconfig");
     settings.limits().eviction().describe(kubelet);
+    settings.cgroups().describe(kubelet.put("cgroupDriver", driver.toString()));
     settings.taints().forEach(taint -> kubelet.withArrayProperty("registerWithTaints").add(taint.json()));
     settings.containers().options().describe(configuration.withObjectProperty("kubeletconfig"));
     return configuration;

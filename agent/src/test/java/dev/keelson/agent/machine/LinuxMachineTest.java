@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +72,15 @@ final class LinuxMachineTest {
         .allocatable(110, new Reserve(Map.of(), Quantity.ZERO, Quantity.ZERO));
     assertEquals((24_684_096 - 3 * 2_048) + "Ki", allocatable.get("memory"));
     assertEquals("6291456", allocatable.get("hugepages-2Mi"));
+  }
+
+  @Test
+  void reserved_processes_are_subtracted_from_the_lower_limit_of_the_kernel() throws IOException {
+    var machine = LinuxMachine.open(places(), directory);
+    var none = new Reserve(Map.of(), Quantity.ZERO, Quantity.ZERO);
+    assertEquals(OptionalLong.empty(), machine.allocatableProcesses(none));
+    assertEquals(OptionalLong.of(191_000),
+        machine.allocatableProcesses(none.plus(Map.of("pid", Quantity.parse("1k")))));
   }
 
   @Test

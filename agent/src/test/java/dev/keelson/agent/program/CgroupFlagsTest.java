@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.agent.cgroup.CgroupDriver;
 import dev.keelson.agent.machine.Reserve;
 import dev.keelson.orchestrator.value.Quantity;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 final class CgroupFlagsTest {
+  private static final Reserve SYSTEM =
+      new Reserve(Map.of("cpu", Quantity.parse("500m")), Quantity.ZERO, Quantity.ZERO);
+  private static final Map<String, String> CAPACITY = Map.of("cpu", "2", "memory", "4Gi");
+
   private static CgroupFlags parse(String... words) {
     return CommandLine.populateCommand(new CgroupFlags(), words);
   }
@@ -26,10 +31,16 @@ final class CgroupFlagsTest {
   }
 
   @Test
-  void both_reservations_are_added() {
-    var system = new Reserve(Map.of("cpu", Quantity.parse("500m")), Quantity.ZERO, Quantity.ZERO);
+  void both_reservations_are_added() throws IOException {
     assertEquals(Map.of("cpu", Quantity.parse("700m"), "memory", Quantity.parse("1Gi")),
-        system.plus(parse("--kube-reserved=cpu=200m, memory=1Gi").kubeReserved()).quantities());
+        parse("--kube-reserved=cpu=200m, memory=1Gi").addTo(SYSTEM, CAPACITY).quantities());
+  }
+
+  @Test
+  void more_than_the_machine_has_is_refused() {
+    assertEquals("--kube-reserved and --system-reserved reserve 2100m of cpu, but this machine has only 2; reserve"
+        + " less", assertThrows(IOException.class, () -> parse("--kube-reserved=cpu=1600m").addTo(SYSTEM, CAPACITY))
+        .getMessage());
   }
 
   @ParameterizedTest
