@@ -8,7 +8,7 @@ import picocli.CommandLine.Help;
 /** Lists the commands in {@code keelson --help} by task, beginning with those that a new user needs. */
 final class CommandGroups {
   private static final List<Group> GROUPS = List.of(
-      new Group("Start a cluster", List.of("init", "join", "up")),
+      new Group("Start a cluster", List.of("init", "join", "check", "up")),
       new Group("Operate it", List.of("status", "token", "remove", "reset")),
       new Group("Use the cluster of \"keelson up\"", List.of("down", "ssh", "ip", "images")),
       new Group("Run one component",

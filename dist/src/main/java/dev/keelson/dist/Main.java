@@ -18,6 +18,7 @@ import dev.keelson.orchestrator.program.SchedulerCommand;
 import dev.keelson.orchestrator.program.ServerCommand;
 import dev.keelson.orchestrator.program.Versions;
 import dev.keelson.setup.config.ConfigOption;
+import dev.keelson.setup.install.CheckCommand;
 import dev.keelson.setup.install.InitCommand;
 import dev.keelson.setup.install.JoinCommand;
 import dev.keelson.setup.remove.RemoveCommand;
@@ -46,6 +47,7 @@ import picocli.CommandLine.Spec;
         IpCommand.class,
         InitCommand.class,
         JoinCommand.class,
+        CheckCommand.class,
         TokenCommand.class,
         ServerCommand.class,
         AgentCommand.class,

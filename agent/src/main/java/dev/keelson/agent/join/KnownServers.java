@@ -91,6 +91,11 @@ public final class KnownServers {
     return learned;
   }
 
+  /** The URLs of the servers that were endpoints last. */
+  public synchronized List<String> present() {
+    return present;
+  }
+
   /** Takes the endpoint slices of the service {@code kubernetes}. Without any endpoint, nothing is forgotten. */
   public synchronized void update(Collection<ObjectNode> slices) {
     var now = slices.stream().filter(slice -> slice.at("/metadata/name").asText().equals("kubernetes"))

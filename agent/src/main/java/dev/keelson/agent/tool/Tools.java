@@ -36,6 +36,11 @@ public final class Tools {
     return new Tools(List.of("ip", "netns", "exec", name));
   }
 
+  /** The same with another time limit for each program. */
+  public Tools withTimeout(Duration limit) {
+    return new Tools(prefix, limit);
+  }
+
   /** What the program printed. One that does not finish in time is killed, and counts as failed. */
   public String run(String... command) throws ToolFailure, InterruptedException {
     return feed("", command);

@@ -47,6 +47,12 @@ public final class MachineConfig {
     return read(layout.config(), true);
   }
 
+  /** A configuration without settings. */
+  public static MachineConfig empty(MachineLayout layout) throws IOException {
+    return new MachineConfig(ConfigParser.parse(new TextFile(layout.config().toString(), "")), List.of(),
+        Optional.empty());
+  }
+
   /** Reads a file that must exist, and the drop-ins in the directory {@code FILE.d}. */
   public static MachineConfig read(Path file) {
     return read(file, false);

@@ -2,6 +2,7 @@ package dev.keelson.setup.config;
 
 import dev.keelson.agent.program.AgentCommand;
 import dev.keelson.orchestrator.program.ServerCommand;
+import dev.keelson.setup.machine.Unit;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,6 +16,11 @@ public enum Program {
   /** The name of its command, and of its section in the file. */
   public String command() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** The systemd unit that runs it. */
+  public Unit unit() {
+    return this == SERVER ? Unit.SERVER : Unit.AGENT;
   }
 
   static Optional<Program> named(String command) {

@@ -69,6 +69,18 @@ final class ApiCluster implements Cluster, AutoCloseable {
   }
 
   @Override
+  public List<String> servers(Verified cluster) {
+    try (var transport = new DiscoveredCluster(cluster.token(), cluster.server(), cluster.authorities()).connect()) {
+      return new RestClient(transport).get(ResourceTypes.ENDPOINTS, new ObjectKey("default", "kubernetes"))
+          .path("subsets").valueStream().flatMap(subset -> subset.path("addresses").valueStream()
+              .map(address -> Identity.url(address.path("ip").asText(), subset.at("/ports/0/port").asText())))
+          .toList();
+    } catch (Refusal | Unreachable _) {
+      return List.of(); // a cluster that an earlier release has made, or one that has just started
+    }
+  }
+
+  @Override
   public Optional<String> serverPending(MachineFiles files) {
     return pending(files, transport -> {
       int status = transport.send(new Transport.Request("GET", "/readyz", "", new byte[0])).status();

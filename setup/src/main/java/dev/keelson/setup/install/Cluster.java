@@ -25,6 +25,9 @@ interface Cluster {
   /** The addresses of the node of that name; empty if there is none, or if the token may not see it. */
   Optional<List<String>> nodeAddresses(Verified cluster, String name);
 
+  /** The URLs of the cluster's API servers; none if the token may not see them. */
+  List<String> servers(Verified cluster);
+
   /** What this machine's server is waiting for; empty when it is a voting member and serves the API. */
   Optional<String> serverPending(MachineFiles files);
 

@@ -2,6 +2,7 @@ package dev.keelson.setup.install;
 
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.pki.Kubeconfig;
+import dev.keelson.setup.check.Needs;
 import dev.keelson.setup.config.Keys;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.config.Program;
@@ -22,7 +23,7 @@ final class ExistingSetup {
       List.of("name", "advertise-address", "initial-advertise-peer-urls", "wal-dir");
   /** With their defaults. Nodes and services have addresses from these. */
   private static final Map<String, String> FIXED_FOR_CLUSTER = Map.of(
-      "cluster-cidr", Checks.DEFAULT_POD_RANGE, ConfigPlan.SERVICE_RANGE, Checks.DEFAULT_SERVICE_RANGE);
+      "cluster-cidr", Needs.DEFAULT_POD_RANGE, ConfigPlan.SERVICE_RANGE, Checks.DEFAULT_SERVICE_RANGE);
 
   private final MachineLayout layout;
   private final MachineConfig config;

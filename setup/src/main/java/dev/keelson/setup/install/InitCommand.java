@@ -3,6 +3,7 @@ package dev.keelson.setup.install;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.setup.check.Needs;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +40,7 @@ public final class InitCommand implements Callable<Integer> {
   @Nullable String virtualAddress;
 
   @Option(names = "--cluster-cidr", paramLabel = "CIDR",
-      description = "Address range of pods (default: " + Checks.DEFAULT_POD_RANGE + ").")
+      description = "Address range of pods (default: " + Needs.DEFAULT_POD_RANGE + ").")
   List<String> podRanges = List.of();
 
   @Option(names = "--" + ConfigPlan.SERVICE_RANGE, paramLabel = "CIDR",

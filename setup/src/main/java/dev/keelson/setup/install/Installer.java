@@ -3,6 +3,9 @@ package dev.keelson.setup.install;
 import dev.keelson.api.log.Logs;
 import dev.keelson.gotext.TextFile;
 import dev.keelson.gotext.UserError;
+import dev.keelson.setup.check.Findings;
+import dev.keelson.setup.check.MachineChecks;
+import dev.keelson.setup.check.Needs;
 import dev.keelson.setup.config.Program;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.machine.MachineLock;
@@ -17,8 +20,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The steps of init and join: plan, check, write, start, wait. Nothing is changed before all checks have passed. A
@@ -54,7 +61,7 @@ final class Installer {
     try (var _ = MachineLock.acquire(layout, () -> progress.step("Waiting for another init, join or reset to end"))) {
       progress.step("Checking this machine");
       var plan = new Planner(layout, host, cluster, progress).plan(request);
-      new Checks(layout, host, systemd, cluster, plan).run();
+      check(plan, request);
       if (systemd.isRunning()) {
         start(plan, request);
       } else {
@@ -63,12 +70,26 @@ final class Installer {
     }
   }
 
+  private void check(Plan plan, Request request) throws IOException, InterruptedException {
+    var all = new ArrayList<>(new Checks(layout, host, cluster, plan).problems());
+    var configured = plan.role().programs().stream()
+        .filter(program -> Files.exists(plan.files().fingerprint(program))).collect(Collectors.toSet());
+    var peers = plan.cluster().map(joined -> new Needs.Peers(List.of(joined.server()), cluster.servers(joined), true));
+    all.addAll(new MachineChecks(layout, host, systemd).run(new Needs(
+        plan.role().isServer() ? Needs.Use.SERVER : Needs.Use.NODE, plan.config(),
+        plan.cluster().map(Cluster.Verified::settings).orElse(Map.of()), plan.files().data(plan.role()), configured,
+        Optional.of(plan.identity().address()), peers.orElse(Needs.Peers.NONE))));
+    var findings = new Findings(all).ignoring(request.ignored());
+    findings.warnings().forEach(progress::step);
+    findings.requireNoErrors(plan.role().command());
+  }
+
   private void start(Plan plan, Request request) throws IOException, InterruptedException {
     var units = new Units(systemd, progress);
     for (var program : plan.role().programs().reversed()) {
       units.stopIfStale(program, hasChanged(plan, program));
     }
-    write(plan, !plan.files().hasMember() && systemd.state(Units.of(Program.SERVER)).isStopped());
+    write(plan, !plan.files().hasMember() && systemd.state(Program.SERVER.unit()).isStopped());
     if (plan.role().isServer()) {
       var _ = units.start(Program.SERVER);
     }

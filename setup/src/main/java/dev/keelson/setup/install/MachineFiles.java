@@ -13,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Where the programs of a configuration keep their files, and what is there now. */
 record MachineFiles(Path serverData, Path pki, Path adminKubeconfig, Path agentData) {
@@ -27,6 +29,10 @@ record MachineFiles(Path serverData, Path pki, Path adminKubeconfig, Path agentD
 
   Path data(Program program) {
     return program == Program.SERVER ? serverData : agentData;
+  }
+
+  Map<Program, Path> data(Role role) {
+    return role.programs().stream().collect(Collectors.toMap(program -> program, this::data));
   }
 
   /** A hash of the settings with which init or join last started the program. */

@@ -92,7 +92,7 @@ final class Planner {
   }
 
   /** For a node, without the key of a server token: a node that is broken into must not yield the cluster's keys. */
-  private static JoinTicket ticket(Request request, MachineConfig config) {
+  static JoinTicket ticket(Request request, MachineConfig config) {
     var text = request.ticket().or(() -> configured(request.role(), config)).orElseThrow(() -> new UserError(
         "give the cluster to join as TOKEN@https://SERVER:6443; \"keelson init\" has printed it, and \"keelson token"
             + (request.role().isServer() ? " --as=server" : "") + "\" on a server prints it again"));

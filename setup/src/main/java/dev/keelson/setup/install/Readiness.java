@@ -68,7 +68,7 @@ final class Readiness {
       var program = needed.getLast();
       if (now.compareTo(deadline) >= 0) {
         throw new UserError("timed out after " + GoDuration.format(timeout) + " waiting for " + what + ": "
-            + explain(reason.get(), program) + "; see \"journalctl -u " + Units.of(program) + "\", or run \""
+            + explain(reason.get(), program) + "; see \"journalctl -u " + program.unit() + "\", or run \""
             + plan.role().command() + "\" again to keep waiting");
       }
       if (now.compareTo(reminderDue) >= 0) {

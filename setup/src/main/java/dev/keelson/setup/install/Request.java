@@ -1,17 +1,21 @@
 package dev.keelson.setup.install;
 
+import dev.keelson.setup.check.Check;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the command line asks for.
  *
  * @param ticket {@code TOKEN@URL} as it was typed; if empty, {@code join} takes it from the configuration
  * @param flags values for the configuration file, by key
+ * @param ignored the checks whose errors are only warnings
  */
-record Request(Role role, Optional<String> ticket, Map<String, List<String>> flags, Duration timeout) {
+record Request(Role role, Optional<String> ticket, Map<String, List<String>> flags, Duration timeout,
+    Set<Check> ignored) {
   /** The first value of a flag. */
   Optional<String> flag(String key) {
     return flags.getOrDefault(key, List.of()).stream().findFirst();

@@ -3,6 +3,7 @@ package dev.keelson.setup.install;
 import dev.keelson.gotext.GoDuration;
 import dev.keelson.gotext.GoQuote;
 import dev.keelson.gotext.UserError;
+import dev.keelson.setup.check.Check;
 import dev.keelson.setup.config.Key;
 import dev.keelson.setup.config.Keys;
 import dev.keelson.setup.config.Program;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Option;
 final class SetupFlags {
   static final String FOOTER = "Every other flag of \"keelson server\" and \"keelson agent\" is accepted too, and"
       + " written to /etc/keelson/config.yaml. Settings that are already in that file or in config.yaml.d/ are kept.";
+  static final String IGNORE_HELP = "Checks whose errors are only warnings, as \"keelson check\" names them, or all.";
 
   @Option(names = "--node-name", paramLabel = "NAME",
       description = "Name of this node, and of its server (default: the host name).")
@@ -65,6 +67,10 @@ final class SetupFlags {
       description = "How long to wait until the node is Ready (default: ${DEFAULT-VALUE}).")
   String timeout = "";
 
+  @Option(names = {"--ignore-checks", "--ignore-preflight-errors"}, paramLabel = "NAME", split = ",",
+      description = IGNORE_HELP)
+  List<String> ignored = List.of();
+
   /** Adds the remaining keys as hidden options, only when the command is run: every start builds all commands. */
   static final class AllKeys implements IParameterPreprocessor {
     @Override
@@ -91,12 +97,18 @@ final class SetupFlags {
   }
 
   Request request(CommandSpec command, Role role, Optional<String> ticket) {
+    return new Request(role, ticket, keys(command), GoDuration.find(timeout).filter(Duration::isPositive).orElseThrow(
+        () -> new UserError("invalid value " + GoQuote.quote(timeout) + " for --timeout: give a time such as 90s or"
+            + " 20m")), Check.ignored(ignored));
+  }
+
+  /** The values of all flags that are keys of the configuration file. */
+  static Map<String, List<String>> keys(CommandSpec command) {
     var flags = new LinkedHashMap<String, List<String>>();
     for (var option : command.commandLine().getParseResult().matchedOptions()) {
       Keys.find(option.longestName().substring(2)).ifPresent(key -> flags.put(key.name(), values(key, option)));
     }
-    return new Request(role, ticket, flags, GoDuration.find(timeout).filter(Duration::isPositive).orElseThrow(() ->
-        new UserError("invalid value " + GoQuote.quote(timeout) + " for --timeout: give a time such as 90s or 20m")));
+    return flags;
   }
 
   private static List<String> values(Key key, OptionSpec option) {

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.gotext.UserError;
 import dev.keelson.setup.config.Program;
 import dev.keelson.setup.machine.Systemd;
-import dev.keelson.setup.machine.Unit;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -35,44 +34,40 @@ final class Units {
     this.since = progress.host().now();
   }
 
-  static Unit of(Program program) {
-    return program == Program.SERVER ? Unit.SERVER : Unit.AGENT;
-  }
-
   /** Stops the unit if its settings have changed, or if it keeps failing. */
   void stopIfStale(Program program, boolean changed) throws IOException, InterruptedException {
-    var state = systemd.state(of(program));
+    var state = systemd.state(program.unit());
     if (!state.isStopped() && (changed || state.hasFailed())) {
-      progress.step("Stopping " + of(program) + (changed ? ", because its settings have changed" : ""));
-      systemd.stop(of(program));
+      progress.step("Stopping " + program.unit() + (changed ? ", because its settings have changed" : ""));
+      systemd.stop(program.unit());
       since = progress.host().now().plusSeconds(1); // a program warns when it stops; the journal is queried by seconds
     }
   }
 
   /** Returns false if the unit was running already. */
   boolean start(Program program) throws IOException, InterruptedException {
-    var state = systemd.state(of(program));
+    var state = systemd.state(program.unit());
     boolean stopped = state.isStopped() || state.active().equals("deactivating");
     restartsBefore.put(program, stopped ? 0 : state.restarts());
     if (!state.enabled()) {
-      systemd.enable(of(program));
+      systemd.enable(program.unit());
     }
     if (stopped) {
-      systemd.start(of(program));
+      systemd.start(program.unit());
     }
-    progress.step(stopped ? "Started " + of(program) : of(program) + " is already running");
+    progress.step(stopped ? "Started " + program.unit() : program.unit() + " is already running");
     return stopped;
   }
 
   /** Counts the unit's failures from now on. */
   void forgetFailures(Program program) throws IOException, InterruptedException {
-    var state = systemd.state(of(program));
+    var state = systemd.state(program.unit());
     restartsBefore.put(program, state.restarts() + (state.hasFailed() ? 1 : 0));
   }
 
   /** Throws a UserError with the program's own error if it keeps failing, or was stopped. */
   void check(Program program, Role role) throws IOException, InterruptedException {
-    var unit = of(program);
+    var unit = program.unit();
     var state = systemd.state(unit);
     int failures = state.restarts() - restartsBefore.getOrDefault(program, 0) + (state.hasFailed() ? 1 : 0);
     if (failures >= FAILURES_MAX || state.active().equals("failed")) {
@@ -96,7 +91,7 @@ final class Units {
 
   private Optional<String> lastMessage(Program program, Set<String> levels, boolean orPlainLine)
       throws InterruptedException {
-    return lastMessage(systemd.lastLog(of(program), since, LOG_LINES), levels, orPlainLine);
+    return lastMessage(systemd.lastLog(program.unit(), since, LOG_LINES), levels, orPlainLine);
   }
 
   /** Log lines are JSON. The launcher, Java and the command line print plain lines before they exit. */

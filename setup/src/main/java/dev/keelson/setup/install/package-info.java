@@ -1,6 +1,7 @@
 /**
- * {@code keelson init} and {@code keelson join}. {@link dev.keelson.setup.install.Installer} has the steps. They keep
- * no record of their progress: each run compares the machine with what it should be. One thread.
+ * {@code keelson init} and {@code keelson join}, and {@code keelson check}, which runs only their checks. {@link
+ * dev.keelson.setup.install.Installer} has the steps. They keep no record of their progress: each run compares the
+ * machine with what it should be. One thread.
  *
  * <p>Must not know: how a server joins the store, and how an agent gets its certificate. The programs do that.
  */

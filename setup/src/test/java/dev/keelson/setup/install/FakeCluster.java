@@ -16,6 +16,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ final class FakeCluster {
   final Map<String, Instant> tokens = new HashMap<>();
   final Map<String, List<String>> nodes = new HashMap<>();
   final Map<String, String> settings = new HashMap<>();
+  final List<String> servers = new ArrayList<>(List.of("https://10.0.0.1:6443"));
 
   private final PkiDirectory pki;
   private final ClusterKeys keys;

@@ -4,9 +4,9 @@ import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.pki.WholeFile;
+import dev.keelson.setup.check.FakeProbe;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.config.Program;
-import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.machine.Systemd;
 import dev.keelson.setup.machine.Unit;
 import dev.keelson.setup.machine.UnitState;
@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -23,8 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,23 +30,19 @@ import java.util.TreeMap;
 import picocli.CommandLine;
 
 /** A machine under a temporary root. Its units act on the files as the real programs do, and its time is simulated. */
-final class FakeMachine implements Host, Systemd, Cluster {
+final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
   /** Ends a command as SIGKILL would. */
   static final class Killed extends RuntimeException {
     private static final long serialVersionUID = 1;
   }
 
-  final MachineLayout layout;
   /** The flags with which each running unit was started. */
   final Map<Unit, List<String>> running = new EnumMap<>(Unit.class);
   final Set<Unit> enabled = EnumSet.noneOf(Unit.class);
   /** Units that exit after each start, with their log. */
   final Map<Unit, List<String>> failing = new EnumMap<>(Unit.class);
   final List<String> changes = new ArrayList<>();
-  final Map<Integer, String> listeners = new HashMap<>();
-  final Set<String> missingPrograms = new HashSet<>();
   FakeCluster cluster;
-  boolean root = true;
   boolean hasSystemd = true;
   boolean hasUnits = true;
   boolean becomesReady = true;
@@ -64,20 +57,25 @@ final class FakeMachine implements Host, Systemd, Cluster {
   private Duration elapsed = Duration.ZERO;
 
   FakeMachine(Path root, FakeCluster cluster) throws IOException {
-    this.layout = new MachineLayout(Files.createDirectories(root));
+    super(root);
     this.cluster = cluster;
   }
 
   /** Runs a command line, and returns what it has printed. */
   String run(String... words) throws IOException, InterruptedException {
     var arguments = List.of(words).subList(1, words.length).toArray(String[]::new);
+    var printed = new StringWriter();
+    if (words[0].equals("check")) {
+      int code = CommandLine.populateCommand(new CheckCommand(), arguments)
+          .run(new Inspection(layout, this, this, this), Map.of(), new PrintWriter(printed));
+      return printed + "exit " + code;
+    }
     Request request;
     if (words[0].equals("init")) {
       request = CommandLine.populateCommand(new InitCommand(), arguments).request();
     } else {
       request = CommandLine.populateCommand(new JoinCommand(), arguments).request(Map.of());
     }
-    var printed = new StringWriter();
     new Installer(layout, this, this, this, new PrintWriter(printed)).run(request);
     return printed.toString();
   }
@@ -105,11 +103,6 @@ final class FakeMachine implements Host, Systemd, Cluster {
   }
 
   @Override
-  public boolean isRoot() {
-    return root;
-  }
-
-  @Override
   public String hostName() {
     return hostName;
   }
@@ -122,16 +115,6 @@ final class FakeMachine implements Host, Systemd, Cluster {
   @Override
   public Optional<String> addressTowards(Optional<String> destination) {
     return destination.isPresent() ? clusterRoute : defaultRoute;
-  }
-
-  @Override
-  public boolean hasProgram(String program) {
-    return missingPrograms.stream().noneMatch(program::endsWith);
-  }
-
-  @Override
-  public Optional<String> listener(InetSocketAddress address) {
-    return Optional.ofNullable(listeners.get(address.getPort()));
   }
 
   @Override
@@ -245,6 +228,11 @@ final class FakeMachine implements Host, Systemd, Cluster {
   @Override
   public Optional<List<String>> nodeAddresses(Verified verified, String name) {
     return Optional.ofNullable(cluster.nodes.get(name));
+  }
+
+  @Override
+  public List<String> servers(Verified verified) {
+    return cluster.servers;
   }
 
   private Optional<String> pending(Unit unit) {

@@ -294,7 +294,8 @@ final class InstallerTest {
     refused("--node-name=NAME", "init");
     machine.hostName = "m2";
     machine.hasUnits = false;
-    machine.missingPrograms.addAll(List.of("nft", "containerd", "portmap"));
+    machine.missingPrograms.addAll(List.of("nft", "containerd"));
+    machine.delete("usr/lib/cni/portmap");
     machine.listeners.put(2379, "etcd (pid 7)");
     refused("keelson-server.service is missing", "init");
     refused("apt install containerd containernetworking-plugins nftables", "init");

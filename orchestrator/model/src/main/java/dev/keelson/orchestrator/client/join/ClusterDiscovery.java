@@ -20,6 +20,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -27,6 +28,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -142,15 +144,35 @@ public final class ClusterDiscovery {
         clearest);
   }
 
-  private void checkClock(String server, HttpResponse<String> answer) throws Failure {
-    Duration ahead;
+  /**
+   * How far the clock is at least ahead of a server's; empty if the server does not say. Needs no token, and does not
+   * verify the server.
+   */
+  public static Optional<Duration> clockAhead(String server, InstantSource clock) throws InterruptedException {
+    var sent = clock.instant();
     try {
-      var theirs = ZonedDateTime.parse(answer.headers().firstValue("date").orElse(""),
-          DateTimeFormatter.RFC_1123_DATE_TIME);
-      ahead = Duration.between(theirs.toInstant(), clock.instant());
-    } catch (DateTimeParseException absent) {
-      return; // a proxy may remove the header; TLS then checks the certificate's validity
+      var date = date(send(AnyCertificate.context(), HttpRequest.newBuilder(URI.create(server + "/version"))));
+      var received = clock.instant();
+      // The server has read its clock at some time between the two.
+      return date.map(theirs -> theirs.isBefore(sent) ? Duration.between(theirs, sent)
+          : theirs.isAfter(received) ? Duration.between(theirs, received) : Duration.ZERO);
+    } catch (IOException _) {
+      return Optional.empty();
     }
+  }
+
+  private static Optional<Instant> date(HttpResponse<String> answer) {
+    try {
+      return answer.headers().firstValue("date")
+          .map(text -> ZonedDateTime.parse(text, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant());
+    } catch (DateTimeParseException _) {
+      return Optional.empty();
+    }
+  }
+
+  private void checkClock(String server, HttpResponse<String> answer) throws Failure {
+    // A proxy may remove the header; TLS then checks the certificate's validity.
+    var ahead = date(answer).map(theirs -> Duration.between(theirs, clock.instant())).orElse(Duration.ZERO);
     if (ahead.abs().compareTo(CLOCK_DIFFERENCE_MAX) > 0) {
       throw new Failure(Kind.PERMANENT, "this machine's clock is " + HumanDuration.of(ahead.abs())
           + (ahead.isNegative() ? " behind" : " ahead of") + " the clock of " + server

@@ -148,7 +148,10 @@ public final class JoinTokens {
     make(CLUSTER_ROLE_BINDINGS, "", binding("keelson:joining", "ClusterRole", "keelson:joining", "Group", GROUP));
   }
 
-  /** To see whether a node's name is taken, and the cluster's settings. The routes for servers check the token. */
+  /**
+   * To see whether a node's name is taken, the servers' addresses, and the cluster's settings. The routes for servers
+   * check the token.
+   */
   private static ObjectNode joiningRole() {
     var role = named("keelson:joining");
     var rules = role.putArray("rules");
@@ -156,6 +159,11 @@ public final class JoinTokens {
     nodes.putArray("apiGroups").add("");
     nodes.putArray("resources").add("nodes");
     nodes.putArray("verbs").add("get");
+    var servers = rules.addObject();
+    servers.putArray("apiGroups").add("");
+    servers.putArray("resources").add("endpoints");
+    servers.putArray("resourceNames").add("kubernetes");
+    servers.putArray("verbs").add("get");
     var settings = rules.addObject();
     settings.putArray("nonResourceURLs").add(DiscoveredCluster.SETTINGS_PATH);
     settings.putArray("verbs").add("get");

@@ -1,0 +1,89 @@
+package dev.keelson.setup.check;
+
+import dev.keelson.setup.config.MachineConfig;
+import dev.keelson.setup.config.Program;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a machine is checked for.
+ *
+ * @param config its configuration, as it is or will be written
+ * @param shared the settings that are equal on all servers of its cluster, as far as they are known
+ * @param data the data directory of each program that it runs
+ * @param configured the programs that init or join have set up before
+ * @param address of the node; empty if it has none
+ */
+public record Needs(Use use, MachineConfig config, Map<String, String> shared, Map<Program, Path> data,
+    Set<Program> configured, Optional<String> address, Peers peers) {
+  public static final String DEFAULT_POD_RANGE = "10.64.0.0/11";
+
+  /** The role of the machine. */
+  public enum Use {
+    NODE,
+    SERVER,
+    /** Not set up, and no role was named: what only a server needs is a warning. */
+    UNDECIDED
+  }
+
+  /**
+   * The servers that the machine must reach, as URLs of their API.
+   *
+   * @param given by the user; they may be load balancers
+   * @param members as the cluster names them
+   * @param verified whether one of {@code given} has just answered, and its clock was compared
+   */
+  public record Peers(List<String> given, List<String> members, boolean verified) {
+    public static final Peers NONE = new Peers(List.of(), List.of(), false);
+  }
+
+  boolean mayServe() {
+    return use != Use.NODE;
+  }
+
+  /** A setting of the whole cluster. */
+  Optional<String> cluster(String key) {
+    return Optional.ofNullable(shared.get(key)).filter(value -> !value.isEmpty()).or(() -> config.server(key));
+  }
+
+  String podNetwork() {
+    return cluster("pod-network").orElse("auto").toLowerCase(Locale.ROOT);
+  }
+
+  boolean hasPodNetwork() {
+    return !podNetwork().equals("none");
+  }
+
+  List<String> podRanges() {
+    return List.of(cluster("cluster-cidr").orElse(DEFAULT_POD_RANGE).split(",", -1));
+  }
+
+  boolean hasOwnRuntime() {
+    return config.agent("runtime-endpoint").isEmpty();
+  }
+
+  String ociRuntime() {
+    return config.agent("oci-runtime").orElse("runc");
+  }
+
+  int agentPort() {
+    return Integer.parseInt(config.agent("port").orElse("10250"));
+  }
+
+  int apiPort() {
+    return Integer.parseInt(config.server("secure-port").orElse("6443"));
+  }
+
+  List<Integer> peerPorts() {
+    return config.member().member().peerPlaces().stream().map(place -> place.address().getPort()).distinct().toList();
+  }
+
+  /** The UDP port of pod traffic between nodes; empty without a tunnel. */
+  Optional<Integer> tunnelPort() {
+    return Optional.ofNullable(Map.of("auto", 8472, "vxlan", 8472, "wireguard", 8473).get(podNetwork()));
+  }
+}

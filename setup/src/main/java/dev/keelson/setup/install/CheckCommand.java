@@ -1,0 +1,87 @@
+package dev.keelson.setup.install;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.keelson.api.log.Logs;
+import dev.keelson.setup.check.Check;
+import dev.keelson.setup.check.Needs;
+import dev.keelson.setup.machine.MachineLayout;
+import dev.keelson.setup.machine.Systemctl;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code keelson check}: the checks of init and join, by themselves. */
+@Command(
+    name = "check",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    abbreviateSynopsis = true,
+    preprocessor = SetupFlags.AllKeys.class,
+    description = {
+        "Checks whether this machine can be a node or server, and prints the fixes.",
+        "Covers kernel, modules, cgroups, programs and versions, disk, swap, clock, ports, firewall, and the way to"
+            + " the servers. It changes nothing. Without root, it says what it could not check."
+    },
+    footer = {"", "The flags of \"keelson server\" and \"keelson agent\" are accepted as by init and join, and"
+        + " /etc/keelson/config.yaml is read if it exists.", "", "Exit code: 0 no errors, 1 errors.", "",
+        "Example: sudo keelson check --as=server https://10.0.0.1:6443"})
+public final class CheckCommand implements Callable<Integer> {
+  @Spec
+  private @Nullable CommandSpec spec;
+
+  @Parameters(paramLabel = "[TOKEN@]URL", arity = "0..1",
+      description = "Cluster to join. With a token, the token and all servers are checked too (default: the variable"
+          + " KEELSON_JOIN, else the cluster of this machine).")
+  private @Nullable String target;
+
+  @Option(names = "--as", paramLabel = "ROLE",
+      description = "Role of this machine: node or server (default: its present role, else node).")
+  private @Nullable String as;
+
+  @Option(names = {"-o", "--output"}, paramLabel = "FORMAT", description = "text or json (default: text).")
+  private String format = "text";
+
+  @Option(names = {"--ignore-checks", "--ignore-preflight-errors"}, paramLabel = "NAME", split = ",",
+      description = SetupFlags.IGNORE_HELP)
+  private List<String> ignored = List.of();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Logs.start("off", List.of(), false); // the API client logs its retries
+    try (var cluster = new ApiCluster()) {
+      return run(new Inspection(MachineLayout.SYSTEM, new LinuxHost(), new Systemctl(), cluster), System.getenv(),
+          requireNonNull(spec).commandLine().getOut());
+    }
+  }
+
+  int run(Inspection inspection, Map<String, String> environment, PrintWriter out)
+      throws IOException, InterruptedException {
+    var command = requireNonNull(spec);
+    if (!List.of("text", "json").contains(format)) {
+      throw new ParameterException(command.commandLine(), "--output must be text or json, not '" + format + "'");
+    }
+    if (as != null && !List.of("node", "server").contains(as)) {
+      throw new ParameterException(command.commandLine(), "--as takes node or server"); // it may be a misplaced token
+    }
+    var checks = Check.ignored(ignored);
+    var given = Optional.ofNullable(target)
+        .or(() -> Optional.ofNullable(environment.get("KEELSON_JOIN")).filter(text -> !text.isEmpty()));
+    var findings = inspection.run(
+        Optional.ofNullable(as).map(role -> role.equals("server") ? Needs.Use.SERVER : Needs.Use.NODE), given,
+        SetupFlags.keys(command)).ignoring(checks);
+    out.print(format.equals("json") ? findings.json().toPrettyString() + "\n" : findings.text());
+    out.flush();
+    return findings.hasErrors() ? 1 : 0;
+  }
+}
