@@ -132,6 +132,11 @@ public final class BalancerAddresses implements AutoCloseable {
       tables.rewrite();
       move(true);
     }
+
+    @Override
+    public boolean isIntact() {
+      return tables.isIntact();
+    }
   }
 
   private void move(boolean anew) throws ToolFailure, InterruptedException {

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the rules when something has changed, retries soon after a failure, and rewrites everything from time to time.
- * One thread.
+ * Writes the rules when something has changed, retries soon after a failure, and rewrites everything when another
+ * program has damaged it, and from time to time. One thread.
  */
 public final class RuleSync implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RuleSync.class);
@@ -24,6 +24,10 @@ public final class RuleSync implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(2);
   /** So many rounds in a row make the node NotReady. A single one also fails when another program flushes the rules. */
   private static final int FAILURES_MAX = 3;
+  /** How often {@link Work#isIntact} is called. */
+  private static final Duration WATCH = Duration.ofSeconds(2);
+  /** A round that takes longer makes the node NotReady until it ends; kube-proxy's health check has the same limit. */
+  private static final Duration OVERDUE = Duration.ofMinutes(1);
 
   private final String name;
   private final Work work;
@@ -34,6 +38,10 @@ public final class RuleSync implements AutoCloseable {
   private final Thread thread;
   private volatile boolean closed;
   private final AtomicInteger failures = new AtomicInteger();
+  private final Duration overdue;
+  private volatile boolean late;
+  private boolean damaged;
+  private long watchedNanos = System.nanoTime();
 
   /** What is done in each round. */
   public interface Work {
@@ -42,6 +50,11 @@ public final class RuleSync implements AutoCloseable {
 
     /** Writes all rules again, in case somebody else has changed them. */
     void rewrite() throws IOException, InterruptedException;
+
+    /** False causes a {@link #rewrite}. Called every few seconds, so at rest it must not start a program. */
+    default boolean isIntact() throws IOException, InterruptedException {
+      return true;
+    }
   }
 
   /**
@@ -51,7 +64,12 @@ public final class RuleSync implements AutoCloseable {
    * @param healing how long rules may remain damaged by others
    */
   public RuleSync(String name, Work work, Duration healing, InstantSource clock, RuleReporter reporter) {
+    this(name, work, healing, OVERDUE, clock, reporter);
+  }
+
+  RuleSync(String name, Work work, Duration healing, Duration overdue, InstantSource clock, RuleReporter reporter) {
     this.name = name;
+    this.overdue = overdue;
     this.work = work;
     this.healing = healing;
     this.clock = clock;
@@ -77,14 +95,14 @@ public final class RuleSync implements AutoCloseable {
 
   /** Whether rules can be written at present. Any thread. */
   public boolean isWorking() {
-    return failures.get() < FAILURES_MAX;
+    return failures.get() < FAILURES_MAX && !late;
   }
 
   private void run() {
     try {
       var healed = clock.instant();
       while (!closed) {
-        boolean news = changed.tryAcquire(healing.toMillis(), TimeUnit.MILLISECONDS);
+        boolean news = changed.tryAcquire(Math.min(healing.toMillis(), WATCH.toMillis()), TimeUnit.MILLISECONDS);
         changed.drainPermits();
         healed = work(news, healed);
       }
@@ -98,13 +116,15 @@ public final class RuleSync implements AutoCloseable {
   /** Returns when everything was last written as a whole. */
   private Instant work(boolean news, Instant healed) throws InterruptedException {
     try {
-      if (news) {
-        work.apply();
+      if (!damaged && System.nanoTime() - watchedNanos >= WATCH.toNanos()) {
+        watchedNanos = System.nanoTime();
+        damaged = !work.isIntact();
       }
-      boolean due = !clock.instant().isBefore(healed.plus(healing));
-      if (due) {
-        work.rewrite();
+      boolean due = damaged || !clock.instant().isBefore(healed.plus(healing));
+      if (news || due) {
+        write(news, due);
       }
+      damaged = false;
       failures.set(0);
       reporter.health().working();
       return due ? clock.instant() : healed;
@@ -116,6 +136,29 @@ public final class RuleSync implements AutoCloseable {
     }
   }
 
+  private void write(boolean news, boolean all) throws IOException, InterruptedException {
+    var round = new CompletableFuture<Boolean>().completeOnTimeout(true, overdue.toMillis(), TimeUnit.MILLISECONDS);
+    var reported = round.thenAccept(timedOut -> {
+      if (timedOut) {
+        late = true;
+        reporter.health().failing("its rules were not written within " + overdue.toSeconds() + " s; check whether nft,"
+            + " iptables or ip hangs, or the machine is overloaded");
+      }
+    });
+    try {
+      if (news) {
+        work.apply();
+      }
+      if (all) {
+        work.rewrite();
+      }
+    } finally {
+      round.complete(false);
+      reported.join();
+      late = false;
+    }
+  }
+
   /** Logs only the first failure of a series: the node's condition has the current cause. */
   private void report(Exception failed) {
     var cause = failed instanceof ToolFailure ? String.valueOf(failed.getMessage()) : failed.toString();
@@ -123,7 +166,7 @@ public final class RuleSync implements AutoCloseable {
       LOG.warn("Failed to write the rules of {}, will retry: {}", name, cause);
       LOG.debug("The failure in detail", failed);
     }
-    if (!isWorking()) {
+    if (failures.get() >= FAILURES_MAX) {
       reporter.health().failing(cause);
     }
   }

@@ -18,10 +18,12 @@ public final class Tables {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Tools tools;
+  private final TableWatch watch;
   private final Map<Family, Supplier<RuleSet>> applied = new EnumMap<>(Family.class);
 
   public Tables(Tools tools) {
     this.tools = tools;
+    this.watch = new TableWatch(tools);
   }
 
   /** Whether there is a table for such addresses; a node may have none of them. */
@@ -38,7 +40,7 @@ public final class Tables {
   public void apply(Family family, Supplier<RuleSet> rules) throws ToolFailure, InterruptedException {
     var desired = rules.get();
     var before = applied.remove(family);
-    write(before == null
+    write(desired, before == null
         ? Transaction.first(desired, remembered(desired)) : Transaction.between(before.get(), desired));
     applied.put(family, rules);
   }
@@ -71,7 +73,20 @@ public final class Tables {
   /** Writes everything over what is there: others may have changed it. */
   public void rewrite() throws ToolFailure, InterruptedException {
     for (var rules : applied.values()) {
-      write(Transaction.again(rules.get()));
+      var desired = rules.get();
+      write(desired, Transaction.again(desired));
+    }
+  }
+
+  /** Whether no other program has deleted, emptied or replaced a table. Starts no program. */
+  public boolean isIntact() {
+    return watch.isIntact();
+  }
+
+  private void write(RuleSet rules, String transaction) throws ToolFailure, InterruptedException {
+    if (!transaction.isEmpty()) {
+      write(transaction);
+      watch.written(rules.family(), rules.table(), rules.hooks().keySet());
     }
   }
 

@@ -6,7 +6,8 @@
  * dev.keelson.agent.firewall.Transaction} writes the difference. For tables with thousands of owners, {@link
  * dev.keelson.agent.firewall.PartedRules} finds it without looking at all of them. {@code Tables} and that have state:
  * what is applied. {@link dev.keelson.agent.firewall.RuleSync} is the worker that writes rules, and {@link
- * dev.keelson.agent.firewall.Culprits} finds the objects whose rules the kernel refuses.
+ * dev.keelson.agent.firewall.Culprits} finds the objects whose rules the kernel refuses. {@link
+ * dev.keelson.agent.firewall.ChainStates} detects changes by other programs.
  *
  * <p>Must not know: what the rules are for.
  */

@@ -43,6 +43,12 @@ public final class NetworkNamespace implements AutoCloseable {
     });
   }
 
+  /** One that exists, such as {@code /run/netns/NAME}. */
+  public static NetworkNamespace open(Path path) throws IOException {
+    return new NetworkNamespace(
+        Calls.check(Calls.LIBC.open(RawPath.of(path).terminated(), Calls.O_CLOEXEC, 0), "open", path));
+  }
+
   /** By which other programs, such as {@code ip} and {@code nsenter}, can name it. */
   public Path path() {
     return Path.of("/proc/" + ProcessHandle.current().pid() + "/fd/" + file);

@@ -13,10 +13,12 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.value.ClusterNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -79,7 +81,8 @@ public final class NetworkPolicies implements AutoCloseable {
       }
     });
     nodes.listen((before, after) -> {
-      if (!before.map(ProtectedNode::of).equals(after.map(ProtectedNode::of))) {
+      if (!before.map(ProtectedNode::of).equals(after.map(ProtectedNode::of))
+          || !before.map(ClusterNetwork::of).equals(after.map(ClusterNetwork::of))) {
         started.rounds.news();
       }
     });
@@ -99,7 +102,7 @@ public final class NetworkPolicies implements AutoCloseable {
     @Override
     public void apply() throws ToolFailure, InterruptedException {
       var protectedNode = nodes.indexer().get(ObjectKey.of(settings.nodeName())).map(ProtectedNode::of);
-      var all = policies.indexer().all();
+      var all = enforced();
       if (protectedNode.isEmpty()) {
         return;
       }
@@ -123,10 +126,22 @@ public final class NetworkPolicies implements AutoCloseable {
       if (++healings % HEALINGS_PER_RETRY == 0 && refused.retry()) {
         apply();
       }
-      if (!policies.indexer().all().isEmpty()) {
+      if (!enforced().isEmpty()) {
         tables.rewrite();
       }
     }
+
+    @Override
+    public boolean isIntact() {
+      return tables.isIntact();
+    }
+  }
+
+  /** None if the cluster has switched enforcement off. */
+  private Collection<ObjectNode> enforced() {
+    boolean on = nodes.indexer().get(ObjectKey.of(settings.nodeName())).map(ClusterNetwork::of)
+        .map(ClusterNetwork::networkPolicy).orElse(true);
+    return on ? policies.indexer().all() : List.of();
   }
 
   private void write(List<RuleSet> rules) throws ToolFailure, InterruptedException {

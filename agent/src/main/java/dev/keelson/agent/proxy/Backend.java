@@ -18,6 +18,9 @@ public interface Backend {
   /** Writes all rules again, in case somebody else has changed them. */
   void rewrite() throws ToolFailure, InterruptedException;
 
+  /** Whether no other program has deleted the rules. At rest it starts no program. */
+  boolean isIntact() throws InterruptedException;
+
   /** Takes away what there is of it, if anything: packets are led otherwise now. */
   void remove() throws InterruptedException;
 }

@@ -1,5 +1,7 @@
 package dev.keelson.agent.proxy;
 
+import dev.keelson.agent.firewall.ChainStates;
+import dev.keelson.agent.firewall.ChainStates.Chain;
 import dev.keelson.agent.firewall.Family;
 import dev.keelson.agent.proxy.iptables.Chains;
 import dev.keelson.agent.proxy.iptables.Layout;
@@ -14,6 +16,7 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -40,16 +43,21 @@ public final class IptablesBackend implements Backend {
       List.of("filter", "FORWARD", "NEW", "kubernetes externally-visible service portals", "KUBE-EXTERNAL-SERVICES"),
       List.of("filter", "OUTPUT", "NEW", "kubernetes service portals", "KUBE-SERVICES"),
       List.of("filter", "OUTPUT", "", "", "KUBE-FIREWALL"));
+  /** One jump of each table. */
+  private static final List<List<String>> MARKERS = List.of(JUMPS.getFirst(), JUMPS.getLast());
 
   private final Tools tools;
   private final Layout layout;
 
   /** Asked again when all are needed. */
   private final Map<Family, Supplier<Chains>> applied = new EnumMap<>(Family.class);
+  private final ChainStates states;
+  private List<Optional<String>> seen = List.of();
 
   public IptablesBackend(Tools tools, Layout layout) {
     this.tools = tools;
     this.layout = layout;
+    this.states = new ChainStates(tools);
   }
 
   @Override
@@ -109,6 +117,26 @@ public final class IptablesBackend implements Backend {
     for (var each : applied.entrySet()) {
       writeAll(each.getKey(), each.getValue().get());
     }
+  }
+
+  /** Other programs change the built-in chains too, so a change only leads to a check of the jumps. */
+  @Override
+  public boolean isIntact() throws InterruptedException {
+    var now = applied.keySet().stream().flatMap(family -> MARKERS.stream().flatMap(jump -> Stream.of(
+        states.of(new Chain(family.ip(), jump.get(0), jump.get(1))), states.ofLegacy(family, jump.get(0))))).toList();
+    if (!now.equals(seen)) {
+      try {
+        for (var family : applied.keySet()) {
+          for (var jump : MARKERS) {
+            tools.run(command(family, jump, "-C", rule(jump)));
+          }
+        }
+      } catch (ToolFailure missing) {
+        return false;
+      }
+      seen = now;
+    }
+    return true;
   }
 
   private void writeAll(Family family, Chains chains) throws ToolFailure, InterruptedException {

@@ -79,6 +79,11 @@ public final class NftablesBackend implements Backend {
   }
 
   @Override
+  public boolean isIntact() {
+    return tables.isIntact();
+  }
+
+  @Override
   public void remove() throws InterruptedException {
     for (var family : Family.values()) {
       remove(family);

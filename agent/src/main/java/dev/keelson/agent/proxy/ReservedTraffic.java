@@ -56,7 +56,8 @@ final class ReservedTraffic {
 
   /** Whether a host port cannot have this port. Any thread. */
   boolean isReserved(String protocol, int port) {
-    return protocol.equals("TCP") ? tcpPorts.contains(port) : protocol.equals("UDP") && port == SystemPorts.VXLAN;
+    return protocol.equals("TCP") ? tcpPorts.contains(port)
+        : protocol.equals("UDP") && SystemPorts.TUNNELS.contains(port);
   }
 
   /** Reserves the ports of those servers that run on this node. On other nodes, pods may have them as host ports. */
@@ -97,6 +98,10 @@ final class ReservedTraffic {
     tables.rewrite();
   }
 
+  boolean isIntact() {
+    return tables.isIntact();
+  }
+
   /** The arguments of {@code conntrack} for DNS flows that began without the redirection, and would never get it. */
   List<List<String>> unredirectedFlows() {
     return settings.dns().stream().map(InetSocketAddress::getAddress).map(address -> List.of(
@@ -133,7 +138,7 @@ final class ReservedTraffic {
     addresses.stream().filter(address -> !nodes.isNode(address) && !address.isLoopbackAddress())
         .forEach(address -> table.put("addresses", address.getHostAddress()));
     tcpPorts.forEach(port -> table.put("ports", "tcp . " + port));
-    table.put("ports", "udp . " + SystemPorts.VXLAN);
+    SystemPorts.TUNNELS.forEach(port -> table.put("ports", "udp . " + port));
     // Before the services, at -110 or -100, and the host ports, at -100.
     table.baseChain("prerouting", "nat hook prerouting priority -120", List.of("fib daddr type local jump reserve"));
     table.baseChain("output", "nat hook output priority -120", List.of("fib daddr type local jump reserve"));

@@ -144,6 +144,11 @@ final class ServicePlans {
     }
   }
 
+  /** The kernel has no rules of services. */
+  void removed() {
+    written = false;
+  }
+
   /** The kernel has what was last returned. */
   void written() {
     written = true;

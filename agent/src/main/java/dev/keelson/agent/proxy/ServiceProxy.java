@@ -15,6 +15,7 @@ import dev.keelson.agent.tool.ToolFailure;
 import dev.keelson.agent.tool.Tools;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.value.ClusterNetwork;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -45,10 +46,11 @@ public final class ServiceProxy implements AutoCloseable {
   /** How long rules may remain damaged by others. Writing ten thousand services takes half a second. */
   private static final Duration HEALING = Duration.ofMinutes(5);
 
-  private final Backend backend;
-
-  /** Of the mode that is not in use; an agent before this one may have used it. */
-  private final Backend former;
+  private final ProxySettings settings;
+  private Backend backend;
+  /** Whether the backend has been given rules; empty before the first round. */
+  private Optional<Boolean> proxying = Optional.empty();
+  private final AtomicBoolean enabled = new AtomicBoolean(true);
   private final ClusterAddresses addresses;
   private final ServicePlans plans;
   private final ReservedTraffic reserved;
@@ -69,15 +71,16 @@ public final class ServiceProxy implements AutoCloseable {
     this.nodes = nodes;
     this.reporter = reporter;
     this.tools = settings.tools();
-    boolean chained = settings.mode() == ProxySettings.Mode.IPTABLES;
-    var tables = new NftablesBackend(tools);
-    var chains = new IptablesBackend(tools, settings.layout());
-    this.backend = chained ? chains : tables;
-    this.former = chained ? tables : chains;
+    this.settings = settings;
+    this.backend = backend(settings.mode() == ProxySettings.Mode.IPTABLES);
     addresses = new ClusterAddresses(settings.dns().map(InetSocketAddress::getAddress));
     plans = new ServicePlans(services, addresses, reporter);
     reserved = new ReservedTraffic(settings);
     rounds = new RuleSync("services", new Writing(), HEALING, clock, reporter);
+  }
+
+  private Backend backend(boolean iptables) {
+    return iptables ? new IptablesBackend(tools, settings.layout()) : new NftablesBackend(tools);
   }
 
   /**
@@ -89,8 +92,8 @@ public final class ServiceProxy implements AutoCloseable {
       RuleReporter reporter) {
     var proxy = new ServiceProxy(settings, services, nodes, clock, reporter);
     proxy.silences.add(services.listen(proxy::note));
-    proxy.silences.add(nodes.listen((_, after) -> after.map(NodeLocation::of)
-        .filter(here -> here.node().equals(settings.nodeName())).ifPresent(proxy::move)));
+    proxy.silences.add(nodes.listen((_, after) -> after
+        .filter(node -> ObjectKey.of(node).name().equals(settings.nodeName())).ifPresent(proxy::follow)));
     proxy.silences.add(nodes.listen((before, after) -> {
       if (!before.map(NodeAddresses::inputs).equals(after.map(NodeAddresses::inputs))) {
         proxy.nodesChanged.set(true);
@@ -107,8 +110,11 @@ public final class ServiceProxy implements AutoCloseable {
   }
 
   /** Nodes change every few seconds, and hardly ever where they are. */
-  private void move(NodeLocation now) {
-    if (!place.getAndSet(Optional.of(now)).equals(Optional.of(now))) {
+  private void follow(ObjectNode node) {
+    boolean on = ClusterNetwork.of(node).serviceProxy();
+    boolean switched = enabled.getAndSet(on) != on;
+    var now = Optional.of(NodeLocation.of(node));
+    if (!place.getAndSet(now).equals(now) || switched) {
       rounds.news();
     }
   }
@@ -124,7 +130,12 @@ public final class ServiceProxy implements AutoCloseable {
         nodeAddresses = NodeAddresses.of(nodes.indexer().all(), nodeName);
         addresses.put(nodeAddresses).forEach(plans::note);
       }
-      finish(write(plans.renew(here.get())));
+      boolean on = enabled.get();
+      if (!proxying.equals(Optional.of(on))) {
+        switchTo(on);
+      }
+      var change = plans.renew(here.get());
+      finish(on ? write(change) : change, on);
     }
 
     @Override
@@ -138,6 +149,28 @@ public final class ServiceProxy implements AutoCloseable {
         forget(flow);
       }
     }
+
+    @Override
+    public boolean isIntact() throws InterruptedException {
+      return backend.isIntact() && reserved.isIntact();
+    }
+  }
+
+  /**
+   * With {@code --disable-kube-proxy}, only the table of {@link ReservedTraffic} stays, for DNS. Chains of iptables may
+   * then be those of a real kube-proxy, so they are removed only in the mode that writes them.
+   */
+  private void switchTo(boolean on) throws InterruptedException {
+    boolean iptables = settings.mode() == ProxySettings.Mode.IPTABLES;
+    if (!on) {
+      backend(false).remove();
+      if (iptables) {
+        backend.remove();
+      }
+    }
+    backend = backend(iptables);
+    plans.removed();
+    proxying = Optional.of(on);
   }
 
   /** Returns what was written: the change without the services whose rules the kernel refuses. */
@@ -159,15 +192,16 @@ public final class ServiceProxy implements AutoCloseable {
     }
   }
 
-  private void finish(PlanChange change) throws ToolFailure, InterruptedException {
+  private void finish(PlanChange change, boolean on) throws ToolFailure, InterruptedException {
     if (!ready.isDone() || change.former().containsKey(ClusterAddresses.SERVERS)) {
       reserved.findServers(addresses.serverPorts());
     }
     reserved.apply(change, nodeAddresses);
-    if (!ready.isDone()) {
-      former.remove(); // its endpoints would stay what they were
+    if (on && !ready.isDone()) {
+      // An earlier agent may have used the other mode, whose endpoints would stay what they were.
+      backend(settings.mode() != ProxySettings.Mode.IPTABLES).remove();
     }
-    for (var flow : ready.isDone()
+    for (var flow : !on ? List.<List<String>>of() : ready.isDone()
         ? StaleFlows.between(PlanChange.flat(change.former()), PlanChange.flat(change.next()))
         : left(PlanChange.flat(change.services()))) {
       forget(flow);

@@ -6,11 +6,11 @@ import java.io.IOException;
 public final class ToolFailure extends IOException {
   private static final long serialVersionUID = 1;
 
-  ToolFailure(String message) {
+  public ToolFailure(String message) {
     super(message);
   }
 
-  ToolFailure(String message, Throwable cause) {
+  public ToolFailure(String message, Throwable cause) {
     super(message, cause);
   }
 }

@@ -1,13 +1,17 @@
 package dev.keelson.agent.tool;
 
+import dev.keelson.agent.linux.NetworkNamespace;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Runs programs and blocks until they have finished; callers are virtual threads. */
 public final class Tools {
@@ -20,6 +24,7 @@ public final class Tools {
 
   private final List<String> prefix;
   private final Duration timeout;
+  private final Optional<String> namespace;
 
   /** @param prefix of every command line, such as one that enters another namespace */
   Tools(List<String> prefix) {
@@ -27,13 +32,33 @@ public final class Tools {
   }
 
   Tools(List<String> prefix, Duration timeout) {
+    this(prefix, timeout, Optional.empty());
+  }
+
+  private Tools(List<String> prefix, Duration timeout, Optional<String> namespace) {
     this.prefix = prefix;
     this.timeout = timeout;
+    this.namespace = namespace;
   }
 
   /** In a network namespace that {@code ip netns} knows by this name. */
   public static Tools inNamespace(String name) {
-    return new Tools(List.of("ip", "netns", "exec", name));
+    return new Tools(List.of("ip", "netns", "exec", name), Duration.ofMinutes(TIMEOUT_MINUTES), Optional.of(name));
+  }
+
+  /** The same, with each command line passed to the program {@code wrapper}. */
+  Tools behind(String... wrapper) {
+    return new Tools(Stream.concat(Stream.of(wrapper), prefix.stream()).toList(), timeout, namespace);
+  }
+
+  /** Runs Java code in the programs' network namespace, to which sockets and /proc/sys/net belong. */
+  public <T> T inside(NetworkNamespace.Work<T> work) throws IOException {
+    if (namespace.isEmpty()) {
+      return work.run();
+    }
+    try (var other = NetworkNamespace.open(Path.of("/run/netns", namespace.get()))) {
+      return other.inside(work);
+    }
   }
 
   /** The same with another time limit for each program. */

@@ -7,7 +7,6 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -42,14 +41,24 @@ public record Space(String name) {
    * pattern is replaced by one that the program refuses.
    */
   public Tools toolsThatRefuse(String pattern) {
-    return new Tools(
-        List.of("sh", "-c", "sed -E \"s/$0/unsupported/\" | \"$@\"", pattern, "ip", "netns", "exec", name));
+    return tools().behind("sh", "-c", "sed -E \"s/$0/unsupported/\" | \"$@\"", pattern);
   }
 
   /** The same with one program missing while the file exists. */
   public Tools toolsWithout(String program, Path flag) {
-    return new Tools(List.of("sh", "-c", "if [ -e \"$0\" ] && [ \"$5\" = " + program + " ]; then exit 127; fi; \"$@\"",
-        flag.toString(), "ip", "netns", "exec", name));
+    return tools().behind("sh", "-c", "if [ -e \"$0\" ] && [ \"$5\" = " + program + " ]; then exit 127; fi; \"$@\"",
+        flag.toString());
+  }
+
+  /** The same with the programs of this directory first in the path. */
+  public Tools toolsWithPrograms(Path directory) {
+    return tools().behind("env", "PATH=" + directory + ":" + System.getenv("PATH"));
+  }
+
+  /** The same with a directory of its own for the sockets of wireguard-go, which are named after the device. */
+  public Tools toolsWithOwnWireGuard(Path sockets) {
+    return tools().behind("unshare", "--mount", "sh", "-c",
+        "mkdir -p \"$0\" /run/wireguard && mount --bind \"$0\" /run/wireguard && exec \"$@\"", sockets.toString());
   }
 
   /** What the work returns, done by a thread that stands here and ends afterwards. */

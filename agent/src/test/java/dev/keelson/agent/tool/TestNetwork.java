@@ -108,6 +108,11 @@ public final class TestNetwork implements AutoCloseable {
     return this;
   }
 
+  /** The bridge {@code br0} that connects the machines. */
+  public Space wire() {
+    return Objects.requireNonNull(spaces.get("wire"));
+  }
+
   public Space machine(int number) {
     return Objects.requireNonNull(spaces.get("m" + number));
   }
