@@ -27,6 +27,7 @@ final class CniConfiguration {
     // Packets for a service may come back to the pod that sent them (hairpin). Masquerade hides all pods at once.
     var bridge = plugins.addObject().put("type", "bridge").put("bridge", BRIDGE).put("isGateway", true)
         .put("isDefaultGateway", true).put("ipMasq", false).put("hairpinMode", true);
+    bridge.put("forceAddress", true); // the bridge may be left from Flannel or from another cluster
     mtu.ifPresent(bytes -> bridge.put("mtu", bytes));
     var ranges = bridge.putObject("ipam").put("type", "host-local").putArray("ranges");
     podNetworks.forEach(network -> ranges.addArray().addObject().put("subnet", network));

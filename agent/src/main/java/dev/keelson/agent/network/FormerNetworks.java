@@ -56,13 +56,14 @@ public final class FormerNetworks {
     var commands = new ArrayList<List<String>>();
     for (var link : listing) {
       var device = link.path("ifname").asText();
-      if (!device.equals("cni0") && !Tunnel.is(device)) {
+      boolean tunnel = Tunnel.is(device) || device.equals(WireGuard.DEVICE);
+      if (!device.equals("cni0") && !tunnel) {
         continue;
       }
       for (var former : link.path("addr_info").valueStream().filter(each -> isFormer(each, podNetworks)).toList()) {
         var local = former.path("local").asText();
         var length = "/" + former.path("prefixlen").asInt();
-        podNetworks.stream().filter(network -> Tunnel.is(device) && Peer.areAlike(network, local)).forEach(network ->
+        podNetworks.stream().filter(network -> tunnel && Peer.areAlike(network, local)).forEach(network ->
             commands.add(List.of("ip", "addr", "replace", network.replaceFirst("/.*", length), "dev", device)));
         commands.add(List.of("ip", "addr", "del", local + length, "dev", device));
       }

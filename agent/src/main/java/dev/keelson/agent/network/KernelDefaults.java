@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Reads and restores the kernel settings that {@link KernelSettings} and the load balancers change, and those that the
- * kernel changes along with them.
+ * Reads and restores the kernel settings that {@link KernelSettings}, {@link ConntrackLimits} and the load balancers
+ * change, and those that the kernel changes along with them.
  *
  * @param net {@code /proc/sys/net}
  */
@@ -27,6 +27,7 @@ public record KernelDefaults(Path net) {
   public Map<String, String> read() throws IOException {
     var names = new ArrayList<>(List.of(FORWARD, "ipv4/conf/all/accept_redirects", "ipv4/conf/all/route_localnet",
         "bridge/bridge-nf-call-iptables", "bridge/bridge-nf-call-ip6tables"));
+    names.addAll(ConntrackLimits.names());
     for (var directory : OwnedFiles.entries(net.resolve(DEVICES))) {
       var device = directory.getFileName();
       names.addAll(List.of(DEVICES + "/" + device + "/forwarding", "ipv6/conf/" + device + "/forwarding",
@@ -69,11 +70,14 @@ public record KernelDefaults(Path net) {
   }
 
   private static boolean isForForwarding(String name) {
-    return !name.endsWith("/route_localnet") && !name.contains("/proxy_");
+    return !name.endsWith("/route_localnet") && !name.contains("/proxy_") && !name.startsWith("netfilter/");
   }
 
   /** Any other value was set by the administrator in the meantime. */
   private static boolean isChangedByAgent(String name, String now, Map<String, String> before) {
+    if (ConntrackLimits.names().contains(name)) {
+      return ConntrackLimits.sets(name, now, Runtime.getRuntime().availableProcessors());
+    }
     return switch (name.substring(name.lastIndexOf('/') + 1)) {
       case "forwarding", "accept_redirects" -> "0".equals(before.get(name.startsWith("ipv4") ? FORWARD : FORWARD_SIX));
       case "accept_ra" -> now.equals("2");

@@ -12,14 +12,14 @@ import java.util.function.Predicate;
  * Replaces the source address of packets from pods by the node's address when they leave the cluster, and only then.
  */
 final class Masquerade {
-  private static final String TABLE = "keelson-network";
+  static final String TABLE = "keelson-network";
 
   private Masquerade() {}
 
   /**
    * For {@code nft -f -}: replaces what was there, in one step.
    *
-   * @param near whether no router is on the way to a node's address: it would not know the way back to a pod
+   * @param near whether packets with a pod's address get to a node's address, and back
    */
   static String rules(Collection<Peer> peers, String self, Predicate<String> near) {
     var own = peers.stream().filter(peer -> peer.name().equals(self)).flatMap(peer -> peer.podNetworks().stream());

@@ -26,6 +26,11 @@ public final class NetworkRemoval {
 
   /** Neighbours and addresses disappear with their devices. */
   public static void removeDevices(Tools tools) throws IOException, InterruptedException {
+    var errors = new HostFirewall(tools, NetworkSettings.STATE).apply(Openings.NONE);
+    if (!errors.isEmpty()) {
+      throw new IOException("failed to remove the pod network from the firewall: " + String.join("; ", errors));
+    }
+    ProbeRoutes.remove(tools);
     for (var family : List.of("-4", "-6")) {
       if (!JSON.readTree(tools.run("ip", "-j", family, "route", "show", "proto", Routes.PROTOCOL)).isEmpty()) {
         tools.run("ip", family, "route", "flush", "proto", Routes.PROTOCOL);
@@ -37,7 +42,7 @@ public final class NetworkRemoval {
       // The kernel deletes the devices of a pod some time after its namespace.
       if (link.path("master").asText().equals(CniConfiguration.BRIDGE) && name.startsWith("veth")) {
         script.insert(0, "link del " + name + "\n");
-      } else if (name.equals(CniConfiguration.BRIDGE) || Tunnel.is(name)) {
+      } else if (name.equals(CniConfiguration.BRIDGE) || Tunnel.is(name) || name.equals(WireGuard.DEVICE)) {
         script.append("link del ").append(name).append('\n');
       }
     }
@@ -63,6 +68,7 @@ public final class NetworkRemoval {
         Files.deleteIfExists(RESULTS.resolve(name.group()));
       }
     }
+    files.delete(NetworkSettings.STATE);
     files.delete(ADDRESSES.resolve(CniConfiguration.NETWORK));
     files.delete(configurations.resolve(CniConfiguration.FILE + ".new"));
     files.delete(configurations.resolve(CniConfiguration.FILE));

@@ -13,9 +13,6 @@ import java.util.Optional;
  * @param podNetworks empty until it has been given some
  */
 record Peer(String name, List<String> addresses, List<String> podNetworks) {
-  /** An unknown node. */
-  static final Peer NOBODY = new Peer("", List.of(), List.of());
-
   Peer {
     addresses = List.copyOf(addresses);
     podNetworks = List.copyOf(podNetworks);

@@ -1,6 +1,8 @@
 package dev.keelson.agent.network;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.address.Network;
 import dev.keelson.agent.address.PodRanges;
 import dev.keelson.agent.firewall.RuleReporter;
 import dev.keelson.agent.firewall.RuleSync;
@@ -8,20 +10,19 @@ import dev.keelson.agent.tool.ToolFailure;
 import dev.keelson.agent.tool.Tools;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.value.ClusterNetwork.Mode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +33,7 @@ public final class PodNetwork implements AutoCloseable {
 
   /** Routes are deleted with an interface that was down for a moment, and there is no notification of that. */
   private static final Duration ROUND = Duration.ofSeconds(30);
+  private static final int USUAL_AGENT_PORT = 10_250;
 
   private final NetworkSettings settings;
   private final Tools tools;
@@ -43,7 +45,14 @@ public final class PodNetwork implements AutoCloseable {
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   /** Why the pods of a node had no route in the last round, so that each cause is reported once. */
   private Map<String, String> unrouted = Map.of();
-  private boolean kernelIsSet;
+  private final Routing routing;
+  private final WireGuard wireGuard;
+  private final NetworkTable table;
+  private final HostFirewall firewall;
+  private List<String> firewallErrors = List.of();
+  private Optional<KernelSettings> kernel = Optional.empty();
+  /** Whether the last round has left the pod network to another plugin. */
+  private boolean foreign;
 
   private PodNetwork(NetworkSettings settings, Informer nodes, CompletableFuture<Void> guarded, InstantSource clock,
       RuleReporter reporter) {
@@ -52,13 +61,27 @@ public final class PodNetwork implements AutoCloseable {
     this.nodes = nodes;
     this.reporter = reporter;
     this.rounds = new RuleSync("the pod network", new Writing(), ROUND, clock, reporter);
+    this.routing = new Routing(tools, rounds::news);
+    this.wireGuard = new WireGuard(tools, settings.client());
+    this.table = new NetworkTable(tools);
+    this.firewall = new HostFirewall(tools, settings.state());
     this.guarded = guarded;
     var _ = guarded.thenRun(rounds::news);
     this.silence = nodes.listen((before, after) -> {
-      if (!before.map(PodRanges.Claim::of).equals(after.map(PodRanges.Claim::of))) {
+      if (!before.map(PodNetwork::inputs).equals(after.map(PodNetwork::inputs))) {
         rounds.news();
       }
     });
+  }
+
+  /** The fields of a node that a round depends on. */
+  private static List<Object> inputs(ObjectNode node) {
+    return List.of(PodRanges.Claim.of(node), ClusterNetwork.of(node), ClusterNetwork.unknownMode(node),
+        WireGuard.publicKey(node), agentPort(node));
+  }
+
+  private static int agentPort(ObjectNode node) {
+    return node.at("/status/daemonEndpoints/kubeletEndpoint/Port").asInt(USUAL_AGENT_PORT);
   }
 
   /**
@@ -85,7 +108,7 @@ public final class PodNetwork implements AutoCloseable {
     return configurations.resolve(CniConfiguration.FILE);
   }
 
-  /** Completes when pods can be connected: the node has its pod network, and the runtime is configured. */
+  /** Completes when pods can be connected: the runtime is configured, or another plugin has to do that. */
   public CompletableFuture<Void> ready() {
     return ready;
   }
@@ -93,10 +116,6 @@ public final class PodNetwork implements AutoCloseable {
   private final class Writing implements RuleSync.Work {
     @Override
     public void apply() throws IOException, InterruptedException {
-      if (!kernelIsSet) {
-        KernelSettings.write(tools);
-        kernelIsSet = true;
-      }
       write();
     }
 
@@ -104,31 +123,99 @@ public final class PodNetwork implements AutoCloseable {
     public void rewrite() throws IOException, InterruptedException {
       write();
     }
+
+    @Override
+    public boolean isIntact() throws IOException {
+      if (foreign) {
+        settings.directories().useForeign(); // its installer may write its files at any time
+      }
+      return kernel.isEmpty() || (kernel.get().off(tools).isEmpty() && table.isIntact() && firewall.isUnchanged());
+    }
   }
 
   private void write() throws IOException, InterruptedException {
     var all = nodes.indexer().all();
+    var found = all.stream().filter(node -> ObjectKey.of(node).name().equals(settings.nodeName())).findFirst();
+    if (found.isEmpty()) {
+      kernel = Optional.empty();
+      return; // The cluster's mode is unknown, and the default one would end encryption.
+    }
+    var node = found.get();
+    if (ClusterNetwork.unknownMode(node).isPresent()) {
+      throw new ToolFailure("this version does not have the cluster's --pod-network="
+          + ClusterNetwork.unknownMode(node).get() + "; upgrade the node");
+    }
     var ranges = PodRanges.of(all, settings.nodeName());
-    var peers = all.stream().map(node -> Peer.of(node, ranges)).toList();
-    var self = peers.stream().filter(peer -> peer.name().equals(settings.nodeName())).findFirst().orElse(Peer.NOBODY);
-    var underlays = underlays(self);
-    Predicate<String> near = address -> underlays.stream()
-        .filter(underlay -> Peer.areAlike(underlay.address(), address)).allMatch(each -> each.reaches(address));
-    var wanted = Routes.wanted(peers, settings.nodeName(), near);
-    var tunnelled = underlays.stream().filter(underlay -> wanted.values().stream()
-        .anyMatch(hop -> hop.tunnelled() && Peer.areAlike(hop.gateway(), underlay.address()))).toList();
-    var failures = route(wanted, tunnelled, self);
+    var topology = topology(node, all.stream().map(each -> Peer.of(each, ranges)).toList());
+    if (topology.mode() == Mode.NONE) {
+      leave(topology, node);
+      return;
+    }
+    foreign = false;
+    var plan = routing.plan(topology);
+    table.write(topology, plan::isDirect);
+    openFirewall(openings(topology, node), node);
     var causes = new TreeMap<>(ranges.refusals());
-    peers.forEach(peer -> peer.podNetworks().stream().filter(failures::containsKey)
+    if (topology.mode() == Mode.WIREGUARD && !topology.self().podNetworks().isEmpty()) {
+      wireGuard.apply(topology, all).forEach(causes::putIfAbsent);
+    }
+    var failures = routing.apply(plan);
+    topology.peers().forEach(peer -> peer.podNetworks().stream().filter(failures::containsKey)
         .forEach(network -> causes.putIfAbsent(peer.name(), String.valueOf(failures.get(network)))));
     report(causes);
-    hide(peers, near);
-    if (ranges.refusals().containsKey(self.name())) {
-      throw new IOException(ranges.refusals().get(self.name()) + "; delete the node and let it join again");
+    setKernel(topology, node);
+    if (ranges.refusals().containsKey(settings.nodeName())) {
+      throw new IOException(ranges.refusals().get(settings.nodeName()) + "; delete the node and let it join again");
     }
-    configure(self, underlays.stream()
-        .map(underlay -> tunnelled.contains(underlay) ? Tunnel.mtu(underlay) : underlay.mtu())
-        .min(Comparator.naturalOrder()));
+    routing.probe(plan, failures.keySet());
+    configure(topology.self(), plan.mtu());
+  }
+
+  /** Removes what would conflict with another pod network. The bridge stays for the pods that are still on it. */
+  private void leave(Topology topology, ObjectNode node) throws IOException, InterruptedException {
+    settings.directories().useForeign();
+    if (!foreign) {
+      var plan = routing.plan(topology);
+      routing.probe(plan, routing.apply(plan).keySet());
+      table.remove();
+      foreign = true;
+    }
+    openFirewall(Openings.NONE, node);
+    setKernel(topology, node);
+    ready.complete(null);
+  }
+
+  private void setKernel(Topology topology, ObjectNode node) throws IOException, InterruptedException {
+    var wanted = new KernelSettings(KernelSettings.NET, topology.mode() != Mode.NONE,
+        topology.self().podNetworks().stream().anyMatch(Peer::isSix), ClusterNetwork.of(node).serviceProxy());
+    kernel = Optional.of(wanted);
+    wanted.apply(tools);
+    if (wanted.proxy()) {
+      tools.inside(() -> ConntrackLimits.apply(KernelSettings.NET, Runtime.getRuntime().availableProcessors()))
+          .forEach(name -> LOG.info("Changed the kernel setting net/{}", name));
+    }
+  }
+
+  private static Openings openings(Topology topology, ObjectNode node) {
+    var cluster = PodRanges.Claim.of(node).cluster().stream().map(Network::toString).toList();
+    return new Openings(
+        cluster.isEmpty() ? topology.peers().stream().flatMap(peer -> peer.podNetworks().stream()).toList() : cluster,
+        topology.others().stream().flatMap(peer -> peer.addresses().stream()).distinct().sorted().toList(),
+        switch (topology.mode()) {
+          case AUTO, VXLAN -> List.of(Tunnel.PORT);
+          case WIREGUARD -> List.of(WireGuard.PORT);
+          case DIRECT, NONE -> List.of();
+        }, agentPort(node));
+  }
+
+  /** A failure is only an event: the firewall may let pods through anyway, and the self-test finds out. */
+  private void openFirewall(Openings openings, ObjectNode node) throws InterruptedException {
+    var errors = firewall.apply(openings);
+    if (!errors.isEmpty() && !errors.equals(firewallErrors)) {
+      reporter.warn("v1", "Node", node, "FailedToOpenFirewall", "Failed to update the machine's firewall; allow"
+          + " forwarding from and to the pod ranges, and input from them: " + String.join("; ", errors));
+    }
+    firewallErrors = errors;
   }
 
   private void report(Map<String, String> causes) {
@@ -141,68 +228,12 @@ public final class PodNetwork implements AutoCloseable {
     unrouted = causes;
   }
 
-  private List<Underlay> underlays(Peer self) throws IOException, InterruptedException {
+  private Topology topology(ObjectNode node, List<Peer> peers) throws IOException, InterruptedException {
+    var self = peers.stream().filter(peer -> peer.name().equals(settings.nodeName())).findFirst().orElseThrow();
     var routes = self.addresses().stream().anyMatch(Peer::isSix) ? tools.run("ip", "-j", "-6", "route", "show") : "[]";
-    return Underlay.of(JSON.readTree(tools.run("ip", "-j", "addr", "show")), JSON.readTree(routes), self.addresses());
-  }
-
-  /** Makes this node's end of the tunnel anew if it is not as it should be; its routes go with the old one. */
-  private void dig(Underlay underlay, Peer self) throws IOException, InterruptedException {
-    var links = JSON.readTree(tools.run("ip", "-d", "-j", "link", "show"));
-    var own = self.podNetworks().stream().filter(network -> Peer.areAlike(network, underlay.address())).findFirst();
-    if (own.isEmpty() || Tunnel.fits(links, underlay)) {
-      return;
-    }
-    var device = Tunnel.device(underlay.address());
-    if (links.valueStream().anyMatch(link -> link.path("ifname").asText().equals(device))) {
-      tools.run("ip", "link", "del", device);
-    }
-    for (var command : Tunnel.open(underlay, own.get())) {
-      tools.run(command.toArray(String[]::new));
-    }
-  }
-
-  /** Returns the error for each network that has no route. The other networks are not affected by it. */
-  private Map<String, String> route(Map<String, NextHop> wanted, List<Underlay> tunnelled, Peer self)
-      throws IOException, InterruptedException {
-    var failures = new HashMap<String, String>();
-    for (var underlay : tunnelled) {
-      try {
-        dig(underlay, self);
-      } catch (ToolFailure failed) {
-        wanted.forEach((network, hop) -> {
-          if (hop.tunnelled() && Peer.areAlike(hop.gateway(), underlay.address())) {
-            failures.put(network, String.valueOf(failed.getMessage()));
-          }
-        });
-      }
-    }
-    var present = new TreeMap<>(routes("-4"));
-    present.putAll(routes("-6"));
-    for (var step : Routes.steps(present, wanted)) {
-      try {
-        for (var command : step) {
-          tools.run(command.toArray(String[]::new));
-        }
-      } catch (ToolFailure failed) {
-        Routes.network(step).filter(wanted::containsKey).ifPresentOrElse(
-            network -> failures.putIfAbsent(network, String.valueOf(failed.getMessage())),
-            () -> LOG.warn("Failed to remove a route: {}", failed.getMessage()));
-      }
-    }
-    return failures;
-  }
-
-  private Map<String, NextHop> routes(String family) throws IOException, InterruptedException {
-    return Routes.present(JSON.readTree(tools.run("ip", "-j", family, "route", "show", "proto", Routes.PROTOCOL)));
-  }
-
-  private void hide(List<Peer> peers, Predicate<String> near) throws ToolFailure, InterruptedException {
-    // Each time, because loading another firewall usually flushes all rules.
-    var rules = Masquerade.rules(peers, settings.nodeName(), near);
-    if (!rules.isEmpty()) {
-      tools.feed(rules, "nft", "-f", "-");
-    }
+    var links = JSON.readTree(tools.run("ip", "-d", "-j", "addr", "show"));
+    return new Topology(ClusterNetwork.of(node).mode(), self, peers,
+        Underlay.of(links, JSON.readTree(routes), self.addresses()), links);
   }
 
   /** Last, as the runtime counts the network as ready from then on. */
@@ -212,25 +243,15 @@ public final class PodNetwork implements AutoCloseable {
       return;
     }
     var text = CniConfiguration.of(own, mtu).toPrettyString() + "\n";
-    var file = settings.configurations().resolve(CniConfiguration.FILE);
-    if (!Files.exists(file) || !Files.readString(file).equals(text)) {
-      Files.createDirectories(settings.configurations());
-      replace(file, text);
-    }
+    settings.directories().write(text.getBytes(StandardCharsets.UTF_8));
     FormerNetworks.removeAddresses(tools, own);
     ready.complete(null);
-  }
-
-  private static void replace(Path file, String text) throws IOException {
-    // The runtime reads whatever ends in .conflist, half written or not.
-    var draft = file.resolveSibling(file.getFileName() + ".new");
-    Files.writeString(draft, text);
-    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   @Override
   public void close() {
     silence.run();
     rounds.close();
+    routing.close();
   }
 }

@@ -73,7 +73,9 @@ final class Routes {
         return;
       }
       var gateway = hop.listed().gateway();
-      var route = List.of("ip", "route", "replace", network, "via", gateway, "proto", PROTOCOL);
+      var route = hop.equals(NextHop.ENCRYPTED)
+          ? List.of("ip", "route", "replace", network, "dev", WireGuard.DEVICE, "proto", PROTOCOL)
+          : List.of("ip", "route", "replace", network, "via", gateway, "proto", PROTOCOL);
       steps.add(hop.tunnelled()
           ? Stream.concat(Tunnel.meet(hop.gateway()).stream(), Stream.of(Stream.concat(
               route.stream(), Stream.of("dev", Tunnel.device(hop.gateway()), "onlink")).toList())).toList()

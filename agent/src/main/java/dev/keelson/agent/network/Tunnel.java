@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Carries packets between pods inside packets between their nodes (VXLAN), where a router is between these. Nobody has
+ * Carries packets between pods inside packets between their nodes (VXLAN), where direct routes do not work. Nobody has
  * to learn who is where: the card's address of each node's end follows from the node's own. A device speaks IPv4 or
  * IPv6 with other nodes, so there may be two.
  */
@@ -23,7 +23,7 @@ final class Tunnel {
   private static final String ID = "1";
 
   /** Linux' default, which is older than IANA's port. */
-  private static final String PORT = "8472";
+  static final int PORT = 8472;
 
   /** Of a hop, where the digest of the node's address begins. */
   private static final int DIGEST_FROM = 11;
@@ -45,7 +45,7 @@ final class Tunnel {
   }
 
   /**
-   * Whether the device is configured correctly, according to {@code ip -d -j link show}. If an agent stopped while it
+   * Whether the device is configured correctly, according to {@code ip -d -j addr show}. If an agent stopped while it
    * created one, that device is not up.
    */
   static boolean fits(JsonNode listing, Underlay underlay) {
@@ -66,11 +66,16 @@ final class Tunnel {
     return List.of(
         List.of("ip", "link", "add", device, "address", card(hop(underlay.address())), "mtu",
             Integer.toString(mtu(underlay)), "type", "vxlan", "id", ID, "local", underlay.address(),
-            "dev", underlay.device(), "dstport", PORT, "nolearning"),
+            "dev", underlay.device(), "dstport", Integer.toString(PORT), "nolearning"),
         Peer.isSix(podNetwork)
-            ? List.of("ip", "addr", "add", podNetwork.replaceFirst("/.*", "") + "/128", "dev", device, "nodad")
-            : List.of("ip", "addr", "add", podNetwork.replaceFirst("/.*", "") + "/32", "dev", device),
+            ? List.of("ip", "addr", "add", ownAddress(podNetwork) + "/128", "dev", device, "nodad")
+            : List.of("ip", "addr", "add", ownAddress(podNetwork) + "/32", "dev", device),
         List.of("ip", "link", "set", device, "up"));
+  }
+
+  /** The node's own address in its pod network. */
+  static String ownAddress(String podNetwork) {
+    return podNetwork.replaceFirst("/.*", "");
   }
 
   /** Tells where another node's end is. */

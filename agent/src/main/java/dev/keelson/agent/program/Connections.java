@@ -7,8 +7,7 @@ import dev.keelson.agent.network.NetworkSettings;
 import dev.keelson.agent.network.PodNetwork;
 import dev.keelson.agent.policy.NetworkPolicies;
 import dev.keelson.agent.policy.PolicySettings;
-import dev.keelson.agent.proxy.HealthPorts;
-import dev.keelson.agent.proxy.ProxyPorts;
+import dev.keelson.agent.proxy.ProxyListeners;
 import dev.keelson.agent.proxy.ProxySettings;
 import dev.keelson.agent.proxy.ServiceProxy;
 import dev.keelson.agent.proxy.plan.ClusterAddresses;
@@ -16,7 +15,6 @@ import dev.keelson.agent.readiness.Readiness;
 import dev.keelson.agent.tool.Tools;
 import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.informer.Informer;
 import dev.keelson.orchestrator.client.informer.Listener;
@@ -50,12 +48,13 @@ final class Connections {
   }
 
   /** Returns the listener for the pods of this node. */
-  Listener open(Informer nodes, NodeDns dns, NodeSelfTest selfTest, Closer parts) throws IOException {
+  Listener open(NetworkSettings podNetwork, Informer nodes, NodeDns dns, NodeSelfTest selfTest, Closer parts)
+      throws IOException {
     boolean connected = PodNetwork.isConfigured(NETWORKS);
     var policies = parts.add(NetworkPolicies.start(new PolicySettings(settings.name(), Tools.HERE), client, nodes,
         SystemTime.CLOCK, random, reporter("network policy enforcement")));
-    var network = parts.add(PodNetwork.start(NetworkSettings.of(settings.name(), NETWORKS), nodes, policies.ready(),
-        SystemTime.CLOCK, reporter("pod network")));
+    var network = parts.add(
+        PodNetwork.start(podNetwork, nodes, policies.ready(), SystemTime.CLOCK, reporter("pod network")));
     var services = dns.services();
     var cluster = settings.cluster();
     var _ = services.listen(key -> { // ends with the book
@@ -67,9 +66,7 @@ final class Connections {
         settings.port(), dns.address(), Tools.HERE), services, nodes, SystemTime.CLOCK,
         reporter("service proxy")));
     parts.add(selfTest.start(nodes, dns, network.ready(), proxy.ready()));
-    parts.add(HealthPorts.start(settings.name(), services, proxy::isHealthy));
-    parts.add(ProxyPorts.open(cluster.proxyMode(), proxy::isHealthy,
-        () -> nodes.indexer().get(ObjectKey.of(settings.name())), SystemTime.CLOCK));
+    parts.add(ProxyListeners.start(settings.name(), cluster.proxyMode(), proxy, services, nodes, SystemTime.CLOCK));
     parts.add(BalancerAddresses.start(new BalancerSettings(settings.name(), settings.address(), Tools.HERE),
         services, nodes, SystemTime.CLOCK, reporter("load balancer")));
     dns.awaitFirstStart(proxy.ready());

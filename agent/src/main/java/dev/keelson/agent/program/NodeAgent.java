@@ -29,6 +29,7 @@ import dev.keelson.agent.machine.MachinePaths;
 import dev.keelson.agent.manifest.MirrorPods;
 import dev.keelson.agent.manifest.StaticPods;
 import dev.keelson.agent.network.FormerNetworks;
+import dev.keelson.agent.network.NetworkSettings;
 import dev.keelson.agent.node.Heartbeats;
 import dev.keelson.agent.node.LiveNode;
 import dev.keelson.agent.node.NodeEvents;
@@ -179,7 +180,7 @@ final class NodeAgent {
     heartbeats.awaitRegistered();
     LOG.info("registered as node {}", settings.name());
     var network = new Connections(settings, cluster, random, events, readiness, fault::complete)
-        .open(nodes, names, selfTest, parts);
+        .open(networkSettings(), nodes, names, selfTest, parts);
     parts.add(LocalVolumes.start(cluster, client, settings.data().resolve("volumes"), settings.name(), events,
         SystemTime.CLOCK, random));
     reports.catchUp();
@@ -243,15 +244,20 @@ final class NodeAgent {
         parts.add(Prober.start(commands, SystemTime.CLOCK, random)), new Hooks(commands, SystemTime.CLOCK));
   }
 
+  private NetworkSettings networkSettings() {
+    return NetworkSettings.of(settings.name(), Connections.NETWORKS, client);
+  }
+
   private Path socket(NodeCgroups cgroups) throws IOException, InterruptedException {
     if (settings.runtime().isPresent()) {
       ToolPaths.HERE.create(settings.runtime().get(), settings.data());
       return settings.runtime().get();
     }
     var root = settings.data().resolve("containerd");
-    var config = new ContainerdConfig(root, CONTAINERD_STATE, Connections.NETWORKS,
+    var cni = networkSettings().directories().prepare(CniPlugins.find(CniPlugins.DIRECTORIES));
+    var config = new ContainerdConfig(root, CONTAINERD_STATE, cni.configurations(),
         settings.containers().pauseImage(), settings.containers().ociRuntime(), settings.containers().registries())
-        .withPlugins(CniPlugins.find(CniPlugins.DIRECTORIES)).withSystemdCgroup(cgroups.isSystemd())
+        .withPlugins(cni.plugins()).withSystemdCgroup(cgroups.isSystemd())
         .withDropIns(settings.containers().dropIns());
     Tools.HERE.run(config.ociRuntime(), "--version"); // containerd would only say with each pod that it is missing
     parts.add(Containerd.start(config, settings.data().resolve("containerd.log")));

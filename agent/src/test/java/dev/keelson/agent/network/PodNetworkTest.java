@@ -54,6 +54,12 @@ class PodNetworkTest {
   }
 
   @Test
+  void a_bridge_that_is_left_from_another_network_gets_the_new_address() {
+    assertTrue(CniConfiguration.of(List.of("10.244.1.0/24"), Optional.empty()).at("/plugins/0/forceAddress")
+        .asBoolean());
+  }
+
+  @Test
   void another_subnet_is_beyond_a_router() {
     assertFalse(new Underlay("eth0", "10.99.1.2", List.of("10.99.1.2/24"), 1_500).reaches("10.99.2.2"));
   }
@@ -160,7 +166,8 @@ class PodNetworkTest {
   }
 
   private PodNetwork start(TestNetwork network, Informer nodes, int number, SampleReporter reports) {
-    var settings = new NetworkSettings("m" + number, directory.resolve("m" + number), network.machine(number).tools());
+    var settings = new NetworkSettings("m" + number, directory.resolve("m" + number),
+        directory.resolve("state" + number), network.machine(number).tools(), api);
     return PodNetwork.start(settings, nodes, CompletableFuture.completedFuture(null), InstantSource.system(),
         reports.reporter());
   }

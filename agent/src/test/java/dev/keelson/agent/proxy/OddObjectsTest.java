@@ -23,6 +23,7 @@ import dev.keelson.agent.tool.TestNetwork;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.value.ClusterNetwork;
 import dev.keelson.seeds.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,6 +34,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Odd but valid objects go through planner and writers into the kernel, and a bystander's traffic is not affected. */
 class OddObjectsTest {
@@ -66,6 +69,41 @@ class OddObjectsTest {
   @Seeds(4)
   void with_iptables(long seed) throws Exception {
     play(seed, ProxySettings.Mode.IPTABLES);
+  }
+
+  /** The clock stands still, so no periodic rewrite helps. */
+  @ParameterizedTest
+  @EnumSource
+  void rules_and_kernel_settings_return_after_another_program_has_reset_them(ProxySettings.Mode mode) throws Exception {
+    network.build(2, 2);
+    addBystander();
+    startFirstNode(mode);
+    assertBystanderWorks();
+    network.machine(1).tools().run("sh", "-c",
+        "nft flush ruleset && sysctl -qw net.ipv4.ip_forward=0 net.bridge.bridge-nf-call-iptables=0");
+    awaitAnswer("web to 10.244.1.3", network.pod(1, 3), "10.96.1.1", 80);
+    awaitAnswer("silence", network.pod(1, 3), "10.244.1.2", 8080);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void proxy_and_policies_can_be_switched_off_and_on_while_dns_stays(ProxySettings.Mode mode) throws Exception {
+    network.build(2, 2);
+    addBystander();
+    startFirstNode(mode);
+    network.machine(1).tools().run("ip", "addr", "add", "10.96.0.10/32", "dev", "lo");
+    start(Answerer.start(network.machine(1), "dns", 10_253));
+    var node = api.list(NODES, Selection.ALL).items().getFirst();
+    var off = node.deepCopy();
+    off.withObject("/metadata/annotations")
+        .setAll(new ClusterNetwork(ClusterNetwork.Mode.AUTO, false, false).changedAnnotations(node));
+    api.put(NODES, off);
+    awaitAnswer("guarded to 10.244.1.3", network.pod(1, 3), "10.244.1.2", 8080);
+    awaitAnswer("silence", network.pod(1, 3), "10.96.1.1", 80);
+    awaitAnswer("dns to 10.244.1.3", network.pod(1, 3), "10.96.0.10", 53);
+    api.put(NODES, node);
+    awaitAnswer("web to 10.244.1.3", network.pod(1, 3), "10.96.1.1", 80);
+    awaitAnswer("silence", network.pod(1, 3), "10.244.1.2", 8080);
   }
 
   private void play(long seed, ProxySettings.Mode mode) throws Exception {
@@ -116,8 +154,8 @@ class OddObjectsTest {
     var nodes = start(Informer.start(api, NODES, Selection.ALL, new Random(1)));
     var policies = start(
         NetworkPolicies.start(new PolicySettings("m1", tools), api, nodes, clock, new Random(1), reports.reporter()));
-    var routes = start(PodNetwork.start(
-        new NetworkSettings("m1", directory, tools), nodes, policies.ready(), clock, reports.reporter()));
+    var routes = start(PodNetwork.start(new NetworkSettings("m1", directory, directory.resolve("state"), tools, api),
+        nodes, policies.ready(), clock, reports.reporter()));
     start(ServiceProxy.start(SampleProxy.settings("m1", mode, tools), start(ServiceBook.start(api, new Random(1))),
         nodes, clock, reports.reporter())).ready().get();
     routes.ready().get();
