@@ -30,7 +30,7 @@ run_tests() {
   need_packages etcd:etcd-server etcdctl:etcd-client curl:curl ip:iproute2 ps:procps cc:gcc /usr/include/stdio.h:libc6-dev \
     nft:nftables mkfs.ext4:e2fsprogs iptables:iptables conntrack:conntrack dig:bind9-dnsutils \
     npm:npm openssl:openssl faketime:faketime shellcheck:shellcheck /usr/lib/postgresql:postgresql patroni:patroni \
-    busybox:busybox-static zstd:zstd
+    busybox:busybox-static zstd:zstd wg:wireguard-tools wireguard-go:wireguard-go
   # Tests that run side by side would otherwise install these at the same time.
   ((EUID != 0)) || need_packages "${node_packages[@]:?}" crun:crun /lib/systemd/systemd:systemd
   ((${#names[@]})) || lint_scripts || die "shellcheck found faults: see above"
