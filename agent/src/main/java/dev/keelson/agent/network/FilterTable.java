@@ -64,7 +64,7 @@ final class FilterTable {
     var chains = BUILT_IN.stream().filter(name -> state(rules.isEmpty() ? OWN + name : name).isPresent()).toList();
     if (!chains.isEmpty()) {
       var program = family.ip() + "tables-" + (legacy ? "legacy" : "nft");
-      var listing = tools.run(program, "-w", "5", "-S").lines().toList();
+      var listing = list(program, !rules.isEmpty());
       var lines = chains.stream()
           .flatMap(name -> changes(name, listing, rules.getOrDefault(name, List.of()), known).stream()).toList();
       if (!lines.isEmpty()) {
@@ -73,6 +73,19 @@ final class FilterTable {
       }
     }
     written = Optional.of(rules);
+  }
+
+  /** The kernel may have a legacy table on a machine without the program; then the agent has no chains there. */
+  private List<String> list(String program, boolean needed) throws ToolFailure, InterruptedException {
+    try {
+      return tools.run(program, "-w", "5", "-S").lines().toList();
+    } catch (ToolFailure failed) {
+      boolean started = failed.getCause() == null;
+      if (needed || started || !legacy) {
+        throw failed;
+      }
+      return List.of();
+    }
   }
 
   /**

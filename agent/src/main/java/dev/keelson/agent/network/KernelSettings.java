@@ -59,8 +59,9 @@ public record KernelSettings(Path net, boolean bridge, boolean six, boolean prox
         throw new ToolFailure("failed to set " + sysctl(name) + ": " + Causes.of(refused), refused);
       }
     }
-    for (var name : off(tools)) {
-      throw new ToolFailure(sysctl(name) + " was reset at once; find the program that sets it to 0");
+    var off = off(tools);
+    if (!off.isEmpty()) {
+      throw new ToolFailure(sysctl(off.getFirst()) + " was reset at once; find the program that sets it to 0");
     }
   }
 

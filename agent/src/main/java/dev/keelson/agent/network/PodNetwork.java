@@ -153,7 +153,7 @@ public final class PodNetwork implements AutoCloseable {
     }
     foreign = false;
     var plan = routing.plan(topology);
-    table.write(topology, plan::isDirect);
+    table.write(topology, plan.direct());
     openFirewall(openings(topology, node), node);
     var causes = new TreeMap<>(ranges.refusals());
     if (topology.mode() == Mode.WIREGUARD && !topology.self().podNetworks().isEmpty()) {

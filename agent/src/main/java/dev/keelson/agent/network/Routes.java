@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -60,11 +61,12 @@ final class Routes {
   /** The commands of each change; those of one belong together. */
   static List<List<List<String>>> steps(Map<String, NextHop> present, Map<String, NextHop> wanted) {
     var steps = new ArrayList<List<List<String>>>();
+    var hops = wanted.values().stream().map(NextHop::listed).collect(Collectors.toSet());
     present.forEach((network, hop) -> {
       if (!wanted.containsKey(network)) {
         steps.add(List.of(List.of("ip", "route", "del", network, "proto", PROTOCOL)));
       }
-      if (hop.tunnelled() && wanted.values().stream().map(NextHop::listed).noneMatch(hop::equals)) {
+      if (hop.tunnelled() && !hops.contains(hop)) {
         steps.add(Tunnel.forget(hop.gateway()));
       }
     });

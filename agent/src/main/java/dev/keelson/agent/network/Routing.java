@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,13 +29,15 @@ final class Routing implements AutoCloseable {
 
   /** The kernel's routes and the desired ones, by pod network. */
   record Plan(Topology topology, Map<String, NextHop> present, Map<String, NextHop> wanted) {
-    /** Whether packets with the address of a pod may be sent to this address of a node as they are. */
-    boolean isDirect(String address) {
-      return topology.self().addresses().contains(address) || (topology.isNear(address) && switch (topology.mode()) {
-        case AUTO -> !wanted.containsValue(new NextHop(address, true));
-        case DIRECT -> true;
-        case VXLAN, WIREGUARD, NONE -> false;
-      });
+    /** The addresses of nodes to which packets with the address of a pod may be sent as they are. */
+    Predicate<String> direct() {
+      var hops = Set.copyOf(wanted.values());
+      return address -> topology.self().addresses().contains(address)
+          || (topology.isNear(address) && switch (topology.mode()) {
+            case AUTO -> !hops.contains(new NextHop(address, true));
+            case DIRECT -> true;
+            case VXLAN, WIREGUARD, NONE -> false;
+          });
     }
 
     boolean tunnels(Underlay underlay) {

@@ -5,6 +5,7 @@ import dev.keelson.agent.firewall.Family;
 import dev.keelson.agent.firewall.RuleSet;
 import dev.keelson.agent.firewall.RuleSetBuilder;
 import dev.keelson.agent.firewall.Tables;
+import dev.keelson.agent.proxy.nftables.Frame;
 import dev.keelson.agent.proxy.plan.Endpoint;
 import dev.keelson.agent.proxy.plan.NodeAddresses;
 import dev.keelson.agent.proxy.plan.NodeLocation;
@@ -45,7 +46,7 @@ final class ReservedTraffic {
   private final Set<Integer> tcpPorts = ConcurrentHashMap.newKeySet();
   private Optional<RuleInputs> written = Optional.empty();
 
-  private record RuleInputs(NodeLocation place, NodeAddresses nodes) {}
+  private record RuleInputs(NodeLocation place, NodeAddresses nodes, boolean proxying) {}
 
   ReservedTraffic(ProxySettings settings) {
     this.settings = settings;
@@ -70,7 +71,7 @@ final class ReservedTraffic {
     }
   }
 
-  void apply(PlanChange change, NodeAddresses nodes) throws ToolFailure, InterruptedException {
+  void apply(PlanChange change, NodeAddresses nodes, boolean proxying) throws ToolFailure, InterruptedException {
     boolean changed = false;
     for (var service : change.next().entrySet()) {
       var plans = service.getValue().stream().filter(plan -> !addresses(plan).isEmpty()).toList();
@@ -79,7 +80,7 @@ final class ReservedTraffic {
         services.put(service.getKey(), plans);
       }
     }
-    var inputs = Optional.of(new RuleInputs(change.place(), nodes));
+    var inputs = Optional.of(new RuleInputs(change.place(), nodes, proxying));
     if (!changed && written.equals(inputs)) {
       return;
     }
@@ -88,7 +89,7 @@ final class ReservedTraffic {
     for (var family : Family.values()) {
       if (tables.has(family) || PlanChange.concerns(plans, family) || dns(family).isPresent()
           || !change.place().podNetworks(family).isEmpty()) {
-        tables.apply(rules(plans, nodes, family));
+        tables.apply(rules(plans, nodes, family, proxying));
       }
     }
     written = inputs;
@@ -121,7 +122,7 @@ final class ReservedTraffic {
         dns.filter(plan.addresses().cluster()::contains).stream()).toList();
   }
 
-  private RuleSet rules(List<PortPlan> plans, NodeAddresses nodes, Family family) {
+  private RuleSet rules(List<PortPlan> plans, NodeAddresses nodes, Family family, boolean proxying) {
     var table = new RuleSetBuilder(TABLE, family);
     table.container("served", Container.set("ADDRESS . inet_proto . inet_service"));
     table.container("addresses", Container.set("ADDRESS"));
@@ -143,6 +144,9 @@ final class ReservedTraffic {
     table.baseChain("prerouting", "nat hook prerouting priority -120", List.of("fib daddr type local jump reserve"));
     table.baseChain("output", "nat hook output priority -120", List.of("fib daddr type local jump reserve"));
     table.chain("reserve", () -> chain(family));
+    if (!proxying) { // route_localnet stays on when the proxy is switched off, and the proxy's guard is gone
+      Frame.guardLoopback(table);
+    }
     return table.build();
   }
 

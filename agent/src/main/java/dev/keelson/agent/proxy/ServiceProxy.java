@@ -196,7 +196,7 @@ public final class ServiceProxy implements AutoCloseable {
     if (!ready.isDone() || change.former().containsKey(ClusterAddresses.SERVERS)) {
       reserved.findServers(addresses.serverPorts());
     }
-    reserved.apply(change, nodeAddresses);
+    reserved.apply(change, nodeAddresses, on);
     if (on && !ready.isDone()) {
       // An earlier agent may have used the other mode, whose endpoints would stay what they were.
       backend(settings.mode() != ProxySettings.Mode.IPTABLES).remove();

@@ -6,7 +6,7 @@ import dev.keelson.agent.proxy.plan.NodeLocation;
 import java.util.List;
 
 /** The chains that exist independently of the services. */
-final class Frame {
+public final class Frame {
   /** The bit that kube-proxy sets on packets that get the node's address; other programs know it. */
   private static final String MARK = "0x4000";
 
@@ -19,7 +19,6 @@ final class Frame {
     ruleSetBuilder.container("refused", Contents.REFUSED);
     ruleSetBuilder.container("hairpins", Contents.HAIRPINS);
     var ip = ruleSetBuilder.family().ip();
-    var loopback = ruleSetBuilder.family() == Family.IPV4 ? "127.0.0.0/8" : "::1";
     // Before the host ports, which the CNI plugin writes at -100.
     ruleSetBuilder.baseChain("prerouting", "nat hook prerouting priority -110", List.of("jump find"));
     ruleSetBuilder.baseChain("output", "nat hook output priority -110", List.of("jump find"));
@@ -35,7 +34,13 @@ final class Frame {
     ruleSetBuilder.chain("refuse", () -> List.of(
         ip + " daddr @addresses " + ruleSetBuilder.refusal(),
         ip + " daddr . meta l4proto . th dport @refused " + ruleSetBuilder.refusal()));
-    // Ports of the node answer at its loopback addresses too, for which the kernel lets such packets in from outside.
+    guardLoopback(ruleSetBuilder);
+  }
+
+  /** Node ports answer at loopback addresses too, for which the kernel lets such packets in from outside. */
+  public static void guardLoopback(RuleSetBuilder ruleSetBuilder) {
+    var ip = ruleSetBuilder.family().ip();
+    var loopback = ruleSetBuilder.family() == Family.IPV4 ? "127.0.0.0/8" : "::1";
     ruleSetBuilder.baseChain("input", "filter hook input priority 0", List.of(
         ip + " daddr " + loopback + " " + ip + " saddr != " + loopback
             + " ct state != { established, related } ct status ! dnat drop"));
