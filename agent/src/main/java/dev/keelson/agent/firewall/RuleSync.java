@@ -41,7 +41,7 @@ public final class RuleSync implements AutoCloseable {
   private final Duration overdue;
   private volatile boolean late;
   private boolean damaged;
-  private long watchedNanos = System.nanoTime();
+  private Instant watched = Instant.MIN;
 
   /** What is done in each round. */
   public interface Work {
@@ -116,8 +116,8 @@ public final class RuleSync implements AutoCloseable {
   /** Returns when everything was last written as a whole. */
   private Instant work(boolean news, Instant healed) throws InterruptedException {
     try {
-      if (!damaged && System.nanoTime() - watchedNanos >= WATCH.toNanos()) {
-        watchedNanos = System.nanoTime();
+      if (!damaged && (!news || clock.instant().isAfter(watched.plus(WATCH)))) {
+        watched = clock.instant();
         damaged = !work.isIntact();
       }
       boolean due = damaged || !clock.instant().isBefore(healed.plus(healing));

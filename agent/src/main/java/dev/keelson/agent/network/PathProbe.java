@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ final class PathProbe implements AutoCloseable {
   private static final int MESSAGE_BYTES = 1 + Long.BYTES;
 
   private final Tools tools;
+  private final InstantSource clock;
   private final Runnable changed;
   private final SecureRandom random = new SecureRandom();
   private final Map<InetAddress, Target> targets = new ConcurrentHashMap<>();
@@ -79,8 +81,9 @@ final class PathProbe implements AutoCloseable {
   }
 
   /** @param changed runs when the path to a peer has changed; it must not block */
-  PathProbe(Tools tools, Runnable changed) {
+  PathProbe(Tools tools, InstantSource clock, Runnable changed) {
     this.tools = tools;
+    this.clock = clock;
     this.changed = changed;
   }
 
@@ -178,13 +181,12 @@ final class PathProbe implements AutoCloseable {
 
   private void run() {
     try {
-      for (long last = System.nanoTime(); ; ) {
-        long period = Math.max(PERIOD.toNanos(), PERIOD_PER_PEER.toNanos() * targets.size());
-        boolean _ = wake.tryAcquire(last + period - System.nanoTime(), TimeUnit.NANOSECONDS);
+      for (var next = clock.instant(); ; ) {
+        boolean woken = wake.tryAcquire(Duration.between(clock.instant(), next).toMillis(), TimeUnit.MILLISECONDS);
         wake.drainPermits();
-        boolean all = System.nanoTime() - last >= period;
+        boolean all = !woken || clock.instant().isAfter(next);
         if (all) {
-          last = System.nanoTime();
+          next = clock.instant().plusMillis(Math.max(PERIOD.toMillis(), PERIOD_PER_PEER.toMillis() * targets.size()));
         }
         probe(targets.values().stream().filter(target -> all || target.due).toList());
       }

@@ -5,6 +5,7 @@ import dev.keelson.agent.tool.ToolFailure;
 import dev.keelson.agent.tool.Tools;
 import dev.keelson.orchestrator.value.ClusterNetwork.Mode;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -53,9 +54,9 @@ final class Routing implements AutoCloseable {
   }
 
   /** @param changed runs when the probe has a new result; it must not block */
-  Routing(Tools tools, Runnable changed) {
+  Routing(Tools tools, InstantSource clock, Runnable changed) {
     this.tools = tools;
-    this.probe = new PathProbe(tools, changed);
+    this.probe = new PathProbe(tools, clock, changed);
     this.probeRoutes = new ProbeRoutes(tools);
   }
 
