@@ -191,7 +191,6 @@ public final class AgentCommand implements Callable<Integer> {
     if (!Files.isDirectory(images) && !images.equals(data.resolve("images").toAbsolutePath().normalize())) {
       throw new IOException("--image-dir: " + images + " is not a directory; create it or correct the path");
     }
-    runtimeOptions.validate();
     var dropIns = runtimeOptions.dropIns(runtime == null);
     var registries = new RegistryHosts(Optional.ofNullable(mirror), registries());
     validate();
@@ -224,6 +223,8 @@ public final class AgentCommand implements Callable<Integer> {
   public void validate() throws IOException {
     var _ = limits();
     var _ = taints.parse();
+    var _ = lifeFlags.gracePeriods();
+    runtimeOptions.validate();
   }
 
   private Limits limits() throws IOException {

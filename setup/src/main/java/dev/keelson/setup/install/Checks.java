@@ -1,6 +1,8 @@
 package dev.keelson.setup.install;
 
+import dev.keelson.agent.containerd.DropIns;
 import dev.keelson.agent.registry.Registries;
+import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.setup.check.Check;
@@ -43,8 +45,8 @@ final class Checks {
   /** Runs all checks, so that one run shows every problem. */
   List<Finding> problems() throws IOException {
     var problems = new ArrayList<Finding>();
-    for (var rule : List.<Rule>of(this::settings, this::ranges, this::directories, this::registries, this::nodeName,
-        this::sharedSettings, this::virtualAddress)) {
+    for (var rule : List.<Rule>of(this::settings, this::ranges, this::directories, this::registries, this::dropIns,
+        this::nodeName, this::sharedSettings, this::virtualAddress)) {
       try {
         rule.run();
       } catch (UserError problem) {
@@ -101,6 +103,15 @@ final class Checks {
   private void registries() {
     plan.config().agent("registries").map(Path::of).or(() -> Optional.of(layout.registries()).filter(Files::exists))
         .ifPresent(Registries::read);
+  }
+
+  private void dropIns() {
+    try {
+      var _ = DropIns.read(plan.config().agent("containerd-config-dir").map(Path::of)
+          .orElse(DropIns.DEFAULT_DIRECTORY));
+    } catch (IOException invalid) {
+      throw new UserError(Causes.of(invalid), invalid);
+    }
   }
 
   /** A node with this machine's address is this machine, after a reset or a join that was killed. */

@@ -117,8 +117,9 @@ final class SetupFlags {
     if (texts.stream().anyMatch(text -> (key.isPath() && text.isEmpty()) || !text.matches("\\P{Cntrl}*"))) {
       throw new UserError("--" + key.name() + " is empty or has a control character: give a value on one line");
     }
-    // The programs run in another directory.
+    // The programs run in another directory. --resolv-conf is declared as text, because it may be empty.
+    boolean isPath = key.isPath() || (key.name().equals("resolv-conf") && !texts.contains(""));
     return key.items(texts).stream()
-        .map(item -> key.isPath() ? Path.of(item).toAbsolutePath().normalize().toString() : item).toList();
+        .map(item -> isPath ? Path.of(item).toAbsolutePath().normalize().toString() : item).toList();
   }
 }

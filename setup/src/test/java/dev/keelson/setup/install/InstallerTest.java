@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +104,20 @@ final class InstallerTest {
     assertEquals("sudo keelson join --as=server " + token.text() + "@https://10.0.0.2:6443", lines.getFirst());
     assertTrue(lines.getLast().matches("sudo keelson join \\w{6}\\.\\w{16}@https://10.0.0.2:6443"), lines::toString);
     assertTrue(machine.accepts(token(lines.getLast())));
+  }
+
+  @Test
+  void the_flags_of_kubelet_reach_the_agent_through_the_file() throws Exception {
+    var flags = List.of("--register-with-taints=a.io/b=c:NoSchedule", "--eviction-soft=memory.available<1.5Gi",
+        "--eviction-soft-grace-period=memory.available=1m30s", "--eviction-max-pod-grace-period=-1",
+        "--eviction-minimum-reclaim=nodefs.available=5%", "--kube-reserved=cpu=100m", "--seccomp-default=true",
+        "--resolv-conf=", "--container-log-max-size=1Mi", "--shutdown-grace-period=30s");
+    machine.run(Stream.concat(Stream.of("join", nodeTicket), flags.stream()).toArray(String[]::new));
+    assertEquals(flags, machine.config().flags(Program.AGENT).subList(0, flags.size()));
+
+    var resolvers = Files.writeString(directory.resolve("resolv.conf"), "nameserver 10.0.0.53\n");
+    machine.run("join", "--resolv-conf=" + Path.of("").toAbsolutePath().relativize(resolvers));
+    assertEquals(Optional.of(resolvers.toString()), machine.config().agent("resolv-conf"));
   }
 
   @Test
@@ -311,6 +326,9 @@ final class InstallerTest {
     refused("give one of", "init", "--log-level=loud");
     refused("command line: --register-with-taints: invalid taint", "init", "--register-with-taints=a=b");
     refused("has no grace period", "join", nodeTicket, "--eviction-soft=memory.available<1Gi");
+    refused("must be less than --image-gc-high-threshold", "init", "--image-gc-high-threshold=50");
+    refused("cannot be longer", "init", "--shutdown-grace-period-critical-pods=2m");
+    refused("missing", "init", "--containerd-config-dir=" + directory.resolve("missing"));
     refused("overlaps", "init", "--cluster-cidr=10.96.0.0/16");
     refused("at least 16 addresses", "init", "--service-cluster-ip-range=10.43.0.0/29");
     refused("for --timeout", "init", "--timeout=soon");
