@@ -57,7 +57,7 @@ public record Findings(List<Finding> all) {
     }
     return text + "\n" + count(Finding.Status.ERROR) + ", " + count(Finding.Status.WARNING) + ", "
         + with(Finding.Status.SKIPPED).size() + " skipped."
-        + (all.stream().allMatch(finding -> finding.fix().isEmpty()) ? "" : " Run the fixes as root.") + "\n";
+        + (!hasErrors() && warnings().isEmpty() ? "" : " Run the fixes as root.") + "\n";
   }
 
   private String count(Finding.Status status) {

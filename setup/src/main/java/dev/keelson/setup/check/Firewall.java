@@ -40,7 +40,8 @@ record Firewall(Path root, Probe probe, Needs needs) {
       try {
         NftablesChain.read(probe, probe.hasProgram("iptables")).forEach(chain -> nftables(chain, findings));
       } catch (IOException failed) {
-        findings.add(Check.FIREWALL.skipped("cannot read the nftables rules: " + Causes.of(failed), ""));
+        findings.add(Check.FIREWALL.skipped("cannot read the nftables rules: " + Causes.of(failed),
+            "modprobe nf_tables; nft list chains"));
       }
     }
     return findings.isEmpty()
@@ -80,7 +81,7 @@ record Firewall(Path root, Probe probe, Needs needs) {
     }
     var listing = probe.output(program, "-w", "10", "-S");
     if (listing.isEmpty()) {
-      findings.add(Check.FIREWALL.skipped("\"" + program + " -S\" fails", ""));
+      findings.add(Check.FIREWALL.skipped("\"" + program + " -S\" fails", "to see why: " + program + " -S"));
       return;
     }
     var rules = new IptablesRules(listing.get(), needs.address());

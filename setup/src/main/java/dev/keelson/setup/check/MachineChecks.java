@@ -51,7 +51,7 @@ public record MachineChecks(MachineLayout layout, Probe probe, Systemd systemd) 
     try {
       return step.run();
     } catch (IOException | UncheckedIOException | UserError failed) {
-      return List.of(check.skipped(Causes.of(failed).replaceAll("\\s+", " "), ""));
+      return List.of(check.skipped(Causes.of(failed).replaceAll("\\s+", " "), AS_ROOT));
     }
   }
 

@@ -94,7 +94,11 @@ record Ports(Path root, Probe probe, Systemd systemd, Needs needs) {
     if (program == Program.AGENT) {
       var loopback = InetAddress.getLoopbackAddress();
       listeners.add(new Listener(new InetSocketAddress(needs.agentPort()), "port=PORT"));
-      listeners.add(new Listener(new InetSocketAddress(loopback, 10_248), ""));
+      int health = Integer.parseInt(needs.config().agent("healthz-port").orElse("10248"));
+      if (health != 0) {
+        listeners.add(new Listener(
+            new InetSocketAddress(needs.config().agent("healthz-bind-address").orElse("127.0.0.1"), health), ""));
+      }
       if (needs.cluster("disable-kube-proxy").filter("true"::equals).isEmpty()) {
         listeners.add(new Listener(new InetSocketAddress(loopback, 10_249), ""));
         listeners.add(new Listener(new InetSocketAddress(10_256), ""));

@@ -37,7 +37,8 @@ final class Servers {
     var peers = needs.peers();
     var urls = Stream.concat(peers.given().stream(), peers.members().stream()).distinct().toList();
     if (urls.isEmpty()) {
-      return List.of(Check.SERVERS.skipped("no server is known; to test the way to one, give its URL", ""));
+      return List.of(Check.SERVERS.skipped("no other server is known",
+          "to test the connection to one: keelson check https://SERVER:6443"));
     }
     // At the same time, because each blocked port takes seconds.
     var attempts = new LinkedHashMap<String, CompletableFuture<Probe.Reach>>();

@@ -3,8 +3,11 @@ package dev.keelson.setup.install;
 import dev.keelson.agent.join.KnownServers;
 import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.client.join.ClusterDiscovery;
 import dev.keelson.orchestrator.client.join.JoinTicket;
+import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.setup.check.Check;
 import dev.keelson.setup.check.Finding;
 import dev.keelson.setup.check.Findings;
@@ -77,8 +80,10 @@ final class Inspection {
         + (use == Needs.Use.UNDECIDED ? "" : use == Needs.Use.SERVER ? ", as server" : ", as node"))));
     var config = identity.isEmpty() || valid.isEmpty() ? flagged : attempt(Check.CONFIGURATION, () -> {
       var complete = editor.complete(flagged, identity.get(), shared, host.addresses());
-      findings.addAll(new Checks(layout, host, cluster,
-          new Plan(role, identity.get(), stored, complete, files, joined, Optional.empty())).problems());
+      var plan = new Plan(role, identity.get(), stored, complete, files, joined, Optional.empty());
+      for (var problem : new Checks(layout, host, cluster, plan).problems()) {
+        findings.add(finding(problem.check(), problem.message()));
+      }
       return complete;
     }).orElse(flagged);
     if (findings.stream().noneMatch(finding -> finding.check() == Check.CONFIGURATION)) {
@@ -152,14 +157,25 @@ final class Inspection {
   private <T> Optional<T> attempt(Check check, Step<T> step) throws IOException, InterruptedException {
     try {
       return Optional.of(step.run());
-    } catch (UserError | IOException failed) {
-      var message = failed instanceof UserError ? String.valueOf(failed.getMessage()) : Causes.of(failed);
-      if (!host.isRoot() && message.toLowerCase(Locale.ROOT).contains("permission denied")) {
-        findings.add(check.skipped(message.replace("; run the command as root", ""), MachineChecks.AS_ROOT));
-      } else {
-        findings.add(check.error(message, ""));
-      }
-      return Optional.empty();
+    } catch (UserError failed) {
+      var message = String.valueOf(failed.getMessage());
+      findings.add(ClusterDiscovery.isUnanswered(failed)
+          ? check.error(message, "on a server: keelson status") : finding(check, message));
+    } catch (Unreachable | Refusal | IOException failed) {
+      findings.add(finding(check, Causes.of(failed)));
     }
+    return Optional.empty();
+  }
+
+  /** The message has the exact remedy. */
+  private Finding finding(Check check, String message) throws IOException {
+    if (!host.isRoot() && message.toLowerCase(Locale.ROOT).contains("permission denied")) {
+      return check.skipped(message.replace("; run the command as root", ""), MachineChecks.AS_ROOT);
+    }
+    return check.error(message, switch (check) {
+      case ADDRESS -> "give --node-name=NAME or --node-ip=ADDRESS to check, init and join";
+      case TOKEN -> "on a server: keelson token  # for a server token, add --as=server";
+      default -> "correct the flag or file that is named; the settings are in " + layout.config();
+    });
   }
 }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +40,7 @@ final class CheckCommandTest {
     machine = new FakeMachine(directory, cluster);
   }
 
-  /** Runs the command, asserts that it changes nothing, and that its output has these texts. */
+  /** Runs the command, and asserts these texts, a fix for every problem, and that nothing has changed. */
   private String shows(String arguments, String... expected) throws IOException, InterruptedException {
     var before = machine.files();
     machine.changes.clear();
@@ -47,6 +48,7 @@ final class CheckCommandTest {
     for (var text : expected) {
       assertTrue(printed.contains(text), () -> text + " is not in:\n" + printed);
     }
+    assertFalse(Pattern.compile("(?m)^(error|warning|skipped) .*\n(?! fix: )").matcher(printed).find(), printed);
     assertEquals(List.of(), machine.changes);
     assertEquals(before, machine.files());
     return printed;
