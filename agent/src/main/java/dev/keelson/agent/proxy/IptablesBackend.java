@@ -190,7 +190,7 @@ public final class IptablesBackend implements Backend {
 
   private static String[] command(Family family, List<String> jump, String verb, List<String> rule) {
     return Stream.concat(
-        Stream.of(program(family), "-w", "-t", jump.get(0), verb, jump.get(1)), rule.stream())
+        Stream.of(program(family), "-w", "5", "-t", jump.get(0), verb, jump.get(1)), rule.stream())
         .toArray(String[]::new);
   }
 

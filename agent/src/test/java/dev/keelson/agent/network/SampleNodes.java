@@ -65,15 +65,26 @@ final class SampleNodes implements AutoCloseable {
   synchronized void setMode(String mode) {
     for (var node : nodes.values()) {
       node.withObject("/metadata/annotations").put("keelson.dev/pod-network", mode);
-      api.put(NODES, node);
+      put(node);
     }
   }
 
   synchronized ObjectNode annotate(String name, ObjectNode annotations) {
     var node = Objects.requireNonNull(nodes.get(name));
     node.withObject("/metadata/annotations").setAll(annotations);
-    api.put(NODES, node);
+    put(node);
     return node.deepCopy();
+  }
+
+  /** Returns when the informer has it, so that an agent which starts next does not see the former state. */
+  private void put(ObjectNode node) {
+    var annotations = node.at("/metadata/annotations").deepCopy();
+    var seen = new CompletableFuture<Void>();
+    var silence = informer.listen((_, after) -> after.filter(each -> ObjectKey.of(each).equals(ObjectKey.of(node))
+        && each.at("/metadata/annotations").equals(annotations)).ifPresent(_ -> seen.complete(null)));
+    api.put(NODES, node);
+    seen.join();
+    silence.run();
   }
 
   synchronized String objects() {
