@@ -112,7 +112,10 @@ public final class Membership {
 
   /** When the node must renew its credentials, while the old ones are still valid. */
   Instant renewalDue() throws IOException {
-    var certificate = credentials().getFirst().identity().certificate();
+    return renewalDue(credentials().getFirst().identity().certificate());
+  }
+
+  static Instant renewalDue(X509Certificate certificate) {
     var from = certificate.getNotBefore().toInstant();
     return from.plus(Duration.between(from, certificate.getNotAfter().toInstant()).multipliedBy(4).dividedBy(5));
   }

@@ -1,5 +1,5 @@
 /**
- * Joining a cluster: exchanges a bootstrap token for a certificate, and renews the certificate.
+ * Joining a cluster: exchanges a bootstrap token for a certificate, and renews it and the serving certificate.
  *
  * <p>Enter at {@link dev.keelson.agent.join.Joining}. The state is in files: kubeconfigs that kubectl can use too,
  * and the servers that {@link dev.keelson.agent.join.KnownServers} has learned.

@@ -60,6 +60,10 @@ final class AgentLife {
     });
   }
 
+  LifeFlags flags() {
+    return flags;
+  }
+
   /** Completes with the reason why the agent cannot go on. */
   CompletableFuture<Throwable> fault() {
     return fault;

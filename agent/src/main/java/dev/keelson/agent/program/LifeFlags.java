@@ -1,5 +1,6 @@
 package dev.keelson.agent.program;
 
+import dev.keelson.agent.join.ServingCertificate.Requests;
 import dev.keelson.gotext.GoDuration;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.value.IpSyntax;
@@ -12,7 +13,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The agent's flags for its health port and for the shutdown of its machine. */
+/** The agent's flags for its health port, its serving certificate and the shutdown of its machine. */
 public final class LifeFlags {
   @Option(names = "--healthz-port", paramLabel = "PORT", defaultValue = "10248", converter = Port.class,
       description = "Port of the plain HTTP endpoint /healthz; 0 disables it (default: ${DEFAULT-VALUE}).")
@@ -31,8 +32,17 @@ public final class LifeFlags {
       description = "The part of that time that is reserved for critical pods, which stop last (default: a quarter).")
   private @Nullable Duration critical;
 
+  @Option(names = "--rotate-server-certificates", paramLabel = "BOOL", arity = "0..1", fallbackValue = "true",
+      description = "Request the certificate of --port from the cluster and renew it, instead of using a self-signed"
+          + " one (default: true, unless --kubeconfig is for another user than this node).")
+  private @Nullable Boolean rotates;
+
   /** The longest grace periods of the two groups of pods. */
   public record GracePeriods(Duration ordinary, Duration critical) {}
+
+  Requests certificateRequests() {
+    return rotates == null ? Requests.AS_NODE_USER : rotates ? Requests.ALWAYS : Requests.NEVER;
+  }
 
   Optional<InetSocketAddress> health() {
     return healthPort == 0 ? Optional.empty() : Optional.of(new InetSocketAddress(healthAddress, healthPort));

@@ -308,9 +308,12 @@ final class NodeAgent {
 
   private void startServer(Cri cri, RuntimePods pods, Figures figures, CgroupDriver driver) throws IOException {
     var credentials = new ServingIdentity(settings);
-    var serverSettings = new NodeServerSettings(settings.name(), credentials.listen(), credentials.serving(random),
+    var certificate = parts.add(credentials.certificate(client, life.flags().certificateRequests()));
+    var serverSettings = new NodeServerSettings(settings.name(), credentials.listen(), certificate.initial(),
         credentials.authorities(), Path.of("/var/log"), credentials.configuration(driver));
-    parts.add(NodeServer.open(serverSettings, client, pods, new CriStreams(cri), figures, SystemTime.CLOCK));
+    var server = parts.add(
+        NodeServer.open(serverSettings, client, pods, new CriStreams(cri), figures, SystemTime.CLOCK));
+    certificate.start(server::present);
     LOG.info("serving logs and commands on port {}", settings.port());
   }
 }

@@ -3,24 +3,18 @@ package dev.keelson.agent.program;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.CgroupDriver;
+import dev.keelson.agent.join.ServingCertificate;
+import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
-import dev.keelson.orchestrator.pki.Identity;
-import dev.keelson.orchestrator.pki.Issuer;
-import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.pki.ServingNames;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.List;
 
 /** The server certificate of a node, and the authority of its clients' certificates. */
 final class ServingIdentity {
-  /** As for kubelet, which creates a new one at every start. */
-  private static final Duration LIFETIME = Duration.ofDays(365);
-
   private final AgentSettings settings;
 
   ServingIdentity(AgentSettings settings) {
@@ -31,10 +25,12 @@ final class ServingIdentity {
     return new InetSocketAddress(InetAddress.ofLiteral(settings.address()), settings.port());
   }
 
-  Identity serving(SecureRandom random) {
+  ServingCertificate certificate(ApiClient client, ServingCertificate.Requests requests) throws IOException {
     var names = new ServingNames(
         List.of(settings.name()), settings.addresses().stream().map(InetAddress::ofLiteral).toList());
-    return NodeCredentials.serving(new Issuer(SystemTime.CLOCK, random), settings.name(), names, LIFETIME);
+    return new ServingCertificate(new ServingCertificate.Settings(
+        settings.name(), names, settings.data().resolve("pki/serving.pem"), authorities(), requests),
+        client, SystemTime.CLOCK);
   }
 
   /** The CA of the cluster's servers is also that of its users. */

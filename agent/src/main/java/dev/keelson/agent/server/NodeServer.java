@@ -8,8 +8,10 @@ import dev.keelson.api.http.tls.Tls;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.review.AccessReviews;
 import dev.keelson.orchestrator.client.review.ClientAuthentication;
+import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.user.ClientCertificates;
 import java.io.IOException;
+import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -22,8 +24,12 @@ public final class NodeServer implements AutoCloseable {
 
   private final HttpServer front;
   private final ExecutorService threads;
+  private final Tls tls;
+  private final List<X509Certificate> clientAuthorities;
 
-  private NodeServer(HttpServer front, ExecutorService threads) {
+  private NodeServer(HttpServer front, ExecutorService threads, Tls tls, List<X509Certificate> clientAuthorities) {
+    this.tls = tls;
+    this.clientAuthorities = clientAuthorities;
     this.front = front;
     this.threads = threads;
   }
@@ -49,11 +55,16 @@ public final class NodeServer implements AutoCloseable {
       var front = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(),
           new RequestDispatcher(visitors, rights, pages, threads), HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX),
           CallMetrics.NONE, threads);
-      return new NodeServer(front, threads);
+      return new NodeServer(front, threads, tls, settings.clientAuthorities());
     } catch (IOException refused) {
       threads.shutdownNow();
       throw refused;
     }
+  }
+
+  /** Presents this certificate on new connections. */
+  public void present(Identity identity) throws IOException {
+    tls.replace(identity.key(), identity.chain(), clientAuthorities);
   }
 
   /** Where it listens. */

@@ -1,17 +1,33 @@
 package dev.keelson.acceptance.kube;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.acceptance.cluster.Ports;
 import dev.keelson.acceptance.cluster.Program;
 import dev.keelson.agent.join.Joining;
 import dev.keelson.agent.join.Membership;
+import dev.keelson.agent.join.ServingCertificate;
+import dev.keelson.agent.join.ServingCertificate.Requests;
 import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.https.LearnedServers;
+import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.client.join.JoinTicket;
+import dev.keelson.orchestrator.pki.Certificates;
+import dev.keelson.orchestrator.pki.Identity;
+import dev.keelson.orchestrator.pki.NodeCredentials;
+import dev.keelson.orchestrator.pki.ServingNames;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +35,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,5 +132,55 @@ final class NodeJoinIT {
   void a_renamed_node_gets_a_certificate_for_its_new_name() throws Exception {
     start(node("n2", NOW), ownTicket);
     assertTrue(credentials().contains("system:node:n2"));
+  }
+
+  private ServingCertificate serving(ApiClient client, String address, Requests requests, InstantSource clock)
+      throws IOException {
+    var names = new ServingNames(List.of("n1"), List.of(InetAddress.ofLiteral(address)));
+    return new ServingCertificate(new ServingCertificate.Settings("n1", names, data.resolve("pki/serving.pem"),
+        Certificates.read(own.authority()), requests), client, clock);
+  }
+
+  private static void awaitVerified(ApiClient client, boolean verified) throws InterruptedException {
+    for (int i = 0; verified != client.get(ResourceTypes.NODES, ObjectKey.of("n1")).at("/metadata/annotations")
+        .has(NodeCredentials.VERIFIABLE); i++) {
+      assertTrue(i < 2_400, "the annotation never changes");
+      Thread.sleep(50);
+    }
+  }
+
+  @Test
+  void the_serving_certificate_is_signed_kept_renewed_and_then_required() throws Exception {
+    try (var transport = ServerRing.read(node("n1", NOW).kubeconfigs(), new LearnedServers(), "kubelet");
+        var impostor = new FakeAgent(data)) {
+      var client = new RestClient(transport);
+      client.create(ResourceTypes.NODES, "", new ObjectMapper().readValue("""
+          {"metadata": {"name": "n1"}, "status": {"addresses": [{"type": "InternalIP", "address": "127.0.0.1"}],
+           "daemonEndpoints": {"kubeletEndpoint": {"Port": %d}}}}""".formatted(impostor.port()), ObjectNode.class));
+      var curl = new Curl(own);
+      Curl.expect("201", "", curl.master("POST", "/api/v1/namespaces/default/pods", """
+          {"metadata": {"name": "p"}, "spec": {"nodeName": "n1", "containers": [{"name": "c", "image": "i"}]}}"""));
+      var log = "/api/v1/namespaces/default/pods/p/log";
+
+      var presented = new LinkedBlockingQueue<Identity>();
+      try (var first = serving(client, "127.0.0.1", Requests.AS_NODE_USER, NOW)) {
+        first.start(presented::add);
+        awaitVerified(client, true);
+      }
+      var signed = presented.remove().certificate();
+      Curl.expect("500", "failed to verify certificate", curl.master("GET", log, ""));
+      assertEquals(signed, serving(client, "127.0.0.1", Requests.AS_NODE_USER, NOW).initial().certificate());
+      assertNotEquals(signed, serving(client, "127.0.0.2", Requests.AS_NODE_USER, NOW).initial().certificate());
+
+      try (var later = serving(client, "127.0.0.1", Requests.ALWAYS, InstantSource.offset(NOW, Duration.ofDays(300)))) {
+        later.start(presented::add);
+        assertNotEquals(signed, requireNonNull(presented.poll(2, TimeUnit.MINUTES)).certificate());
+      }
+      try (var selfSigned = serving(client, "127.0.0.1", Requests.NEVER, NOW)) {
+        selfSigned.start(presented::add);
+        awaitVerified(client, false);
+      }
+      Curl.expect("200", "one", curl.master("GET", log, ""));
+    }
   }
 }

@@ -23,7 +23,8 @@ final class KubeletFlags {
   @Nullable Path clientKey;
 
   @Option(names = "--kubelet-certificate-authority", paramLabel = "FILE",
-      description = "Who signs the certificates of the nodes' agents (default: they are not checked).")
+      description = "CA that must have signed the certificates of all nodes' agents (default: the cluster's CA,"
+          + " checked only for nodes that have a certificate of it).")
   @Nullable Path certificateAuthority;
 
   @Option(names = "--kubelet-preferred-address-types", paramLabel = "TYPE", split = ",",

@@ -22,8 +22,8 @@ import javax.net.ssl.TrustManager;
 
 /**
  * Connects to nodes, pods and services if {@link AddressPolicy} allows it. Only the nodes' agents get a client
- * certificate of this server. As in kube-apiserver, their certificates are only verified with {@code
- * --kubelet-certificate-authority}, because agents sign their own.
+ * certificate of this server. An agent's certificate is verified if its Node says that the cluster has signed it, and
+ * always with {@code --kubelet-certificate-authority}.
  */
 public final class Dialer implements Connector {
   private static final Duration CONNECT_MAX = Duration.ofSeconds(30);
@@ -35,20 +35,23 @@ public final class Dialer implements Connector {
   private final Supplier<Optional<Identity>> identities;
   private final InstantSource clock;
   private final List<X509Certificate> authorities;
+  private final List<X509Certificate> clusterAuthorities;
   private final SSLContext anonymous;
   private final AtomicReference<Known> known;
 
   /** How agents know this server, until it needs a new certificate. */
-  private record Known(SSLContext tls, Instant until) {}
+  private record Known(SSLContext tls, SSLContext verifying, Instant until) {}
 
   /**
    * @param identities creates the client certificate for agents; empty if the CA's key is not available
-   * @param authorities the CAs of agents' certificates; empty to accept any certificate
+   * @param authorities the CAs of agents' certificates; empty unless the operator has set them
+   * @param clusterAuthorities the CAs of verifiable agents' certificates otherwise
    */
-  public Dialer(Supplier<Optional<Identity>> identities, List<X509Certificate> authorities, AddressPolicy addressPolicy,
-      InstantSource clock) {
+  public Dialer(Supplier<Optional<Identity>> identities, List<X509Certificate> authorities,
+      List<X509Certificate> clusterAuthorities, AddressPolicy addressPolicy, InstantSource clock) {
     this.identities = identities;
     this.authorities = List.copyOf(authorities);
+    this.clusterAuthorities = List.copyOf(clusterAuthorities);
     this.addressPolicy = addressPolicy;
     this.clock = clock;
     this.anonymous = tls(Optional.empty(), List.of());
@@ -60,14 +63,15 @@ public final class Dialer implements Connector {
     var until = identity
         .map(own -> own.certificate().getNotAfter().toInstant().minus(PkiLimits.RENEWAL_BEFORE)).orElse(Instant.MAX);
     var soon = clock.instant().plus(KNOWN_MIN);
-    return new Known(tls(identity, authorities), until.isBefore(soon) ? soon : until);
+    return new Known(
+        tls(identity, authorities), tls(identity, clusterAuthorities), until.isBefore(soon) ? soon : until);
   }
 
-  private SSLContext forAgents() {
+  private SSLContext forAgent(Backend backend) {
     if (clock.instant().isAfter(known.get().until())) {
       known.set(introduced());
     }
-    return known.get().tls();
+    return backend.verifiable() && authorities.isEmpty() ? known.get().verifying() : known.get().tls();
   }
 
   private static SSLContext tls(Optional<Identity> own, List<X509Certificate> authorities) {
@@ -98,8 +102,8 @@ public final class Dialer implements Connector {
         return new BackendConnection(backend, plain);
       }
       var isPod = backend.role() == Role.POD;
-      var socket = Sockets.secure(
-          isPod ? anonymous : forAgents(), plain, backend.host(), !isPod && !authorities.isEmpty(), limit);
+      boolean verified = !isPod && (backend.verifiable() || !authorities.isEmpty());
+      var socket = Sockets.secure(isPod ? anonymous : forAgent(backend), plain, backend.host(), verified, limit);
       return new BackendConnection(backend, socket);
     } catch (IOException refused) {
       throw new DialException(backend, refused);

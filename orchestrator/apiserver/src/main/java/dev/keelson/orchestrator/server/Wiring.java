@@ -86,6 +86,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Creates and connects the parts of the server. */
 final class Wiring {
@@ -202,7 +203,8 @@ final class Wiring {
   }
 
   private Relay relay() {
-    return new Relay(new Dialer(this::nodeIdentity, settings.nodes().authorities(),
+    var own = Stream.concat(keys.signer().map(Identity::certificate).stream(), keys.clientAuthorities().stream());
+    return new Relay(new Dialer(this::nodeIdentity, settings.nodes().authorities(), own.distinct().toList(),
         settings.addressPolicy().without(settings.address()), clock));
   }
 

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.relay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.api.http.Header;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
@@ -9,12 +10,14 @@ import dev.keelson.orchestrator.pki.CertificateForm;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.KeyFlags;
+import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.pki.PkiDirectory;
 import dev.keelson.orchestrator.pki.PkiLimits;
 import dev.keelson.orchestrator.pki.ServingNames;
 import dev.keelson.orchestrator.relay.Backend.Role;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -37,7 +40,7 @@ final class DialerTest {
     return new Dialer(() -> {
       var form = CertificateForm.client("server-" + made.incrementAndGet(), List.of(), PkiLimits.LIFETIME);
       return Optional.of(ISSUER.identity(keys.signer().orElseThrow(), form));
-    }, List.of(), new AddressPolicy(List.of(), loopback), clock);
+    }, List.of(), keys.clientAuthorities(), new AddressPolicy(List.of(), loopback), clock);
   }
 
   private ClusterKeys keys() throws IOException {
@@ -73,6 +76,25 @@ final class DialerTest {
   }
 
   @Test
+  void an_agent_that_has_announced_a_certificate_of_the_cluster_is_verified() throws Exception {
+    var keys = keys();
+    var dialer = dialer(keys, true, InstantSource.system());
+    var here = new ServingNames(List.of(), List.of(InetAddress.getLoopbackAddress()));
+    var client = CertificateForm.client("system:node:n2", List.of("system:nodes"), PkiLimits.LIFETIME);
+    try (var signed = new TlsListener(keys.serving());
+        var selfSigned = new TlsListener(NodeCredentials.serving(ISSUER, "n1", here, PkiLimits.LIFETIME));
+        var nameless = new TlsListener(ISSUER.identity(keys.signer().orElseThrow(), client))) {
+      dialer.open(new Backend(Role.AGENT, true, "127.0.0.1", signed.port(), true)).close();
+      dialer.open(new Backend(Role.AGENT, true, "127.0.0.1", selfSigned.port(), false)).close();
+      for (var wrong : List.of(selfSigned, nameless)) {
+        var backend = new Backend(Role.AGENT, true, "127.0.0.1", wrong.port(), true);
+        var message = assertThrows(DialException.class, () -> dialer.open(backend)).getMessage();
+        assertTrue(String.valueOf(message).contains("failed to verify certificate"), message);
+      }
+    }
+  }
+
+  @Test
   void nobody_hides_a_second_request_in_the_first() throws Exception {
     var keys = keys();
     try (var listener = new TlsListener(keys.serving());
@@ -99,8 +121,8 @@ final class DialerTest {
     try (var known = new TlsListener(keys.serving()); var strange = new TlsListener(strangers.serving());
         var nameless = new TlsListener(ISSUER.identity(keys.signer().orElseThrow(),
             CertificateForm.client("nameless", List.of(), PkiLimits.LIFETIME)))) {
-      var dialer = new Dialer(Optional::empty, keys.clientAuthorities(), new AddressPolicy(List.of(), true),
-          InstantSource.system());
+      var dialer = new Dialer(Optional::empty, keys.clientAuthorities(), List.of(),
+          new AddressPolicy(List.of(), true), InstantSource.system());
       dialer.open(new Backend(Role.AGENT, true, "127.0.0.1", known.port())).close();
       assertEquals(refused + "certificate signed by unknown authority", refusal(dialer, "127.0.0.1", strange));
       assertEquals(refused + "cannot validate certificate for 127.0.0.1 because it doesn't contain any IP SANs",

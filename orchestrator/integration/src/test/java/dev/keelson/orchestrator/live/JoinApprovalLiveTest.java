@@ -12,9 +12,12 @@ import dev.keelson.orchestrator.controller.certificate.ApprovalController;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.pki.NodeCredentials;
+import dev.keelson.orchestrator.pki.ServingNames;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which requests for a node's client certificate are approved without an administrator. */
+/** Which requests for a node's certificates are approved without an administrator. */
 final class JoinApprovalLiveTest {
   private static final ResourceType REQUESTS = ResourceTypes.CERTIFICATE_SIGNING_REQUESTS;
   private static final String TOKEN = "system:bootstrap:abcdef";
@@ -94,5 +97,50 @@ final class JoinApprovalLiveTest {
   @Test
   void a_ready_node_renews_its_own_certificate() {
     assertEquals("Approved", decision("system:node:ready", "ready").path("type").asText());
+  }
+
+  private static ObjectKey requestServing(String user, String node, String host, String address) {
+    var names = new ServingNames(List.of(host), List.of(InetAddress.ofLiteral(address)));
+    var pem = NodeCredentials.apply(node, names).pem().getBytes(StandardCharsets.US_ASCII);
+    return ObjectKey.of(api.user(user).create(REQUESTS, "", Yaml.object("{metadata: {generateName: csr-}, spec: {"
+        + "signerName: kubernetes.io/kubelet-serving, usages: [digital signature, server auth], request: "
+        + Base64.getEncoder().encodeToString(pem) + "}}")));
+  }
+
+  private static void createNode(String name, String... addresses) {
+    var node = Yaml.object("{metadata: {name: %s}}".formatted(name));
+    for (var address : addresses) {
+      node.withArray("/status/addresses").addObject().put("type", "InternalIP").put("address", address);
+    }
+    admin.create(ResourceTypes.NODES, "", node);
+  }
+
+  @Test
+  void a_serving_certificate_is_approved_only_for_the_nodes_own_name_and_addresses() {
+    var apiAddress = admin.get(ResourceTypes.SERVICES, new ObjectKey("default", "kubernetes"))
+        .at("/spec/clusterIP").asText();
+    createNode("other", "192.0.2.2");
+    createNode("kubernetes", "192.0.2.3");
+    createNode("own", "192.0.2.1", "192.0.2.2", apiAddress);
+    var own = "system:node:own";
+    for (var user : List.of(own, "system:node:kubernetes")) {
+      grant(user, "system:node-bootstrapper", "system:certificates.k8s.io:certificatesigningrequests:selfnodeclient");
+    }
+    var pending = List.of(
+        requestServing(own, "own", "other", "192.0.2.1"),
+        requestServing(own, "own", "own", "192.0.2.9"),
+        requestServing(own, "own", "own", "192.0.2.2"),
+        requestServing(own, "own", "own", apiAddress),
+        requestServing(TOKEN, "own", "own", "192.0.2.1"),
+        requestServing("system:node:kubernetes", "kubernetes", "kubernetes", "192.0.2.3"));
+    var valid = requestServing(own, "own", "own", "192.0.2.1");
+
+    var patience = new Patience();
+    while (admin.get(REQUESTS, valid).at("/status/conditions").isEmpty()) {
+      assertTrue(patience.lasts(), "never decided");
+    }
+    assertEquals("Approved", admin.get(REQUESTS, valid).at("/status/conditions/0/type").asText());
+    // The only worker has seen the earlier requests before the valid one.
+    pending.forEach(key -> assertTrue(admin.get(REQUESTS, key).at("/status/conditions").isEmpty(), key::name));
   }
 }

@@ -72,6 +72,7 @@ public final class LiveApi implements AutoCloseable {
     } catch (IOException broken) {
       throw new UncheckedIOException(broken);
     }
+    server.routes().complete();
     informers = parts.add(new InformerPool(server.client(MANAGER), new SplittableRandom(1)).open());
     events = parts.add(EventWriter.start(server.client(MANAGER), clock));
   }

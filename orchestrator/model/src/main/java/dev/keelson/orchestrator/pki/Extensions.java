@@ -77,7 +77,7 @@ final class Extensions {
         .toArray(KeyPurposeId[]::new);
   }
 
-  private static GeneralName[] names(CertificateForm form) {
+  static GeneralName[] names(CertificateForm form) {
     var names = new ArrayList<GeneralName>();
     form.names().hosts().forEach(host -> names.add(new GeneralName(GeneralName.dNSName, host)));
     form.names().addresses().forEach(

@@ -3,18 +3,26 @@ package dev.keelson.orchestrator.pki;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.ExtensionsGenerator;
+import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
 /** The certificates of a node: as a client of the API servers, and as a server. */
 public final class NodeCredentials {
+  /** The annotation of a Node whose agent presents a certificate of the cluster's CA; its value is {@code true}. */
+  public static final String VERIFIABLE = "keelson.dev/verify-serving-certificate";
   private static final String GROUP = "system:nodes";
 
   private NodeCredentials() {}
@@ -41,12 +49,23 @@ public final class NodeCredentials {
 
   /** To be the client that the node of this name is. */
   public static Application apply(String nodeName) {
+    return apply(nodeName, new ServingNames(List.of(), List.of()));
+  }
+
+  /** To be the node's server, at these names. */
+  public static Application apply(String nodeName, ServingNames names) {
     var keys = Keys.elliptic();
     var subject = new X500NameBuilder(BCStyle.INSTANCE)
         .addRDN(BCStyle.O, GROUP).addRDN(BCStyle.CN, "system:node:" + nodeName).build();
     try {
-      var request = new JcaPKCS10CertificationRequestBuilder(subject, keys.getPublic())
-          .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
+      var builder = new JcaPKCS10CertificationRequestBuilder(subject, keys.getPublic());
+      var alternatives = Extensions.names(CertificateForm.server(nodeName, names));
+      if (alternatives.length > 0) {
+        var extensions = new ExtensionsGenerator();
+        extensions.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(alternatives));
+        builder.addAttribute(PKCSObjectIdentifiers.pkcs_9_at_extensionRequest, extensions.generate());
+      }
+      var request = builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
       return new Application(keys, Pem.block("CERTIFICATE REQUEST", request.getEncoded()));
     } catch (OperatorCreationException broken) {
       throw new IllegalStateException("a request cannot be signed: " + broken.getMessage(), broken);
@@ -60,6 +79,22 @@ public final class NodeCredentials {
     var authority = issuer.authority(nodeName + "-ca", lifetime);
     var own = issuer.identity(authority, CertificateForm.server(nodeName, names));
     return new Identity(own.key(), List.of(own.certificate(), authority.certificate()));
+  }
+
+  /** Whether a client that trusts these CAs accepts the certificate for all of these names. */
+  public static boolean serves(Identity identity, ServingNames names, List<X509Certificate> authorities, Instant now) {
+    var certificate = identity.certificate();
+    try {
+      return Certificates.lastsUntil(certificate, now) && Certificates.names(certificate).covers(names)
+          && authorities.stream().anyMatch(authority -> Certificates.isSignedBy(certificate, authority));
+    } catch (IOException unreadable) {
+      return false;
+    }
+  }
+
+  /** Writes certificate and key to one file, so that they are replaced together. */
+  public static void store(Identity identity, Path file) throws IOException {
+    WholeFile.writeSecret(file, Certificates.pem(identity.chain()) + Keys.pem(identity.key()));
   }
 
   /** The certificates in a text, such as the answer to a request. */

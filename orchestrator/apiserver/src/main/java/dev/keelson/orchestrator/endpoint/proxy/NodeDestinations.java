@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.endpoint.proxy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.Lookup;
+import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.relay.Backend;
 import dev.keelson.orchestrator.relay.Backend.Role;
 import dev.keelson.orchestrator.relay.Destination;
@@ -24,14 +25,15 @@ public final class NodeDestinations {
 
   /** For what this server puts together itself. */
   public Destination of(String node, String target) {
-    return new Destination(agent(node, status(node), Role.AGENT), target);
+    return new Destination(agent(node, find(node), Role.AGENT), target);
   }
 
   /** For what a user asks a node for. Anybody may listen on a port that is not the agent's, as in a pod. */
   Destination proxied(ProxyName node, String target) {
-    var status = status(node.name());
+    var object = find(node.name());
+    var status = object.path("status");
     var backend = node.port().isEmpty() || number(node.port()) == agentPort(status)
-        ? agent(node.name(), status, Role.PROXIED_AGENT)
+        ? agent(node.name(), object, Role.PROXIED_AGENT)
         : new Backend(Role.POD, node.secure(), address(status), number(node.port()));
     return new Destination(backend, target);
   }
@@ -43,8 +45,8 @@ public final class NodeDestinations {
     return Integer.parseInt(port);
   }
 
-  private JsonNode status(String node) {
-    return lookup.sure("", "nodes", "", node).orElseThrow(() -> Refusals.notFound("", "nodes", node)).path("status");
+  private JsonNode find(String node) {
+    return lookup.sure("", "nodes", "", node).orElseThrow(() -> Refusals.notFound("", "nodes", node));
   }
 
   /** Negative if the agent does not listen. */
@@ -53,13 +55,15 @@ public final class NodeDestinations {
     return port == 0 ? KUBELET_PORT : port;
   }
 
-  private Backend agent(String node, JsonNode status, Role role) {
+  private Backend agent(String node, JsonNode object, Role role) {
+    var status = object.path("status");
     int port = agentPort(status);
     if (port < 0) {
       throw Refusals.unavailable(
           "the agent of node \"%s\" does not listen: no logs, and no way into containers".formatted(node));
     }
-    return new Backend(role, true, address(status), port);
+    var verifiable = object.at("/metadata/annotations").path(NodeCredentials.VERIFIABLE).asText().equals("true");
+    return new Backend(role, true, address(status), port, verifiable);
   }
 
   private String address(JsonNode status) {

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.controller.certificate;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -7,6 +8,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.join.DiscoveredCluster;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
@@ -15,14 +17,30 @@ import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.pki.Signer;
 import dev.keelson.orchestrator.pki.SigningRequest;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.user.Names;
+import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.orchestrator.value.Times;
+import java.net.InetAddress;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Approves requests of nodes for client certificates, if the requester has permission. Denies the request of a
  * bootstrap token for the name of a node that is Ready: that certificate would give access to the Secrets of its pods.
+ * Approves a node's request for its own serving certificate by {@link ServingRules}.
  */
 public final class ApprovalController implements Controller {
+  private static final Logger LOG = LoggerFactory.getLogger(ApprovalController.class);
+  /** A node's status may reach the cache after its request; later, only an operator's action changes the result. */
+  private static final Duration CACHE_LAG_MAX = Duration.ofSeconds(10);
+  private static final Duration RECHECK_SOON = Duration.ofMillis(500);
+  private static final Duration RECHECK = Duration.ofMinutes(1);
   private static final ResourceType ACCESS_REVIEWS =
       new ResourceType("authorization.k8s.io", "v1", "subjectaccessreviews", "SubjectAccessReview");
 
@@ -30,12 +48,14 @@ public final class ApprovalController implements Controller {
   private final InstantSource clock;
   private final Indexer requests;
   private final Indexer nodes;
+  private final Indexer services;
 
   public ApprovalController(ControllerContext context) {
     this.client = context.client();
     this.clock = context.clock();
     this.requests = context.informers().of(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS);
     this.nodes = context.informers().of(ResourceTypes.NODES);
+    this.services = context.informers().of(ResourceTypes.SERVICES);
   }
 
   @Override
@@ -50,18 +70,60 @@ public final class ApprovalController implements Controller {
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    requests.get(key).ifPresent(object -> {
+    return requests.get(key).map(object -> {
       var request = new Request(object);
-      if (request.certificate().isEmpty() && !request.isApproved() && !request.isDenied() && isOfNode(request)) {
-        review(key, object, request);
+      if (!request.certificate().isEmpty() || request.isApproved() || request.isDenied()) {
+        return Outcome.SETTLED;
       }
-    });
-    return Outcome.SETTLED;
+      if (fits(request, Signer.KUBE_APISERVER_CLIENT_KUBELET)) {
+        review(key, object, request);
+      } else if (fits(request, Signer.KUBELET_SERVING) && request.parsed().commonName().equals(request.user())) {
+        return reviewServing(key, object, request);
+      }
+      return Outcome.SETTLED;
+    }).orElse(Outcome.SETTLED);
   }
 
-  private static boolean isOfNode(Request request) {
+  /** A request that breaks the rules stays pending, so that an administrator can approve it. */
+  private Outcome reviewServing(ObjectKey key, ObjectNode object, Request request) {
+    var node = request.user().substring(Names.NODE_PREFIX.length());
+    var objection = ServingRules.objection(node, request.parsed().names(), nodes, apiAddresses());
+    if (objection.isEmpty()) {
+      approve(key, object, "Auto approving kubelet serving certificate for the node's own name and addresses.");
+      return Outcome.SETTLED;
+    }
+    var created = Times.parse(object.at("/metadata/creationTimestamp").asText());
+    var age = Duration.between(created, clock.instant());
+    if (age.abs().compareTo(CACHE_LAG_MAX) < 0) {
+      return Outcome.checkAgainAfter(RECHECK_SOON);
+    }
+    if (age.compareTo(RECHECK) < 0) {
+      LOG.warn("The serving certificate request {} of node {} needs manual approval: {}", key.name(), node,
+          objection.get());
+    }
+    return Outcome.checkAgainAfter(RECHECK);
+  }
+
+  private List<InetAddress> apiAddresses() {
+    var service = services.get(new ObjectKey("default", "kubernetes")).stream()
+        .flatMap(found -> found.at("/spec/clusterIPs").valueStream()).map(JsonNode::asText);
+    return Stream.concat(service, Stream.of(virtualAddress())).flatMap(text -> IpSyntax.parse(text).stream()).toList();
+  }
+
+  private String virtualAddress() {
     try {
-      return request.signer().filter(signer -> signer == Signer.KUBE_APISERVER_CLIENT_KUBELET)
+      return client.read(DiscoveredCluster.SETTINGS_PATH).path("api-virtual-address").asText("");
+    } catch (Refusal refused) {
+      if (refused.reason() != Reason.NOT_FOUND) { // An API server without a member of the store has no such route.
+        throw refused;
+      }
+      return "";
+    }
+  }
+
+  private static boolean fits(Request request, Signer wanted) {
+    try {
+      return request.signer().filter(signer -> signer == wanted)
           .filter(signer -> signer.objection(request.parsed(), request.usages()).isEmpty()).isPresent();
     } catch (IllegalArgumentException unreadable) {
       return false;

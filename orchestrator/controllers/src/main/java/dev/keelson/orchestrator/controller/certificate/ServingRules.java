@@ -1,0 +1,61 @@
+package dev.keelson.orchestrator.controller.certificate;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.pki.ServingNames;
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.net.InetAddress;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Which names a node's serving certificate may have without an administrator's approval. A node reports its own
+ * addresses, and the API server's certificate has the same CA, so those of others are excluded.
+ */
+final class ServingRules {
+  private static final Pattern SERVICE_NAME = Pattern.compile("kubernetes(\\.default)?|.*\\.svc(\\..*)?");
+
+  private ServingRules() {}
+
+  /**
+   * Why the node may not have these names; empty if it may.
+   *
+   * @param apiAddresses of the Service {@code kubernetes}, and the virtual address of the API servers
+   */
+  static Optional<String> objection(String node, ServingNames names, Indexer nodes,
+      Collection<InetAddress> apiAddresses) {
+    var own = nodes.get(ObjectKey.of(node));
+    if (own.isEmpty()) {
+      return Optional.of("the node is not registered");
+    }
+    for (var host : names.hosts()) {
+      if (!host.equals(node) || SERVICE_NAME.matcher(host.toLowerCase(Locale.ROOT)).matches()) {
+        return Optional.of(host + " is not the node's name, or is that of a Service");
+      }
+    }
+    for (var address : names.addresses()) {
+      var text = IpSyntax.text(address);
+      if (addresses(own.get()).noneMatch(address::equals)) {
+        return Optional.of(text + " is not in the node's status");
+      }
+      if (apiAddresses.contains(address)) {
+        return Optional.of(text + " is an address of the Kubernetes API");
+      }
+      var other = nodes.all().stream().filter(each -> addresses(each).anyMatch(address::equals))
+          .map(each -> ObjectKey.of(each).name()).filter(name -> !name.equals(node)).findFirst();
+      if (other.isPresent()) {
+        return Optional.of(text + " is also an address of node " + other.get());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Stream<InetAddress> addresses(JsonNode node) {
+    return node.at("/status/addresses").valueStream().filter(each -> each.path("type").asText().endsWith("IP"))
+        .flatMap(each -> IpSyntax.parse(each.path("address").asText()).stream());
+  }
+}
