@@ -57,7 +57,8 @@ final class NodeSelfTest {
    */
   SelfTest start(Informer nodes, NodeDns dns, CompletableFuture<Void> network, CompletableFuture<Void> proxy) {
     var replacement = dns.replacement();
-    var server = dns.settings()
+    // A loopback address serves only pods with hostNetwork.
+    var server = dns.settings().filter(own -> !own.address().getAddress().isLoopbackAddress())
         .map(own -> new SelfTestSettings.Dns(own.address(), own.domain(), DatagramChannel::open));
     var settings = new SelfTestSettings(PodNetwork.configuration(Connections.NETWORKS), ADDRESS_STORES, FAILURE_MARKER,
         server, () -> scope(nodes.indexer().get(ObjectKey.of(nodeName)), replacement.getAsBoolean()),
