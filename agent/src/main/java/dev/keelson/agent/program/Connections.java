@@ -65,7 +65,7 @@ final class Connections {
     var proxy = parts.add(ServiceProxy.start(new ProxySettings(settings.name(), cluster.proxyMode(), cluster.chains(),
         settings.port(), dns.address(), Tools.HERE), services, nodes, SystemTime.CLOCK,
         reporter("service proxy")));
-    parts.add(selfTest.start(nodes, dns, network.ready(), proxy.ready()));
+    parts.add(selfTest.start(nodes, dns, network.ready()));
     parts.add(ProxyListeners.start(settings.name(), cluster.proxyMode(), proxy, services, nodes, SystemTime.CLOCK));
     parts.add(BalancerAddresses.start(new BalancerSettings(settings.name(), settings.address(), Tools.HERE),
         services, nodes, SystemTime.CLOCK, reporter("load balancer")));

@@ -53,9 +53,8 @@ final class NodeSelfTest {
    * Starts the test.
    *
    * @param network completes when pods can be attached
-   * @param proxy completes when the proxy has written its rules
    */
-  SelfTest start(Informer nodes, NodeDns dns, CompletableFuture<Void> network, CompletableFuture<Void> proxy) {
+  SelfTest start(Informer nodes, NodeDns dns, CompletableFuture<Void> network) {
     var replacement = dns.replacement();
     // A loopback address serves only pods with hostNetwork.
     var server = dns.settings().filter(own -> !own.address().getAddress().isLoopbackAddress())
@@ -63,7 +62,7 @@ final class NodeSelfTest {
     var settings = new SelfTestSettings(PodNetwork.configuration(Connections.NETWORKS), ADDRESS_STORES, FAILURE_MARKER,
         server, () -> scope(nodes.indexer().get(ObjectKey.of(nodeName)), replacement.getAsBoolean()),
         SelfTestSettings.Timing.DEFAULT, Tools.HERE);
-    var start = new SelfTest.Start(network, CompletableFuture.allOf(proxy, dns.listening()), decided);
+    var start = new SelfTest.Start(network, dns.listening(), decided);
     return SelfTest.start(settings, start, readiness, SystemTime.CLOCK, new SecureRandom());
   }
 

@@ -51,7 +51,7 @@ public final class SelfTest implements AutoCloseable {
    * How the test begins.
    *
    * @param configured completes when pods can be attached
-   * @param serving completes when the proxy has written its rules and the DNS server answers
+   * @param serving completes when the DNS server answers
    * @param decided runs at each result, for a node that is not Ready before the first
    */
   public record Start(CompletableFuture<?> configured, CompletableFuture<?> serving, Runnable decided) {}
