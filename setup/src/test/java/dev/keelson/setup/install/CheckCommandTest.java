@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -199,9 +200,13 @@ final class CheckCommandTest {
 
   @Test
   void without_root_it_says_what_it_could_not_check() throws Exception {
+    machine.run("join", cluster.ticket(JoinToken.forNodes(new SecureRandom())));
+    machine.hasSystemd = false;
+    machine.listeners.putAll(Map.of(10_250, "another process", 10_256, "another process"));
     machine.root = false;
     machine.put("etc/ufw/ufw.conf", "ENABLED=yes\n");
-    shows(URL, "skipped firewall ufw is on", "ufw allow 10250/tcp", "skipped directories", "exit 0");
+    shows(URL, "skipped firewall ufw is on", "ufw allow 10250/tcp", "skipped directories",
+        "skipped ports ports of the agent are in use", "0 errors, 0 warnings, 3 skipped");
   }
 
   @Test
