@@ -88,8 +88,11 @@ public final class Containerd implements AutoCloseable {
       return Optional.empty();
     }
     var text = Files.readString(file).strip();
-    return text.matches("\\d{1,9}") ? ProcessHandle.of(Long.parseLong(text)).filter(handle ->
-        command(handle.pid()).contains(configuration(config).toString())) : Optional.empty();
+    // The marker names the file that it was started with, which differs if the data directory has been moved.
+    var marker = restartMarker(config);
+    var started = Files.exists(marker) ? Files.readString(marker) : configuration(config).toString();
+    return text.matches("\\d{1,9}") ? ProcessHandle.of(Long.parseLong(text))
+        .filter(handle -> command(handle.pid()).contains("--config\0" + started)) : Optional.empty();
   }
 
   private static String command(long pid) {
@@ -164,7 +167,7 @@ public final class Containerd implements AutoCloseable {
   public void close() throws IOException {
     keeper.interrupt();
     if (Scopes.areAvailable()) {
-      Files.writeString(restartMarker(config), "");
+      WholeFile.writeSecret(restartMarker(config), configuration(config).toString());
     } else {
       stop(process);
     }
