@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.agent.pod.status.PodStatus;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,10 @@ final class SuspensionTest {
     var next = PodMachine.on(booted.run(), new Signal.SandboxCreated(List.of("10.0.0.8")), story.now);
     assertInstanceOf(Action.PullImage.class, next.actions().getFirst());
     assertTrue(next.run().containers().getFirst().last().isPresent(), "the start counts as a restart");
+    for (var run : List.of(booted.run(), next.run())) {
+      var state = PodStatus.of(run, story.pod, story.status(), List.of(), story.now).at("/containerStatuses/0/state");
+      assertEquals(policy.equals("OnFailure"), state.has("waiting"), "the API would keep it terminated: " + state);
+    }
   }
 
   @Test

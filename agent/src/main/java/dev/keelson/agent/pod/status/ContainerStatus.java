@@ -64,7 +64,8 @@ final class ContainerStatus {
       case Crashed _ -> isPaused(run) ? paused(run, pod) : ended(run, pod);
       case Idle _ when pod.stage() instanceof Suspended ->
           waiting("NodeShutdown", "The container starts when its node has booted.");
-      case Idle _, Fetching _, Creating _ -> ended(run, pod);
+      case Idle _, Fetching _, Creating _ ->
+          wouldBeFinal(run, pod) ? waiting("ContainerCreating", "") : ended(run, pod);
       case FetchFailed failed -> waiting(failed.reason(), failed.message());
       case FetchDelayed delayed -> waiting("ImagePullBackOff",
           "Back-off pulling image \"" + run.spec().image() + "\": ErrImagePull: " + delayed.message());
@@ -76,6 +77,13 @@ final class ContainerStatus {
   private static ObjectNode ended(ContainerRun run, PodRun pod) {
     return run.last().map(ContainerStatus::terminated).orElseGet(() -> waiting(
         pod.inits().findAny().isPresent() ? "PodInitializing" : "ContainerCreating", ""));
+  }
+
+  /** Whether the API would never let the container run again once its state shows its last end. */
+  private static boolean wouldBeFinal(ContainerRun run, PodRun pod) {
+    return run.is(ContainerRole.MAIN)
+        && run.last().filter(end -> !ContainerRole.MAIN.startsAgain(end.exitCode(), pod.spec().restartPolicy()))
+            .isPresent();
   }
 
   private static boolean isPaused(ContainerRun run) {
@@ -93,8 +101,9 @@ final class ContainerStatus {
     boolean further = switch (run.state()) {
       case Live _, Halting _, FetchFailed _, FetchDelayed _, CreateFailed _ -> true;
       case Crashed _ -> isPaused(run);
-      case Idle _ -> pod.stage() instanceof Suspended;
-      case Done _, Fetching _, Creating _ -> false;
+      case Idle _ -> pod.stage() instanceof Suspended || wouldBeFinal(run, pod);
+      case Fetching _, Creating _ -> wouldBeFinal(run, pod);
+      case Done _ -> false;
     };
     return (further ? run.last() : run.beforeLast()).map(ContainerStatus::terminated).orElseGet(JSON::objectNode);
   }
