@@ -65,7 +65,8 @@ record TestAddresses(Network subnet, InetAddress client, InetAddress server) {
   }
 
   private static boolean isReserved(Path store, InetAddress address) throws IOException {
-    return TextFile.textIfExists(store.resolve(IpSyntax.text(address))).lines().toList().equals(OWNER.lines().toList());
+    var file = store.resolve(IpSyntax.text(address));
+    return Files.exists(file) && TextFile.textIfExists(file).lines().toList().equals(OWNER.lines().toList());
   }
 
   /** False after somebody has emptied the store, so that pods could get these addresses. */

@@ -21,6 +21,9 @@ final class TestPods implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TestPods.class);
   private static final String CLIENT_PORT = "keelson-test1";
   private static final String SERVER_PORT = "keelson-test2";
+  /** Always the same, so that the node's neighbour entries stay valid. */
+  private static final String CLIENT_HARDWARE = "02:6b:73:74:00:01";
+  private static final String SERVER_HARDWARE = "02:6b:73:74:00:02";
 
   private final Tools tools;
   private final NetworkNamespace client;
@@ -78,22 +81,28 @@ final class TestPods implements AutoCloseable {
     // Without an address of its own, a bridge uses one of its ports' and changes it when pods come and go.
     attempt("link del %s\nlink del %s\nlink add %s address 02:%s type bridge\n"
         .formatted(CLIENT_PORT, SERVER_PORT, bridge.device(), HexFormat.ofDelimiter(":").formatHex(hardware)));
-    var script = new StringBuilder(port(bridge, CLIENT_PORT, client, 1) + port(bridge, SERVER_PORT, server, 2));
+    var script = new StringBuilder(
+        port(bridge, CLIENT_PORT, client, CLIENT_HARDWARE) + port(bridge, SERVER_PORT, server, SERVER_HARDWARE));
     for (var each : addresses) {
       script.append("addr replace ").append(address(each, each.gateway(), bridge.device()));
     }
-    tools.feed(script + "link set " + bridge.device() + " up\n", "ip", "-batch", "-");
+    script.append("link set ").append(bridge.device()).append(" up\n");
+    for (var each : addresses) {
+      // A new bridge cannot look for an IPv6 neighbour until it has verified its link-local address, after a second.
+      script.append("neigh replace %s lladdr %s dev %s nud stale\n"
+          .formatted(IpSyntax.text(each.server()), SERVER_HARDWARE, bridge.device()));
+    }
+    tools.feed(script.toString(), "ip", "-batch", "-");
     configure(client, TestAddresses::client);
     configure(server, TestAddresses::server);
     writeRules();
   }
 
-  /** The hardware address is always the same, so that the node's neighbour entries stay valid. */
-  private static String port(PodBridge bridge, String name, NetworkNamespace namespace, int number) {
+  private static String port(PodBridge bridge, String name, NetworkNamespace namespace, String hardware) {
     return """
-        link add %1$s mtu %2$d type veth peer name eth0 mtu %2$d address 02:6b:73:74:00:0%3$d netns %4$s
+        link add %1$s mtu %2$d type veth peer name eth0 mtu %2$d address %3$s netns %4$s
         link set %1$s master %5$s up
-        """.formatted(name, bridge.mtu(), number, namespace.path(), bridge.device());
+        """.formatted(name, bridge.mtu(), hardware, namespace.path(), bridge.device());
   }
 
   private static String address(TestAddresses network, InetAddress address, String device) {
