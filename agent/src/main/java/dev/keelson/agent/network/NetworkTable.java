@@ -41,9 +41,12 @@ final class NetworkTable {
       return chain(family, "encrypted-in", "prerouting", "saddr" + set + "iifname != " + WireGuard.DEVICE)
           + chain(family, "encrypted-out", "postrouting", "daddr" + set + "oifname != " + WireGuard.DEVICE);
     }
-    // The probe opens the VXLAN port, and VXLAN has no authentication. A router may translate the source address.
-    return topology.mode() == Mode.AUTO && !nodes.isEmpty() && nodes.stream().allMatch(topology::isNear)
-        ? chain(family, "tunnel", "input", "saddr != { " + String.join(", ", nodes) + " } udp dport " + Tunnel.PORT)
+    // VXLAN has no authentication, and its device outlives the last peer. A router may translate the source address.
+    var allowed = nodes.isEmpty()
+        ? topology.self().addresses().stream().filter(address -> Family.of(address) == family).toList() : nodes;
+    boolean tunnels = topology.mode() == Mode.AUTO || topology.mode() == Mode.VXLAN;
+    return tunnels && !allowed.isEmpty() && nodes.stream().allMatch(topology::isNear)
+        ? chain(family, "tunnel", "input", "saddr != { " + String.join(", ", allowed) + " } udp dport " + Tunnel.PORT)
         : "";
   }
 

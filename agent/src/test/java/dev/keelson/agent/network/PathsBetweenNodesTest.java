@@ -119,6 +119,8 @@ class PathsBetweenNodesTest {
     dropOnTheWire("ip saddr 10.244.0.0/16", "ip6 saddr fd00::/32", "udp dport 8473");
     nodes.setMode("vxlan");
     awaitPodsConnected();
+    var rules = network.machine(1).tools().run("nft", "list", "ruleset");
+    assertTrue(rules.contains("ip saddr != 10.99.0.2 udp dport 8472 drop"), rules);
 
     dropOnTheWire("udp dport { 8472, 8473 }");
     nodes.setMode("direct");
