@@ -39,8 +39,9 @@ public final class NetworkRemoval {
     var script = new StringBuilder();
     for (var link : JSON.readTree(tools.run("ip", "-j", "link", "show"))) {
       var name = link.path("ifname").asText();
-      // The kernel deletes the devices of a pod some time after its namespace.
-      if (link.path("master").asText().equals(CniConfiguration.BRIDGE) && name.startsWith("veth")) {
+      // The kernel deletes the devices of a pod or the self-test some time after its namespace.
+      if (link.path("master").asText().equals(CniConfiguration.BRIDGE)
+          && (name.startsWith("veth") || name.startsWith("keelson-test"))) {
         script.insert(0, "link del " + name + "\n");
       } else if (name.equals(CniConfiguration.BRIDGE) || Tunnel.is(name) || name.equals(WireGuard.DEVICE)) {
         script.append("link del ").append(name).append('\n');
