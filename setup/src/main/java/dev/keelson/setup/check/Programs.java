@@ -37,7 +37,7 @@ record Programs(Path root, Probe probe, Needs needs, Distribution distribution) 
     var missing = required();
     var found = new ArrayList<>(missing.keySet());
     missing.keySet().removeIf(probe::hasProgram);
-    if (needs.hasOwnRuntime() && needs.hasPodNetwork()) {
+    if (needs.hasOwnRuntime()) {
       try {
         var directory = CniPlugins.find(
             CniPlugins.DIRECTORIES.stream().map(each -> root.resolve(each.toString().substring(1))).toList());
