@@ -53,7 +53,7 @@ public final class Servers implements AutoCloseable {
     var servers = new Servers(Kubeconfig.read(kubeconfigs.getFirst()), timeout);
     for (var file : kubeconfigs) {
       var config = Kubeconfig.read(file);
-      servers.transports.computeIfAbsent(config.server(), _ -> new HttpsTransport(config, "keelson"));
+      servers.transports.computeIfAbsent(config.server(), _ -> HttpsTransport.patient(config, "keelson", timeout));
     }
     urls.forEach(servers::transport);
     return servers;
@@ -65,7 +65,7 @@ public final class Servers implements AutoCloseable {
 
   public Transport transport(String url) {
     return transports.computeIfAbsent(url,
-        _ -> new HttpsTransport(new Kubeconfig(url, credentials.tls(), credentials.token()), "keelson"));
+        _ -> HttpsTransport.patient(new Kubeconfig(url, credentials.tls(), credentials.token()), "keelson", timeout));
   }
 
   public ApiClient client(String url) {

@@ -45,6 +45,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   private final Kubeconfig config;
   private final String program;
   private final Duration silenceMax;
+  private final Duration connectMax;
   private final Semaphore inFlight = new Semaphore(IN_FLIGHT_MAX);
 
   /** Requests without an answer, and answers that are still read. */
@@ -60,6 +61,11 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   }
 
   HttpsTransport(Kubeconfig config, String program, Duration silenceMax) {
+    this(config, program, silenceMax, CONNECT_MAX);
+  }
+
+  private HttpsTransport(Kubeconfig config, String program, Duration silenceMax, Duration connectMax) {
+    this.connectMax = connectMax;
     this.config = config;
     this.program = program;
     this.silenceMax = silenceMax;
@@ -67,9 +73,18 @@ public final class HttpsTransport implements Transport, AutoCloseable {
     this.watchdog = Thread.ofVirtual().name("https-watchdog").start(this::watch);
   }
 
-  private static HttpClient client(Kubeconfig config) {
+  /** For a user who waits longer: on a slow machine, the first TLS handshake can take more than the usual limit. */
+  public static HttpsTransport patient(Kubeconfig config, String program, Duration limit) {
+    return new HttpsTransport(config, program, longer(SILENCE_MAX, limit), longer(CONNECT_MAX, limit));
+  }
+
+  private static Duration longer(Duration one, Duration other) {
+    return one.compareTo(other) > 0 ? one : other;
+  }
+
+  private HttpClient client(Kubeconfig config) {
     return HttpClient.newBuilder().sslContext(config.tls()).version(HttpClient.Version.HTTP_2)
-        .connectTimeout(CONNECT_MAX)
+        .connectTimeout(connectMax)
         .executor(Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("https-", 0).factory())).build();
   }
 
