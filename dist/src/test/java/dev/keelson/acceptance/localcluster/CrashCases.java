@@ -88,9 +88,10 @@ abstract class CrashCases {
     // The addresses and directories of pods are on the disk.
     var same = "diff <(kubectl get pods -A --field-selector spec.nodeName=" + node
         + " -o jsonpath='{.items[*].%s}' | tr ' ' '\\n' | sort) <(./dev node " + node.substring("node".length())
-        + " ls %s | grep -v '^l' | sort) && echo the same";
-    nodes.until("the same", same.formatted("status.podIPs[*].ip", "/var/lib/cni/networks/keelson"));
-    nodes.until("the same", same.formatted("metadata.uid", "/var/lib/keelson-agent/pods"));
+        + " %s | sort) && echo the same";
+    nodes.until("the same", same.formatted("status.podIPs[*].ip",
+        "sh -c 'cd /var/lib/cni/networks/keelson; grep -L keelson-self-test [0-9a-f]*'"));
+    nodes.until("the same", same.formatted("metadata.uid", "ls /var/lib/keelson-agent/pods"));
   }
 
   /** Slow: a node counts as lost after it has been silent for fifty seconds. */

@@ -22,7 +22,7 @@ final class KernelState {
       ls /sys/class/net | grep -v ^keelson-test
       find /sys/fs/cgroup -mindepth 2 -type d
       find /run/netns /var/lib/cni/networks -type f
-      nft list ruleset 2>/dev/null""";
+      nft --stateless list ruleset 2>/dev/null""";
 
   private KernelState() {}
 
