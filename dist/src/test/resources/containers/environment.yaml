@@ -6,7 +6,7 @@
 # ~ KUBERNETES_SERVICE_PORT_HTTPS=443
 # $ kubectl exec environment -- env
 # ~ MADE_colour=blue
-# $ ./dev node 2 sh -c "cd /sys/fs/cgroup; cat */kubepods/burstable/pod$(kubectl get pod environment -o jsonpath={.metadata.uid})/cpu.shares || cat kubepods/burstable/pod*/cpu.weight | sed 's/^4$/102/'"
+# $ pod=*pod$(kubectl get pod environment -o jsonpath={.metadata.uid} | tr - '?')*; ./dev node 2 sh -c "cd /sys/fs/cgroup; cat cpu/kubepods*/*burstable*/$pod/cpu.shares || cat kubepods*/*burstable*/$pod/cpu.weight | sed 's/^4$/102/'"
 # > 102
 apiVersion: v1
 kind: ConfigMap

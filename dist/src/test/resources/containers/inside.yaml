@@ -1,9 +1,9 @@
 # What courses on containers show on a machine, done in a node: network namespaces, control groups, layers, capabilities.
 # $ ./dev node 1 sh -c 'ip netns add blue && nsenter --net=/var/run/netns/blue ip -o link; ip netns list; ip netns delete blue'
 # ~ lo: <LOOPBACK>
-# $ ./dev node 1 sh -c "cat /sys/fs/cgroup/memory/kubepods/pod$(kubectl get pod inside -o jsonpath={.metadata.uid})/memory.limit_in_bytes || cat /sys/fs/cgroup/kubepods/pod*/memory.max"
+# $ pod=*pod$(kubectl get pod inside -o jsonpath={.metadata.uid} | tr - '?')*; ./dev node 1 sh -c "cd /sys/fs/cgroup; cat memory/kubepods*/$pod/memory.limit_in_bytes || cat kubepods*/$pod/memory.max"
 # > 134217728
-# $ ./dev node 1 sh -c "cat /sys/fs/cgroup/cpu/kubepods/pod$(kubectl get pod inside -o jsonpath={.metadata.uid})/cpu.cfs_quota_us || cat /sys/fs/cgroup/kubepods/pod*/cpu.max"
+# $ pod=*pod$(kubectl get pod inside -o jsonpath={.metadata.uid} | tr - '?')*; ./dev node 1 sh -c "cd /sys/fs/cgroup; cat cpu/kubepods*/$pod/cpu.cfs_quota_us || cut -d' ' -f1 kubepods*/$pod/cpu.max"
 # > 20000
 # $ ./dev node 1 sh -c 'ctr containers rm layers; ctr run --rm docker.io/library/nginx:1 layers sh -c "echo hello >/new; grep -o upperdir=[^,]* /proc/mounts" | sed s/upperdir=//' 2>&1
 # ~ /snapshots/

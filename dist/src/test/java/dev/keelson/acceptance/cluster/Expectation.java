@@ -41,6 +41,10 @@ public record Expectation(String command, Kind kind, String text) {
     return new Expectation(command.substring(4), kind, answer.substring(4).replace("\\n", "\n"));
   }
 
+  public Expectation withCommand(String other) {
+    return new Expectation(other, kind, text);
+  }
+
   public boolean isMetBy(int exit, String out, String err) {
     return switch (kind) {
       case PRINTS -> exit == 0 && out.strip().equals(text);

@@ -2,6 +2,7 @@ package dev.keelson.acceptance.localcluster;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.acceptance.cluster.Manifests;
 import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -25,7 +26,7 @@ abstract class ManifestCases {
   @Order(1)
   @TestFactory
   Stream<DynamicTest> a_pod_gets_what_it_asks_for() throws IOException {
-    return new Manifests(nodes).tests();
+    return new Manifests(Manifests.FILES, nodes::succeeds, nodes::await).tests();
   }
 
   @Order(2)

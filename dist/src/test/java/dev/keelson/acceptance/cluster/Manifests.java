@@ -1,10 +1,9 @@
-package dev.keelson.acceptance.localcluster;
+package dev.keelson.acceptance.cluster;
 
-import dev.keelson.acceptance.cluster.Expectation;
-import dev.keelson.acceptance.cluster.SideBySide;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
@@ -12,16 +11,19 @@ import org.junit.jupiter.api.DynamicTest;
  * What a pod may ask of its node. A manifest begins with commands, each with the {@link Expectation} that it has to
  * meet sooner or later. All manifests are applied first, and a few are checked at a time: many wait for something.
  * {@code -Dcontainers=volumes} takes only the files with that in their name.
+ *
+ * @param run runs a command that must succeed
+ * @param await waits until an expectation is met
  */
-record Manifests(ThreeNodes nodes) {
-  private static final Path FILES = Path.of("src", "test", "resources", "containers").toAbsolutePath();
+public record Manifests(Path directory, Consumer<String> run, Consumer<Expectation> await) {
+  public static final Path FILES = Path.of("src", "test", "resources", "containers").toAbsolutePath();
 
-  Stream<DynamicTest> tests() throws IOException {
-    try (var files = Files.list(FILES)) {
+  public Stream<DynamicTest> tests() throws IOException {
+    try (var files = Files.list(directory)) {
       var asked = System.getProperty("containers", "");
       var manifests = files.filter(file -> file.toString().endsWith(".yaml"))
           .filter(file -> String.valueOf(file.getFileName()).contains(asked)).sorted().toList();
-      manifests.forEach(file -> nodes.succeeds("kubectl apply -f " + file));
+      manifests.forEach(file -> run.accept("kubectl apply -f " + file));
       // The last one takes a node from the others.
       var withdrawn = manifests.stream().filter(file -> file.endsWith("withdrawn-node.yaml")).toList();
       var others = manifests.stream().filter(file -> !withdrawn.contains(file)).toList();
@@ -31,6 +33,6 @@ record Manifests(ThreeNodes nodes) {
   }
 
   private void check(Path file) throws IOException {
-    Expectation.in(file).forEach(nodes::await);
+    Expectation.in(file).forEach(await);
   }
 }
