@@ -15,10 +15,10 @@ run_tests() {
       --fast) options+=(-DskipITs) ;;
       --soak) options+=(-Dtests.excluded=machines) ;;
       --machines)
-        need_packages qemu-system-x86_64:qemu-system-x86 mmdebstrap:mmdebstrap ssh:openssh-client \
+        need_packages qemu-system-x86_64:qemu-system-x86 mmdebstrap:mmdebstrap ssh:openssh-client dnsmasq:dnsmasq-base \
           /usr/share/keyrings/debian-archive-keyring.gpg:debian-archive-keyring
-        options+=(-Dtests.excluded=soak)
-        names=(-Dtest=none -Dit.test=GuestsIT)
+        options+=(-Dtests.excluded=soak -Dtests.processes.integration=2)
+        ((${#names[@]})) || names=(-Dtest=none '-Dit.test=Guest*IT')
         ;;
       -D*) options+=("$1") ;;
       -*) die "test does not know $1; ./dev help" ;;

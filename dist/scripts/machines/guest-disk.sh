@@ -1,21 +1,33 @@
 #!/usr/bin/env bash
-# Builds the disk of the guests of guests.sh: guest-disk.sh DIR PACKAGES. Does nothing if DIR has that disk already.
-# It is a minimal Debian 13 with systemd, sshd, curl and PACKAGES, which is written like a Depends field. So a program
-# that Keelson needs and its package does not name is missing in the guest.
+# Builds the disk of the guests of guests.sh: guest-disk.sh DIR NEEDS [PACKAGE...]. Does nothing if DIR has that disk.
+# It is a minimal Debian 13 with systemd, sshd, curl and NEEDS, which is written like a Depends field. So a program
+# that Keelson needs and its package does not name is missing in the guest. Each PACKAGE is installed too, with its
+# services disabled; such a disk also has the containerd of Debian's unstable, as a file in /opt/unstable.
 set -euo pipefail
-directory=$(realpath -m "$1") packages=$2
+directory=$(realpath -m "$1") needs=$2 others=("${@:3}")
 root=$directory/root
-state=$({ cat "$0" && echo "$packages"; } | sha256sum)
+state=$({ cat "$0" && echo "${*:2}"; } | sha256sum)
 [[ $(cat "$directory/made" 2>/dev/null) != "$state" ]] || exit 0
 
 echo 'building the disk of a Debian 13 guest; this takes a few minutes ...' >&2
 rm -rf --one-file-system "$directory"
 mkdir -p "$directory"
 # shellcheck disable=SC2016 # the hook's variables
-PACKAGES=$packages unshare --mount mmdebstrap --quiet --variant=apt \
+export INSTALL_OTHERS='
+  sed -n "s/ trixie main/ unstable main/p" /etc/apt/sources.list >/etc/apt/sources.list.d/unstable.list
+  mkdir /opt/unstable; cd /opt/unstable; apt-get update -qq; apt-get download -qq containerd/unstable
+  rm /etc/apt/sources.list.d/unstable.list; apt-get update -qq
+  enabled() { find /etc/systemd/system -path "*.wants/*" -printf "%f\n" | sort -u; }
+  before=$(enabled)
+  apt-get install -qq $OTHERS
+  enabled | grep -vxF "$before" | xargs systemctl --quiet disable'
+apt-config dump Acquire::http Acquire::Check-Valid-Until >"$directory/apt.conf" # how this machine reaches its mirror
+# shellcheck disable=SC2016
+NEEDS=$needs OTHERS=${others[*]} unshare --mount mmdebstrap --quiet --variant=apt --aptopt="$directory/apt.conf" \
   --keyring=/usr/share/keyrings/debian-archive-keyring.gpg \
   --include=systemd,systemd-sysv,udev,dbus,procps,apparmor,openssh-server,curl,linux-image-cloud-amd64 \
-  --customize-hook='chroot "$1" apt-get satisfy -qq "$PACKAGES" >/dev/null' trixie "$root"
+  --customize-hook='chroot "$1" apt-get satisfy -qq "$NEEDS" >/dev/null' \
+  --customize-hook='[ -z "$OTHERS" ] || chroot "$1" sh -ec "$INSTALL_OTHERS" >/dev/null' trixie "$root"
 
 ssh-keygen -q -t ed25519 -N '' -C guest -f "$directory/key"
 install -D -m 600 "$directory/key.pub" "$root/root/.ssh/authorized_keys"
@@ -26,8 +38,13 @@ for number in {1..9}; do
   printf '[Match]\nMACAddress=02:00:0a:00:00:0%s\n[Network]\nAddress=10.0.0.%s/24\nGateway=10.0.0.254\n' \
     "$number" "$number" >"$root/etc/systemd/network/m$number.network"
 done
-printf '[Manager]\nDefaultDeviceTimeoutSec=infinity\n' | install -D /dev/stdin "$root/etc/systemd/system.conf.d/slow.conf"
+printf '[Manager]\nDefaultDeviceTimeoutSec=infinity\n' |
+  install -D -m 644 /dev/stdin "$root/etc/systemd/system.conf.d/slow.conf"
 chroot "$root" systemctl --quiet enable systemd-networkd
+# What only costs time under emulation.
+chroot "$root" systemctl --quiet mask apt-daily{,-upgrade}.timer ldconfig.service serial-getty@ttyS0.service getty.target
+find "$root/etc/apparmor.d" -maxdepth 1 -type f ! -name runc ! -name crun -delete
+touch "$root"/{etc,var}/.updated
 
 cp "$root"/boot/vmlinuz-* "$directory/kernel"
 cp "$root"/boot/initrd.img-* "$directory/initrd"

@@ -6,6 +6,8 @@ set -euo pipefail
 # shellcheck source=dist/scripts/machines/hub.sh
 source "$(dirname "$(readlink -f "$0")")/hub.sh"
 readonly image=${KEELSON_GUEST_DISK:?must name the directory of guest-disk.sh}
+# Emulated, Java's optimising compiler costs far more than it saves.
+readonly quick_java=systemd.setenv=KEELSON_JAVA_OPTS=-XX:TieredStopAtLevel=1
 
 # The number in the file may belong to another process by now.
 qemu_pid() {
@@ -20,20 +22,35 @@ is_booted() {
   (run "$1" systemctl is-active --quiet basic.target) </dev/null 2>/dev/null || { sleep 2 && return 1; }
 }
 
+make_disk() {
+  mkdir -p "$directory/m$1"
+  [[ -e $directory/m$1/disk ]] || cp --sparse=always "$image/disk" "$directory/m$1/disk"
+}
+
+# edit N COMMAND...: on this machine's processor, with the disk of a guest that is off as the root directory.
+edit() {
+  has_ended "$1" || fail "m$1 is running"
+  make_disk "$1"
+  mkdir -p "$directory/m$1/root"
+  # shellcheck disable=SC2016 # the inner shell's arguments
+  unshare --mount --net sh -ec 'cd "$1"; mount -o loop disk root; mount --bind ../share root/mnt; shift
+    chroot root "$@"; umount -R root' - "$directory/m$1" "${@:2}"
+}
+
+# up N [KERNEL-PARAMETER...]
 up() {
   local own=$directory/m$1
   has_ended "$1" || return 0
   cut_power "$1"
-  mkdir -p "$own"
-  [[ -e $own/disk ]] || cp --sparse=always "$image/disk" "$own/disk"
+  make_disk "$1"
   rm -f "$own/share"
   mkfs.ext4 -q -d "$directory/share" "$own/share" 1G >/dev/null
   ip -n "$prefix" tuntap add "m$1" mode tap
   ip -n "$prefix" link set "m$1" master bridge up
   nsenter "--net=/run/netns/$prefix" qemu-system-x86_64 -name "$prefix-$1" -daemonize -pidfile "$own/pid" \
-    -accel tcg,thread=multi -cpu qemu64,+sse4.2,+popcnt,+aes,+pclmulqdq,+ssse3,+sse4.1 -smp 2 -m 3072 \
+    -accel tcg,thread=multi -cpu qemu64,+sse4.2,+popcnt,+aes,+pclmulqdq,+ssse3,+sse4.1 -smp 1 -m 3072 \
     -kernel "$image/kernel" -initrd "$image/initrd" \
-    -append "root=/dev/vda rw console=ttyS0 mitigations=off quiet systemd.hostname=m$1" \
+    -append "root=/dev/vda rw console=ttyS0 mitigations=off quiet systemd.hostname=m$1 $quick_java ${*:2}" \
     -drive "file=$own/disk,format=raw,if=virtio,cache=unsafe" -drive "file=$own/share,format=raw,if=virtio,readonly=on" \
     -netdev "tap,id=lan,ifname=m$1,script=no,downscript=no" -device "virtio-net-pci,netdev=lan,mac=02:00:0a:00:00:0$1" \
     -device virtio-rng-pci -display none -serial "file:$own/console"
@@ -53,4 +70,4 @@ cut_power() {
   ip -n "$prefix" link delete "m$1" 2>/dev/null || true
 }
 
-main "$@"
+if [[ $2 == edit ]]; then edit "${@:3}"; else main "$@"; fi

@@ -48,7 +48,7 @@ main() {
   case $2 in
     up)
       make_hub
-      up "$3"
+      up "${@:3}"
       ;;
     run)
       [[ $3 != hub ]] || exec nsenter "--net=/run/netns/$prefix" "${@:4}"
