@@ -21,9 +21,9 @@ final class GuestsIT {
   void the_package_serves_a_page_also_after_a_reboot_and_leaves_nothing() {
     Site.assumePossible();
     var manual = new Manual();
-    try (var site = Site.ofGuests()) {
-      trainCaches(site);
+    try (var site = Site.ofGuests("guests")) {
       var guest = install(site, manual, 1);
+      guest.succeeds("modprobe br_netfilter"); // reset unloads no module, and this one has kernel settings
       var installed = MachineState.of(guest);
 
       manual.play("Without a network", guest);
@@ -33,9 +33,9 @@ final class GuestsIT {
       var log = guest.succeeds("journalctl -o cat -u keelson-server -u keelson-agent");
       assertFalse(log.contains("AOT cache"), () -> "the caches of another processor were not used:\n" + log);
 
-      reboot(guest);
+      site.reboot(1);
       site.outside().untilContains(PAGE, fetchFrom("10.0.0.1"));
-      guest.until("healthy", "keelson status >&2; echo healthy");
+      guest.until("healthy", "keelson status --timeout=5m >&2; echo healthy");
       if (Integer.getInteger("guests", 1) > 1) {
         joinSecond(site, manual);
       }
@@ -47,24 +47,11 @@ final class GuestsIT {
     }
   }
 
-  /** Here and not in the guest: it is much faster, and shows that caches hold no code for this machine's processor. */
-  private static void trainCaches(Site site) {
-    site.locally("""
-        cd '%s'; mkdir tree caches; tar xzf keelson_*.tar.gz -C tree --strip-components=1
-        env -u KEELSON_JAVA_HOME tree/lib/train.sh; mv tree/lib/*.aot* caches; rm -r tree""".formatted(site.share()));
-  }
-
   private static Shell install(Site site, Manual manual, int number) {
     var guest = site.boot(number);
     manual.play("Install the package", guest);
     guest.succeeds("systemctl stop keelson-aot; cp /mnt/caches/* /usr/lib/keelson/lib");
     return guest;
-  }
-
-  private static void reboot(Shell guest) {
-    var before = guest.succeeds("cat /proc/sys/kernel/random/boot_id").strip();
-    guest.succeeds("systemd-run --on-active=1 --timer-property=AccuracySec=1 systemctl reboot");
-    guest.until("rebooted", "grep -vq " + before + " /proc/sys/kernel/random/boot_id; echo rebooted");
   }
 
   /** The pod stays on the first guest, so the page crosses the pod network. */

@@ -8,7 +8,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** The packages of the product under test, in dist/target/packages. All test JVMs share one build of them. */
@@ -31,6 +33,24 @@ public final class Packages {
 
   public static Path etcdImage() {
     return file(".oci.tar");
+  }
+
+  /**
+   * AOT caches for the packages' runtime, trained once on this machine. That is much faster than in a guest, and shows
+   * that they hold no code for this machine's processor.
+   */
+  static synchronized Path caches() {
+    var caches = PRODUCT.resolveSibling("package-caches").resolve("caches");
+    new Shell("this machine", List.of(), Map.of(), Duration.ofMinutes(2 * LIMIT_MINUTES)).succeeds("""
+        archive='%s' caches='%s'
+        exec 9>"${caches%%/*}.lock"; flock 9
+        [ ! "$caches" -nt "$archive" ] || exit 0
+        rm -rf "${caches%%/*}"; mkdir -p "$caches.new/tree"; cd "$caches.new"
+        tar xzf "$archive" -C tree --strip-components=1
+        env -u KEELSON_JAVA_HOME tree/lib/train.sh
+        mv tree/lib/*.aot* .; rm -r tree; mv "$caches.new" "$caches"
+        """.formatted(tar(), caches));
+    return caches;
   }
 
   private static synchronized Path file(String ending) {

@@ -36,6 +36,26 @@ record Shell(String name, List<String> prefix, Map<String, String> environment, 
     }
   }
 
+  /** A shell in which these commands run before each script. */
+  Shell after(String commands) {
+    var words = new ArrayList<>(prefix);
+    words.addAll(List.of("bash", "-ec", commands + "\nexec \"$@\"", "bash"));
+    return new Shell(name, words, environment, patience);
+  }
+
+  /** Starts a program that runs until the caller ends it. */
+  Process start(Path log, String... command) {
+    var words = new ArrayList<>(prefix);
+    words.addAll(List.of(command));
+    var builder = new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(log.toFile());
+    builder.environment().putAll(environment);
+    try {
+      return builder.start();
+    } catch (IOException failed) {
+      throw new UncheckedIOException("cannot start " + words, failed);
+    }
+  }
+
   /** Stops at the first command that fails. */
   Ran run(String script) {
     var words = new ArrayList<>(prefix);
@@ -91,7 +111,7 @@ record Shell(String name, List<String> prefix, Map<String, String> environment, 
     await(new Expectation(script, Expectation.Kind.CONTAINS, phrase));
   }
 
-  private void await(Expectation expected) {
+  void await(Expectation expected) {
     Await.until(name + ": " + expected, patience.dividedBy(2), this::logs, () -> {
       var ran = run(expected.command());
       assertTrue(expected.isMetBy(ran.exit(), ran.out(), ran.err()), ran::toString);

@@ -17,6 +17,8 @@ final class Site implements AutoCloseable {
   private static final Path TARGET = Path.of("target").toAbsolutePath();
   private static final Shell LOCAL = new Shell("this machine", List.of(), Map.of(), Duration.ofMinutes(20));
 
+  private static final Duration GUEST_PATIENCE = Duration.ofMinutes(Long.getLong("guests.minutes", 30));
+
   private static final String OBSTACLE = """
       fail() { echo "$1" >&2; exit 1; }
       type -P kubectl || fail 'kubectl is not on the PATH'
@@ -51,12 +53,15 @@ final class Site implements AutoCloseable {
     return new Site(name, "namespaces.sh", Map.of(), Duration.ofMinutes(10));
   }
 
-  /** Debian 13 guests with nothing installed but what the package depends on and recommends. */
-  static Site ofGuests() {
-    var disk = TARGET.resolve("guest-disk").toString();
-    LOCAL.succeeds("'%s/guest-disk.sh' '%s' \"$(for field in Depends Recommends; do dpkg-deb -f '%s' $field; done | "
-        .formatted(SCRIPTS, disk, Packages.deb()) + "paste -sd,)\"");
-    return new Site("guests", "guests.sh", Map.of("KEELSON_GUEST_DISK", disk), Duration.ofMinutes(30));
+  /** Debian 13 guests with what the package depends on and recommends, these packages, and nothing else. */
+  static Site ofGuests(String name, String... packages) {
+    var disk = TARGET.resolve(name + "-disk").toString();
+    LOCAL.succeeds("""
+        needs=$(for field in Depends Recommends; do dpkg-deb -f '%s' $field; done | paste -sd,)
+        '%s/guest-disk.sh' '%s' "$needs" %s""".formatted(Packages.deb(), SCRIPTS, disk, String.join(" ", packages)));
+    var site = new Site(name, "guests.sh", Map.of("KEELSON_GUEST_DISK", disk), GUEST_PATIENCE);
+    LOCAL.succeeds("cp -r '%s' '%s'".formatted(Packages.caches(), site.share()));
+    return site;
   }
 
   /** What an operator brings to machines without a network: packages, images and kubectl. Tests run as root. */
@@ -71,6 +76,25 @@ final class Site implements AutoCloseable {
   /** Runs a script on this machine. */
   void locally(String script) {
     LOCAL.succeeds(script);
+  }
+
+  /** Runs a script in the files of a guest that is off. */
+  void editDisk(int number, String commands) {
+    share("edit.sh", commands);
+    control("edit " + number + " bash -e /mnt/edit.sh");
+  }
+
+  /** Returns when the machine runs again. */
+  void reboot(int number) {
+    var machine = machine(number);
+    var before = machine.succeeds("cat /proc/sys/kernel/random/boot_id").strip();
+    machine.succeeds("systemd-run --on-active=1 --timer-property=AccuracySec=1 systemctl reboot");
+    machine.until("rebooted", "grep -vq " + before + " /proc/sys/kernel/random/boot_id; echo rebooted");
+  }
+
+  /** Boots a guest that is off, with these further parameters for its kernel. */
+  void boot(int number, String kernelParameters) {
+    control("up " + number + " " + kernelParameters);
   }
 
   /** Every machine has this directory as /mnt. */

@@ -70,6 +70,7 @@ final class ThreeServers {
   }
 
   private void createCluster() {
+    manual.play("Check a machine", site.machine(1));
     manual.learnTokens(manual.play("Start the first server", site.machine(1)));
     inParallel(List.of(2, 3, NODE),
         number -> manual.play(number == NODE ? "Add nodes" : "Add servers", site.machine(number)));

@@ -1,0 +1,122 @@
+package dev.keelson.acceptance.install;
+
+import static dev.keelson.acceptance.install.WebApplication.PAGE;
+
+import dev.keelson.acceptance.cluster.Manifests;
+import dev.keelson.acceptance.cluster.Program;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One Debian 13 guest, m1, as a node. Docker, ufw, dnsmasq and systemd-resolved are installed and switched off.
+ * The server, a registry, a name server and kubectl run outside of it, where nothing is emulated.
+ */
+final class GuestNode implements AutoCloseable {
+  /** The only name that the name server outside knows. It has that server's own address. */
+  static final String OUTSIDE_NAME = "outside.example";
+
+  private static final String REGISTRY = "10.0.0.254:5000";
+  private static final String JAVA_HOME = "KEELSON_JAVA_HOME=" + System.getProperty("java.home");
+  private static final Path IMAGES = Path.of("target", "images").toAbsolutePath();
+
+  /** The guest plays all three nodes of the local cluster, for which the manifests are written. */
+  private static final String SHARE_MANIFESTS = """
+      mkdir -p dist/src/test/resources; cp -r '%s' dist/src/test/resources
+      sed -Ei 's/\\bnode[123]\\b/m1/g; s/(KEELSON_NETWORK.0.1)[123]/\\1/' dist/src/test/resources/containers/*
+      cp /usr/lib/nginx/modules/ngx_stream_module.so .
+      """.formatted(Manifests.FILES);
+
+  private final Site site = Site.ofGuests("node", "docker.io", "docker-cli", "ufw", "dnsmasq", "systemd-resolved",
+      "wireguard-tools");
+  private final List<Process> outsiders = new ArrayList<>();
+
+  /** Installs the package before the guest boots, which takes seconds and not minutes. */
+  void install() {
+    site.locally("cd '" + site.share() + "'\n" + SHARE_MANIFESTS);
+    site.share("dev", """
+        #!/bin/sh
+        shift 2
+        exec %s env -C / CONTAINERD_ADDRESS=/run/keelson/containerd/containerd.sock CONTAINERD_NAMESPACE=k8s.io "$@"
+        """.formatted("'" + String.join("' '", site.machine(1).prefix()) + "'"));
+    site.locally("chmod +x '%s/dev'; %s '%s' images --storage '%s'"
+        .formatted(site.share(), JAVA_HOME, Program.keelson(), IMAGES));
+    site.editDisk(1, """
+        KEELSON_AOT=off dpkg --install /mnt/keelson_*.deb; cp /mnt/caches/* /usr/lib/keelson/lib
+        mkdir -p "$(dirname '%1$s')"; ln -s /mnt '%1$s'
+        install -D -t /usr/lib/nginx/modules /mnt/ngx_stream_module.so
+        echo 'nameserver 10.0.0.254' >/etc/resolv.conf""".formatted(site.share()));
+    site.boot(1);
+    site.share("registry.yml", """
+        version: 0.1
+        storage: {filesystem: {rootdirectory: '%s'}}
+        http: {addr: '%s'}
+        """.formatted(IMAGES, REGISTRY));
+    startOutside("registry", "docker-registry", "serve", site.share().resolve("registry.yml").toString());
+    startOutside("names", "dnsmasq", "--no-daemon", "--conf-file=/dev/null", "--no-resolv", "--no-hosts",
+        "--local=/#/", "--host-record=" + OUTSIDE_NAME + ",10.0.0.254");
+  }
+
+  private void startOutside(String name, String... command) {
+    outsiders.add(site.outside().start(site.share().resolveSibling(name + ".log"), command));
+  }
+
+  /** Starts a server outside, and makes the guest its only node. */
+  void join() {
+    startOutside("server", "env", JAVA_HOME, Program.keelson().toString(), "server", "--advertise-address=10.0.0.254",
+        "--data-dir=" + site.share().resolveSibling("server"), "--write-kubeconfig=" + site.share() + "/admin.conf");
+    kubectl().until("ok", "kubectl get --raw /readyz");
+    var line = kubectl().succeeds("%s '%s' token".formatted(JAVA_HOME, Program.keelson())).strip();
+    shell().succeeds("keelson join %s --timeout=25m --pod-manifest-path=/etc/kubernetes/manifests".formatted(line)
+        + " --registry-mirror=http://" + REGISTRY);
+  }
+
+  Site site() {
+    return site;
+  }
+
+  /** In the guest. */
+  Shell shell() {
+    return site.machine(1);
+  }
+
+  /** Outside the guest, with kubectl as administrator, and with {@code ./dev node N} leading into the guest. */
+  Shell kubectl() {
+    return site.outside().after("cd '%s'; export KUBECONFIG=$PWD/admin.conf KEELSON_NETWORK=10.0"
+        .formatted(site.share()));
+  }
+
+  /** The pod tests of {@code PodsIT}. Their commands go on after one that fails, and one probes its node's API. */
+  Manifests manifests() {
+    shell().succeeds(
+        "systemd-run --socket-property=ListenStream=6443 /usr/lib/systemd/systemd-socket-proxyd 10.0.0.254:6443");
+    return new Manifests(site.share().resolve("dist/src/test/resources/containers"), kubectl()::succeeds,
+        expected -> kubectl().await(expected.withCommand("set +e\n" + expected.command())));
+  }
+
+  /** Starts the pods that {@link #awaitTraffic} needs. */
+  void startWebAndClient() {
+    kubectl().succeeds(WebApplication.create(1) + """
+        kubectl create deployment client --image=busybox:1 -- sh -c 'trap exit TERM; sleep 86400 & wait'
+        """);
+  }
+
+  /** Until the node is Ready, a pod reaches a Service and the outside by their names, and the node port answers. */
+  void awaitTraffic() {
+    awaitReady("True");
+    kubectl().untilContains(PAGE, "kubectl exec deployment/client -- timeout 20 wget -qO- http://web");
+    kubectl().until("{}", "kubectl exec deployment/client -- timeout 20 wget -qO- http://%s:5000/v2/"
+        .formatted(OUTSIDE_NAME));
+    kubectl().untilContains(PAGE, WebApplication.fetchFrom("10.0.0.1"));
+  }
+
+  void awaitReady(String status) {
+    kubectl().until(status, "kubectl get node m1 -o jsonpath='{.status.conditions[?(@.type==\"Ready\")].status}'");
+  }
+
+  @Override
+  public void close() {
+    outsiders.forEach(process -> process.destroyForcibly().onExit().join());
+    site.close();
+  }
+}
