@@ -20,7 +20,7 @@
     <module>store/seeds</module>
     <module>store</module>
     <module>raft</module>
-    <module>api/http</module>
+    <module>serving</module>
     <module>api/proto</module>
     <module>api/discovery</module>
     <module>etcdctl-compat/picocli</module>
@@ -166,12 +166,12 @@
       </dependency>
       <dependency>
         <groupId>dev.keelson</groupId>
-        <artifactId>keelson-http</artifactId>
+        <artifactId>keelson-serving</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.keelson</groupId>
-        <artifactId>keelson-http</artifactId>
+        <artifactId>keelson-serving</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

@@ -35,7 +35,7 @@
     </dependency>
     <dependency>
       <groupId>dev.keelson</groupId>
-      <artifactId>keelson-http</artifactId>
+      <artifactId>keelson-serving</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -79,7 +79,7 @@
     </dependency>
     <dependency>
       <groupId>dev.keelson</groupId>
-      <artifactId>keelson-http</artifactId>
+      <artifactId>keelson-serving</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

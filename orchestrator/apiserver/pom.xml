@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>dev.keelson</groupId>
-      <artifactId>keelson-http</artifactId>
+      <artifactId>keelson-serving</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.keelson</groupId>

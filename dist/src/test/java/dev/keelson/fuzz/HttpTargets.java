@@ -7,15 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.BytesValue;
-import dev.keelson.api.grpc.CallMetrics;
-import dev.keelson.api.http.BlockingWebSocket;
-import dev.keelson.api.http.HttpHandler;
-import dev.keelson.api.http.HttpLimits;
-import dev.keelson.api.http.Tunnel;
-import dev.keelson.api.http.WebSocket;
-import dev.keelson.api.http.h2.RequestBudget;
-import dev.keelson.api.http.server.HttpServerLimits;
-import dev.keelson.api.http.server.ListenAddress;
+import dev.keelson.serving.grpc.CallMetrics;
+import dev.keelson.serving.http.BlockingWebSocket;
+import dev.keelson.serving.http.HttpHandler;
+import dev.keelson.serving.http.HttpLimits;
+import dev.keelson.serving.http.Tunnel;
+import dev.keelson.serving.http.WebSocket;
+import dev.keelson.serving.http.h2.RequestBudget;
+import dev.keelson.serving.http.server.HttpServerLimits;
+import dev.keelson.serving.http.server.ListenAddress;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.ProtoUtils;
@@ -41,7 +41,7 @@ final class HttpTargets {
   /** Returns the server's output. All memory that was counted for requests must be returned afterwards. */
   private static byte[] serve(HttpHandler handler, List<ServerServiceDefinition> services, byte[] input, int readBytes)
       throws Exception {
-    var pipelines = Internals.create("api.http.server.Pipelines", services, handler,
+    var pipelines = Internals.create("serving.http.server.Pipelines", services, handler,
         HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX), CallMetrics.NONE, (Executor) Runnable::run);
     var connection = new MemoryConnection();
     Internals.call(pipelines, "open", connection.channel, ListenAddress.plain(connection.channel.localAddress()));
@@ -187,7 +187,7 @@ final class HttpTargets {
     }
 
     private static BlockingWebSocket blocking(byte[] input) throws Exception {
-      return (BlockingWebSocket) Internals.create("api.http.BlockingWebSocket",
+      return (BlockingWebSocket) Internals.create("serving.http.BlockingWebSocket",
           new MemoryTunnel(new ByteArrayInputStream(input), OutputStream.nullOutputStream()));
     }
   }

@@ -21,7 +21,7 @@ final class SpdyTarget implements FuzzTarget {
     var once = copy(input);
     assertTrue(once.length <= input.length, "a truncated frame was completed");
     assertArrayEquals(once, copy(once));
-    try (var finder = (AutoCloseable) Internals.create("api.http.SpdyErrorStream")) {
+    try (var finder = (AutoCloseable) Internals.create("serving.http.SpdyErrorStream")) {
       Internals.call(finder, "read", input, input.length);
     }
   }

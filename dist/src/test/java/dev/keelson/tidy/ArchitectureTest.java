@@ -56,17 +56,19 @@ final class ArchitectureTest {
   @ArchTest
   static final ArchRule the_store_depends_on_no_other_module =
       noClasses().that().resideInAPackage("dev.keelson.store..")
-          .should().dependOnClassesThat().resideInAnyPackage("dev.keelson.raft..", "dev.keelson.api..");
+          .should().dependOnClassesThat().resideInAnyPackage(
+              "dev.keelson.raft..", "dev.keelson.api..", "dev.keelson.serving..");
 
   @ArchTest
   static final ArchRule raft_does_not_depend_on_the_api =
       noClasses().that().resideInAPackage("dev.keelson.raft..")
-          .should().dependOnClassesThat().resideInAnyPackage("dev.keelson.api..");
+          .should().dependOnClassesThat().resideInAnyPackage("dev.keelson.api..", "dev.keelson.serving..");
 
   @ArchTest
-  static final ArchRule the_http_layer_depends_neither_on_raft_nor_on_the_store =
-      noClasses().that().resideInAPackage("dev.keelson.api.http..")
-          .should().dependOnClassesThat().resideInAnyPackage("dev.keelson.raft..", "dev.keelson.store..");
+  static final ArchRule shared_server_code_depends_on_no_server = noClasses()
+      .that().resideInAPackage("dev.keelson.serving..")
+      .should().dependOnClassesThat().resideInAnyPackage(
+          "dev.keelson.raft..", "dev.keelson.store..", "dev.keelson.api..", "dev.keelson.orchestrator..");
 
   @ArchTest
   static final ArchRule only_programs_join_the_api_server_to_a_member = noClasses()
@@ -95,7 +97,7 @@ final class ArchitectureTest {
           "dev.keelson.agent.program..", "dev.keelson.agent.server..", "dev.keelson.agent.join..",
           "dev.keelson.agent.manifest..", "dev.keelson.agent.registry..", "dev.keelson.agent.containerd.."))))
       .should().dependOnClassesThat(resideInAPackage("dev.keelson..").and(not(resideInAnyPackage(
-          "dev.keelson.agent..", "dev.keelson.api.accept..", "dev.keelson.api.http.tls..",
+          "dev.keelson.agent..", "dev.keelson.serving.accept..", "dev.keelson.serving.http.tls..",
           "dev.keelson.api.proto.health..", "dev.keelson.gotext..",
           "dev.keelson.orchestrator.client..", "dev.keelson.orchestrator.value..", "dev.keelson.orchestrator.status..",
           "dev.keelson.orchestrator.selector.."))));
@@ -105,7 +107,7 @@ final class ArchitectureTest {
   static final ArchRule only_probes_servers_and_joining_nodes_have_tls_of_their_own = noClasses()
       .that(resideInAPackage("dev.keelson.agent..").and(not(resideInAnyPackage(
           "dev.keelson.agent.probe.wire..", "dev.keelson.agent.server..", "dev.keelson.agent.join.."))))
-      .should().dependOnClassesThat().resideInAPackage("dev.keelson.api.http.tls..");
+      .should().dependOnClassesThat().resideInAPackage("dev.keelson.serving.http.tls..");
 
   /** What clients and server share is in orchestrator/model; the rest belongs to the server. */
   @ArchTest
@@ -170,7 +172,7 @@ final class ArchitectureTest {
    */
   @ArchTest
   static final ArchRule only_the_http_layer_and_connections_between_processes_use_netty =
-      onlyIn("io.netty..", "dev.keelson.api.http..", "dev.keelson.api.grpc..", "dev.keelson.api.etcd..",
+      onlyIn("io.netty..", "dev.keelson.serving.http..", "dev.keelson.serving.grpc..", "dev.keelson.api.etcd..",
           "dev.keelson.raft.wire..", "dev.keelson.agent.cri..");
 
   @ArchTest
@@ -193,15 +195,15 @@ final class ArchitectureTest {
    */
   @ArchTest
   static final ArchRule only_the_services_and_clients_of_etcd_and_container_runtimes_use_protobuf =
-      onlyIn("com.google.protobuf..", "dev.keelson.api.proto..", "dev.keelson.api.grpc.message..",
+      onlyIn("com.google.protobuf..", "dev.keelson.api.proto..", "dev.keelson.serving.grpc.message..",
           "dev.keelson.api.etcd..", "dev.keelson.etcdctl.grpc..", "dev.keelson.etcdctl.v3..",
           "dev.keelson.orchestrator.storage.etcd..", "dev.keelson.agent.cri..", "dev.keelson.agent.runtime..");
 
   /** The store's errors are gRPC's, wherever the store runs. Probes may ask by gRPC's health protocol. */
   @ArchTest
   static final ArchRule only_the_api_of_etcd_and_clients_of_grpc_servers_use_grpc =
-      onlyIn("io.grpc..", "dev.keelson.api..", "dev.keelson.orchestrator.storage..", "dev.keelson.agent.cri..",
-          "dev.keelson.agent.probe.wire..");
+      onlyIn("io.grpc..", "dev.keelson.api..", "dev.keelson.serving.grpc..", "dev.keelson.orchestrator.storage..",
+          "dev.keelson.agent.cri..", "dev.keelson.agent.probe.wire..");
 
   /**
    * Who joins a cluster has no credentials for the client yet. Probes, webhooks and the relay write HTTP/1 themselves:

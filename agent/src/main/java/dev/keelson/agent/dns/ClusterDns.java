@@ -1,6 +1,6 @@
 package dev.keelson.agent.dns;
 
-import dev.keelson.api.accept.Acceptor;
+import dev.keelson.serving.accept.Acceptor;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.keelson.agent.program;
 
 import dev.keelson.agent.node.NodeAddress;
-import dev.keelson.api.http.HostAddress;
-import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.value.IpSyntax;
+import dev.keelson.serving.http.HostAddress;
+import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

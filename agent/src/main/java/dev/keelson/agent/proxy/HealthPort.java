@@ -1,6 +1,6 @@
 package dev.keelson.agent.proxy;
 
-import dev.keelson.api.accept.Acceptor;
+import dev.keelson.serving.accept.Acceptor;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

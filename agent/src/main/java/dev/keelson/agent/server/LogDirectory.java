@@ -1,9 +1,9 @@
 package dev.keelson.agent.server;
 
-import dev.keelson.api.http.HttpCall;
-import dev.keelson.api.http.PacedStream;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.PacedStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

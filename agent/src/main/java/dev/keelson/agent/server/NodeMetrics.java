@@ -1,9 +1,9 @@
 package dev.keelson.agent.server;
 
-import dev.keelson.api.metrics.Family;
-import dev.keelson.api.metrics.Family.Kind;
-import dev.keelson.api.metrics.ProcessMetrics;
-import dev.keelson.api.metrics.Registry;
+import dev.keelson.serving.metrics.Family;
+import dev.keelson.serving.metrics.Family.Kind;
+import dev.keelson.serving.metrics.ProcessMetrics;
+import dev.keelson.serving.metrics.Registry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

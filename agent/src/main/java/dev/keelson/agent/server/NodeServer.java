@@ -1,15 +1,15 @@
 package dev.keelson.agent.server;
 
-import dev.keelson.api.grpc.CallMetrics;
-import dev.keelson.api.http.server.HttpServer;
-import dev.keelson.api.http.server.HttpServerLimits;
-import dev.keelson.api.http.server.ListenAddress;
-import dev.keelson.api.http.tls.Tls;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.review.AccessReviews;
 import dev.keelson.orchestrator.client.review.ClientAuthentication;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.user.ClientCertificates;
+import dev.keelson.serving.grpc.CallMetrics;
+import dev.keelson.serving.http.server.HttpServer;
+import dev.keelson.serving.http.server.HttpServerLimits;
+import dev.keelson.serving.http.server.ListenAddress;
+import dev.keelson.serving.http.tls.Tls;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;

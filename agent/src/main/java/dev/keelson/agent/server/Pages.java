@@ -1,9 +1,9 @@
 package dev.keelson.agent.server;
 
-import dev.keelson.api.http.HttpCall;
-import dev.keelson.api.metrics.Registry;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.metrics.Registry;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.keelson.agent.server;
 
-import dev.keelson.api.http.HttpCall;
-import dev.keelson.api.http.HttpHandler;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.review.ClientAuthentication;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.HttpHandler;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;

@@ -12,7 +12,7 @@ import dev.keelson.agent.cri.proto.RuntimeConfigResponse;
 import dev.keelson.agent.cri.proto.RuntimeServiceGrpc.RuntimeServiceImplBase;
 import dev.keelson.agent.cri.proto.StatusRequest;
 import dev.keelson.agent.cri.proto.StatusResponse;
-import dev.keelson.api.lifecycle.Closer;
+import dev.keelson.serving.lifecycle.Closer;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Path;

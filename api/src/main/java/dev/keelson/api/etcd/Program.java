@@ -2,10 +2,10 @@ package dev.keelson.api.etcd;
 
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.DirectoryException;
-import dev.keelson.api.http.server.ListenAddress;
-import dev.keelson.api.lifecycle.Closer;
-import dev.keelson.api.lifecycle.StopSignal;
 import dev.keelson.gotext.Causes;
+import dev.keelson.serving.http.server.ListenAddress;
+import dev.keelson.serving.lifecycle.Closer;
+import dev.keelson.serving.lifecycle.StopSignal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

@@ -19,7 +19,7 @@ import dev.keelson.api.etcd.quota.SpaceMeter;
 import dev.keelson.api.etcd.recipe.ElectionService;
 import dev.keelson.api.etcd.recipe.LockService;
 import dev.keelson.api.etcd.watch.WatchService;
-import dev.keelson.api.grpc.InProcessCalls;
+import dev.keelson.serving.grpc.InProcessCalls;
 import dev.keelson.store.Store;
 import dev.keelson.store.View;
 import dev.keelson.store.loop.Loop;

@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd;
 
-import dev.keelson.api.lifecycle.NotifySocket;
-import dev.keelson.api.lifecycle.StopSignal;
+import dev.keelson.serving.lifecycle.NotifySocket;
+import dev.keelson.serving.lifecycle.StopSignal;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

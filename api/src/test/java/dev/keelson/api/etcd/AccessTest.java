@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.gateway.EquivalentGrpcCall;
-import dev.keelson.api.http.Keys;
-import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.api.proto.etcd.LeaseGrpc;
 import dev.keelson.api.proto.etcd.LeaseKeepAliveRequest;
 import dev.keelson.api.proto.health.HealthCheckRequest;
 import dev.keelson.api.proto.health.HealthCheckResponse;
 import dev.keelson.api.proto.health.HealthGrpc;
+import dev.keelson.serving.http.Keys;
+import dev.keelson.serving.lifecycle.Closer;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.GrpcSslContexts;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.keelson.api.etcd.config.Settings;
-import dev.keelson.api.lifecycle.Closer;
+import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -27,9 +27,9 @@ final class Stages {
     BY_PREFIX.put("dev.keelson.orchestrator.scheduler.", "scheduler");
     BY_PREFIX.put("dev.keelson.orchestrator.", "Kubernetes API: the rest");
     BY_PREFIX.put("io.netty.handler.ssl.", "TLS");
-    BY_PREFIX.put("dev.keelson.api.grpc.", "gRPC");
+    BY_PREFIX.put("dev.keelson.serving.grpc.", "gRPC");
     BY_PREFIX.put("io.netty.handler.codec.http2.", "HTTP");
-    BY_PREFIX.put("dev.keelson.api.http", "HTTP");
+    BY_PREFIX.put("dev.keelson.serving.", "HTTP");
     BY_PREFIX.put("dev.keelson.api.", "etcd's services");
     BY_PREFIX.put("org.apache.ratis.server.raftlog.", "log: writing and forcing to disk");
     BY_PREFIX.put("dev.keelson.raft.", "replication");

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.program;
 
-import dev.keelson.api.http.HostAddress;
 import dev.keelson.orchestrator.admission.plugin.Choice;
 import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.relay.AddressPolicy;
@@ -8,6 +7,7 @@ import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.server.AccessSettings;
 import dev.keelson.orchestrator.server.ApiSettings;
 import dev.keelson.orchestrator.value.IpSyntax;
+import dev.keelson.serving.http.HostAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.program;
 
-import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
@@ -8,6 +7,7 @@ import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.account.Account;
 import dev.keelson.orchestrator.client.account.AccountTransport;
 import dev.keelson.orchestrator.program.controllers.Controllers;
+import dev.keelson.serving.lifecycle.Closer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.program;
 
-import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.election.Election;
@@ -11,6 +10,7 @@ import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.metrics.SchedulerMetrics;
 import dev.keelson.orchestrator.scheduler.LiveScheduler;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
+import dev.keelson.serving.lifecycle.Closer;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 

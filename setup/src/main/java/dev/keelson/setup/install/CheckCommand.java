@@ -2,7 +2,7 @@ package dev.keelson.setup.install;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.api.log.Logs;
+import dev.keelson.serving.log.Logs;
 import dev.keelson.setup.check.Check;
 import dev.keelson.setup.check.Needs;
 import dev.keelson.setup.machine.MachineLayout;

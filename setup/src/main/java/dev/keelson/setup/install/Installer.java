@@ -1,8 +1,8 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.api.log.Logs;
 import dev.keelson.gotext.TextFile;
 import dev.keelson.gotext.UserError;
+import dev.keelson.serving.log.Logs;
 import dev.keelson.setup.check.Findings;
 import dev.keelson.setup.check.MachineChecks;
 import dev.keelson.setup.check.Needs;

@@ -1,10 +1,10 @@
 package dev.keelson.setup.install;
 
 import dev.keelson.agent.balancer.VirtualAddressCheck;
-import dev.keelson.api.http.HostAddress;
 import dev.keelson.gotext.HostName;
 import dev.keelson.orchestrator.pki.WholeFile;
 import dev.keelson.orchestrator.value.IpSyntax;
+import dev.keelson.serving.http.HostAddress;
 import dev.keelson.setup.check.LinuxProbe;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package dev.keelson.agent.probe.wire;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.probe.wire.Port.BadPort;
-import dev.keelson.api.http.tls.AnyCertificate;
+import dev.keelson.serving.http.tls.AnyCertificate;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;

@@ -1,7 +1,7 @@
 package dev.keelson.agent.server.stream;
 
 import dev.keelson.agent.server.stream.StreamProxy.Ends;
-import dev.keelson.api.http.BlockingWebSocket;
+import dev.keelson.serving.http.BlockingWebSocket;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

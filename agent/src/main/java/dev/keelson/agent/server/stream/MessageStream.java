@@ -1,6 +1,6 @@
 package dev.keelson.agent.server.stream;
 
-import dev.keelson.api.http.BlockingWebSocket;
+import dev.keelson.serving.http.BlockingWebSocket;
 import java.io.IOException;
 import java.util.Optional;
 

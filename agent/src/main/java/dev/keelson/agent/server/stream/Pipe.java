@@ -1,6 +1,6 @@
 package dev.keelson.agent.server.stream;
 
-import dev.keelson.api.http.Tunnel;
+import dev.keelson.serving.http.Tunnel;
 import java.io.IOException;
 import java.util.function.ObjIntConsumer;
 

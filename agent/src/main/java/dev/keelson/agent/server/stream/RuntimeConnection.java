@@ -1,6 +1,6 @@
 package dev.keelson.agent.server.stream;
 
-import dev.keelson.api.http.Header;
+import dev.keelson.serving.http.Header;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.keelson.agent.server.stream;
 
-import dev.keelson.api.http.SpdyErrorStream;
-import dev.keelson.api.http.Tunnel;
+import dev.keelson.serving.http.SpdyErrorStream;
+import dev.keelson.serving.http.Tunnel;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,10 +1,10 @@
 package dev.keelson.agent.server.stream;
 
 import dev.keelson.agent.server.stream.RuntimeConnection.Head;
-import dev.keelson.api.http.BlockingWebSocket;
-import dev.keelson.api.http.Header;
-import dev.keelson.api.http.HttpCall;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.serving.http.BlockingWebSocket;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.HttpCall;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;

@@ -9,12 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.server.stream.StreamProxy.Ends;
-import dev.keelson.api.grpc.CallMetrics;
-import dev.keelson.api.http.HttpCall;
-import dev.keelson.api.http.server.HttpServer;
-import dev.keelson.api.http.server.HttpServerLimits;
-import dev.keelson.api.http.server.ListenAddress;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.serving.grpc.CallMetrics;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.server.HttpServer;
+import dev.keelson.serving.http.server.HttpServerLimits;
+import dev.keelson.serving.http.server.ListenAddress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,11 +2,11 @@ package dev.keelson.api.etcd.call;
 
 import dev.keelson.api.etcd.answer.EtcdError;
 import dev.keelson.api.etcd.page.Texts;
-import dev.keelson.api.http.HttpHandler;
 import dev.keelson.api.proto.etcd.LeaseGrpc;
 import dev.keelson.api.proto.etcd.MaintenanceGrpc;
 import dev.keelson.api.proto.etcd.WatchGrpc;
 import dev.keelson.raft.Replica;
+import dev.keelson.serving.http.HttpHandler;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;

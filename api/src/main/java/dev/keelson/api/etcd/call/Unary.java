@@ -2,8 +2,8 @@ package dev.keelson.api.etcd.call;
 
 import dev.keelson.api.etcd.answer.Errors;
 import dev.keelson.api.etcd.answer.EtcdError;
-import dev.keelson.api.grpc.message.WireMarshaller;
-import dev.keelson.api.grpc.message.WireMessage;
+import dev.keelson.serving.grpc.message.WireMarshaller;
+import dev.keelson.serving.grpc.message.WireMessage;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;

@@ -8,8 +8,8 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.keelson.api.etcd.v2.text.Json;
-import dev.keelson.api.grpc.InProcessCalls;
-import dev.keelson.api.grpc.message.WireMessage;
+import dev.keelson.serving.grpc.InProcessCalls;
+import dev.keelson.serving.grpc.message.WireMessage;
 import java.util.Base64;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.gateway;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import dev.keelson.api.grpc.message.WireMessage;
-import dev.keelson.api.http.AnswerStream;
+import dev.keelson.serving.grpc.message.WireMessage;
+import dev.keelson.serving.http.AnswerStream;
 import io.netty.buffer.Unpooled;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;

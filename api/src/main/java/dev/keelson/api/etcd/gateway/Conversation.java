@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.gateway;
 
 import com.google.protobuf.Message;
-import dev.keelson.api.grpc.InProcessCall;
-import dev.keelson.api.http.WebSocket;
+import dev.keelson.serving.grpc.InProcessCall;
+import dev.keelson.serving.http.WebSocket;
 import io.grpc.StatusException;
 import java.util.List;
 

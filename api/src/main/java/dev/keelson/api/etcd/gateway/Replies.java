@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.gateway;
 
-import dev.keelson.api.http.AnswerStream;
+import dev.keelson.serving.http.AnswerStream;
 import io.grpc.Status;
 
 /** Sends the responses of a call to the client. Exactly one of the methods that respond must be called. */

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.gateway;
 
-import dev.keelson.api.http.AnswerStream;
+import dev.keelson.serving.http.AnswerStream;
 import io.grpc.Status;
 import java.util.Arrays;
 

@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.gateway;
 
-import dev.keelson.api.http.Header;
-import dev.keelson.api.http.HttpCall;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.HttpCall;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,9 +2,9 @@ package dev.keelson.api.etcd.gateway;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import dev.keelson.api.etcd.v2.text.Json;
-import dev.keelson.api.grpc.InProcessCall;
-import dev.keelson.api.grpc.message.WireMessage;
-import dev.keelson.api.http.AnswerStream;
+import dev.keelson.serving.grpc.InProcessCall;
+import dev.keelson.serving.grpc.message.WireMessage;
+import dev.keelson.serving.http.AnswerStream;
 import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 

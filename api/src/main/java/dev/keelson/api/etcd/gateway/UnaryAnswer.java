@@ -2,8 +2,8 @@ package dev.keelson.api.etcd.gateway;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import dev.keelson.api.etcd.v2.text.Json;
-import dev.keelson.api.grpc.InProcessCall;
-import dev.keelson.api.grpc.message.WireMessage;
+import dev.keelson.serving.grpc.InProcessCall;
+import dev.keelson.serving.grpc.message.WireMessage;
 import io.grpc.Status;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.kv;
 
-import dev.keelson.api.grpc.message.WireMessage;
+import dev.keelson.serving.grpc.message.WireMessage;
 import dev.keelson.store.command.RangeResult;
 import dev.keelson.store.model.KeyValue;
 import io.netty.buffer.ByteBuf;

@@ -6,9 +6,9 @@ import dev.keelson.api.etcd.call.Proposals;
 import dev.keelson.api.etcd.call.Unary;
 import dev.keelson.api.etcd.call.Verb;
 import dev.keelson.api.etcd.quota.SpaceGuard;
-import dev.keelson.api.grpc.message.WireMessage;
 import dev.keelson.api.proto.etcd.KVGrpc;
 import dev.keelson.api.proto.etcd.RangeRequest;
+import dev.keelson.serving.grpc.message.WireMessage;
 import io.grpc.ServerServiceDefinition;
 
 /** {@code etcdserverpb.KV}. RangeStream is not implemented: clients fall back to Range, as with etcd 3.6. */

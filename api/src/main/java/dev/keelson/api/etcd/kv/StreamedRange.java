@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.kv;
 
 import dev.keelson.api.etcd.call.Limits;
-import dev.keelson.api.grpc.message.WireMessage;
+import dev.keelson.serving.grpc.message.WireMessage;
 import dev.keelson.store.RangeCursor;
 import dev.keelson.store.model.KeyValue;
 import io.netty.buffer.ByteBuf;

@@ -1,9 +1,9 @@
 package dev.keelson.api.etcd.metrics;
 
-import dev.keelson.api.grpc.CallMetrics;
-import dev.keelson.api.metrics.Family;
 import dev.keelson.meter.Histogram;
 import dev.keelson.meter.Timings;
+import dev.keelson.serving.grpc.CallMetrics;
+import dev.keelson.serving.metrics.Family;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerServiceDefinition;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.metrics;
 
-import dev.keelson.api.metrics.Family;
+import dev.keelson.serving.metrics.Family;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.metrics;
 
-import dev.keelson.api.metrics.Family;
-import dev.keelson.api.metrics.Sample;
 import dev.keelson.raft.Replica;
+import dev.keelson.serving.metrics.Family;
+import dev.keelson.serving.metrics.Sample;
 import dev.keelson.store.Store;
 import dev.keelson.store.View;
 import dev.keelson.store.model.Member;

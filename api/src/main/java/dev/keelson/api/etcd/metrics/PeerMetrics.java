@@ -1,10 +1,10 @@
 package dev.keelson.api.etcd.metrics;
 
-import dev.keelson.api.metrics.Family;
-import dev.keelson.api.metrics.Sample;
 import dev.keelson.meter.Histogram;
 import dev.keelson.raft.PeerFigures;
 import dev.keelson.raft.Replica;
+import dev.keelson.serving.metrics.Family;
+import dev.keelson.serving.metrics.Sample;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.metrics;
 
-import dev.keelson.api.metrics.Family;
 import dev.keelson.meter.Timings;
+import dev.keelson.serving.metrics.Family;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Reply;
 import java.util.List;

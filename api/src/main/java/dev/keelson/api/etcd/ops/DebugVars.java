@@ -2,8 +2,8 @@ package dev.keelson.api.etcd.ops;
 
 import dev.keelson.api.etcd.page.Page;
 import dev.keelson.api.etcd.page.Texts;
-import dev.keelson.api.http.HttpCall;
 import dev.keelson.raft.Replica;
+import dev.keelson.serving.http.HttpCall;
 import java.util.function.LongSupplier;
 
 /** {@code /debug/vars}: the variables of Go's expvar page that exist here too. */

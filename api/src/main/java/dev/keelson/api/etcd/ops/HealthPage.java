@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.keelson.api.etcd.metrics.HealthMetrics;
 import dev.keelson.api.etcd.page.Page;
 import dev.keelson.api.etcd.page.Texts;
-import dev.keelson.api.http.HttpCall;
+import dev.keelson.serving.http.HttpCall;
 import dev.keelson.store.model.Alarm;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.ops;
 
-import dev.keelson.api.http.HttpCall;
+import dev.keelson.serving.http.HttpCall;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package dev.keelson.api.etcd.page;
 
-import dev.keelson.api.http.AnswerStream;
-import dev.keelson.api.http.Header;
-import dev.keelson.api.http.HttpCall;
-import dev.keelson.api.http.HttpHandler;
-import dev.keelson.api.http.WebSocket;
+import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.HttpHandler;
+import dev.keelson.serving.http.WebSocket;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.page;
 
-import dev.keelson.api.http.HttpCall;
-import dev.keelson.api.http.HttpHandler;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.HttpHandler;
 import java.util.Set;
 
 /**

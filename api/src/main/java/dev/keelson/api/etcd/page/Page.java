@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.page;
 
-import dev.keelson.api.http.HttpCall;
+import dev.keelson.serving.http.HttpCall;
 
 /** Responds to requests for one path. Runs on the event loop; must not block. */
 @FunctionalInterface

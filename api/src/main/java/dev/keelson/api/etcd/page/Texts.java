@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.page;
 
-import dev.keelson.api.http.HttpCall;
+import dev.keelson.serving.http.HttpCall;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.page;
 
-import dev.keelson.api.http.HttpCall;
-import dev.keelson.api.http.HttpHandler;
-import dev.keelson.api.http.Percent;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.HttpHandler;
+import dev.keelson.serving.http.Percent;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.proxy;
 
-import dev.keelson.api.accept.Acceptor;
+import dev.keelson.serving.accept.Acceptor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

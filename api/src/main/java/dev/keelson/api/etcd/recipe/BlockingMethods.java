@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.recipe;
 
 import dev.keelson.api.etcd.answer.Errors;
-import dev.keelson.api.grpc.InProcessCalls;
+import dev.keelson.serving.grpc.InProcessCalls;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;

@@ -1,7 +1,6 @@
 package dev.keelson.api.etcd.recipe;
 
 import com.google.protobuf.ByteString;
-import dev.keelson.api.grpc.InProcessCalls;
 import dev.keelson.api.proto.etcd.Compare;
 import dev.keelson.api.proto.etcd.DeleteRangeRequest;
 import dev.keelson.api.proto.etcd.KVGrpc;
@@ -12,6 +11,7 @@ import dev.keelson.api.proto.etcd.RangeResponse;
 import dev.keelson.api.proto.etcd.RequestOp;
 import dev.keelson.api.proto.etcd.TxnRequest;
 import dev.keelson.api.proto.etcd.TxnResponse;
+import dev.keelson.serving.grpc.InProcessCalls;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;

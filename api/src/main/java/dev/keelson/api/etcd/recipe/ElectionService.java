@@ -1,7 +1,6 @@
 package dev.keelson.api.etcd.recipe;
 
 import com.google.protobuf.ByteString;
-import dev.keelson.api.grpc.InProcessCalls;
 import dev.keelson.api.proto.election.CampaignRequest;
 import dev.keelson.api.proto.election.CampaignResponse;
 import dev.keelson.api.proto.election.ElectionGrpc;
@@ -18,6 +17,7 @@ import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.api.proto.etcd.RequestOp;
 import dev.keelson.api.proto.etcd.ResponseHeader;
 import dev.keelson.api.proto.etcd.TxnRequest;
+import dev.keelson.serving.grpc.InProcessCalls;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

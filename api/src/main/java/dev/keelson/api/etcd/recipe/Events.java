@@ -2,13 +2,13 @@ package dev.keelson.api.etcd.recipe;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.keelson.api.grpc.InProcessCall;
-import dev.keelson.api.grpc.InProcessCalls;
-import dev.keelson.api.grpc.message.WireMessage;
 import dev.keelson.api.proto.etcd.WatchCreateRequest;
 import dev.keelson.api.proto.etcd.WatchGrpc;
 import dev.keelson.api.proto.etcd.WatchRequest;
 import dev.keelson.api.proto.etcd.WatchResponse;
+import dev.keelson.serving.grpc.InProcessCall;
+import dev.keelson.serving.grpc.InProcessCalls;
+import dev.keelson.serving.grpc.message.WireMessage;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.Status;

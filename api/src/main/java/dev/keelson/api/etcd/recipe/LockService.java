@@ -1,7 +1,6 @@
 package dev.keelson.api.etcd.recipe;
 
 import com.google.protobuf.ByteString;
-import dev.keelson.api.grpc.InProcessCalls;
 import dev.keelson.api.proto.etcd.DeleteRangeRequest;
 import dev.keelson.api.proto.etcd.KVGrpc;
 import dev.keelson.api.proto.etcd.PutRequest;
@@ -14,6 +13,7 @@ import dev.keelson.api.proto.lock.LockRequest;
 import dev.keelson.api.proto.lock.LockResponse;
 import dev.keelson.api.proto.lock.UnlockRequest;
 import dev.keelson.api.proto.lock.UnlockResponse;
+import dev.keelson.serving.grpc.InProcessCalls;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import java.util.function.Consumer;

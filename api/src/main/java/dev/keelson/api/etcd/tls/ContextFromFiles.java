@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.tls;
 
 import dev.keelson.api.etcd.config.TlsSettings;
-import dev.keelson.api.http.tls.AnyCertificate;
-import dev.keelson.api.http.tls.KeyStores;
+import dev.keelson.serving.http.tls.AnyCertificate;
+import dev.keelson.serving.http.tls.KeyStores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.tls;
 
-import dev.keelson.api.http.tls.TlsFailure;
+import dev.keelson.serving.http.tls.TlsFailure;
 import dev.keelson.store.loop.Time;
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.tls;
 
 import dev.keelson.api.etcd.config.TlsSettings;
-import dev.keelson.api.http.tls.TlsFailure;
+import dev.keelson.serving.http.tls.TlsFailure;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509CRL;

@@ -2,9 +2,9 @@ package dev.keelson.api.etcd.tls;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.keelson.api.http.tls.KeyStores;
 import dev.keelson.gotext.PemText;
 import dev.keelson.gotext.TextFile;
+import dev.keelson.serving.http.tls.KeyStores;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,9 @@
 package dev.keelson.api.etcd.tls;
 
 import dev.keelson.api.etcd.config.TlsSettings;
-import dev.keelson.api.http.tls.Tls;
-import dev.keelson.api.http.tls.TlsEngines;
 import dev.keelson.raft.PeerTls;
+import dev.keelson.serving.http.tls.Tls;
+import dev.keelson.serving.http.tls.TlsEngines;
 import dev.keelson.store.loop.SystemTime;
 import java.io.IOException;
 import java.net.SocketAddress;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.tls;
 
-import dev.keelson.api.http.tls.TlsFailure;
+import dev.keelson.serving.http.tls.TlsFailure;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;

@@ -14,8 +14,8 @@ import dev.keelson.api.etcd.v2.keys.KeysPage;
 import dev.keelson.api.etcd.v2.members.MachinesPage;
 import dev.keelson.api.etcd.v2.members.MembersPage;
 import dev.keelson.api.etcd.v2.text.Answers;
-import dev.keelson.api.http.HttpCall;
-import dev.keelson.api.http.HttpHandler;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.HttpHandler;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

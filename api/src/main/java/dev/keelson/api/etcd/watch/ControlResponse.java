@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.watch;
 
-import dev.keelson.api.grpc.message.WireMessage;
 import dev.keelson.api.proto.etcd.WatchResponse;
+import dev.keelson.serving.grpc.message.WireMessage;
 import io.netty.buffer.ByteBuf;
 
 /** A watch response without events. */

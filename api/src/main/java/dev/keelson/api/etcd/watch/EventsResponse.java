@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.watch;
 
-import dev.keelson.api.grpc.message.WireMessage;
+import dev.keelson.serving.grpc.message.WireMessage;
 import dev.keelson.store.watch.event.EventBatch;
 import io.netty.buffer.ByteBuf;
 

@@ -2,10 +2,10 @@ package dev.keelson.api.etcd.watch;
 
 import dev.keelson.api.etcd.answer.Headers;
 import dev.keelson.api.etcd.call.LeaderLoss;
-import dev.keelson.api.grpc.message.WireMarshaller;
-import dev.keelson.api.grpc.message.WireMessage;
 import dev.keelson.api.proto.etcd.WatchGrpc;
 import dev.keelson.api.proto.etcd.WatchRequest;
+import dev.keelson.serving.grpc.message.WireMarshaller;
+import dev.keelson.serving.grpc.message.WireMessage;
 import dev.keelson.store.watch.WatchHub;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;

@@ -1,9 +1,9 @@
 package dev.keelson.api.etcd.watch;
 
 import dev.keelson.api.etcd.answer.EtcdError;
-import dev.keelson.api.grpc.message.WireMessage;
 import dev.keelson.api.proto.etcd.WatchCreateRequest;
 import dev.keelson.api.proto.etcd.WatchRequest;
+import dev.keelson.serving.grpc.message.WireMessage;
 import dev.keelson.store.model.KeyRange;
 import dev.keelson.store.watch.WatchHub;
 import dev.keelson.store.watch.WatchSink;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.nimbusds.jose.JWSAlgorithm;
-import dev.keelson.api.http.Keys;
+import dev.keelson.serving.http.Keys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

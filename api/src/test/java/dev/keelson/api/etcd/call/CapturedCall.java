@@ -2,7 +2,7 @@ package dev.keelson.api.etcd.call;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
-import dev.keelson.api.grpc.message.WireMessage;
+import dev.keelson.serving.grpc.message.WireMessage;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;

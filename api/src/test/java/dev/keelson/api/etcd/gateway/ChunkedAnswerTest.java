@@ -2,9 +2,9 @@ package dev.keelson.api.etcd.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.api.grpc.message.WireMessage;
-import dev.keelson.api.http.AnswerStream;
 import dev.keelson.api.proto.etcd.RangeResponse;
+import dev.keelson.serving.grpc.message.WireMessage;
+import dev.keelson.serving.http.AnswerStream;
 import io.netty.buffer.ByteBuf;
 import org.junit.jupiter.api.Test;
 

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.api.etcd.call.CapturedCall;
-import dev.keelson.api.grpc.InProcessCalls;
 import dev.keelson.api.proto.election.ElectionGrpc;
 import dev.keelson.api.proto.election.LeaderRequest;
 import dev.keelson.api.proto.election.LeaderResponse;
+import dev.keelson.serving.grpc.InProcessCalls;
 import io.grpc.Metadata;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.keelson.api.http.Keys;
+import dev.keelson.serving.http.Keys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

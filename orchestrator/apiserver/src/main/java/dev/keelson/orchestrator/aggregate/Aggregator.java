@@ -2,7 +2,6 @@ package dev.keelson.orchestrator.aggregate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.api.http.Header;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.authn.ProxyHeaders;
 import dev.keelson.orchestrator.call.ApiCall;
@@ -17,6 +16,7 @@ import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import dev.keelson.orchestrator.webhook.ServiceAddress;
+import dev.keelson.serving.http.Header;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

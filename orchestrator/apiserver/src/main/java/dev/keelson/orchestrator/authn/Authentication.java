@@ -1,12 +1,12 @@
 package dev.keelson.orchestrator.authn;
 
-import dev.keelson.api.http.HttpCall;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.ClientCertificates;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.http.HttpCall;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.authn;
 
-import dev.keelson.api.http.HttpCall;
 import dev.keelson.orchestrator.user.BadCredentials;
+import dev.keelson.serving.http.HttpCall;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;

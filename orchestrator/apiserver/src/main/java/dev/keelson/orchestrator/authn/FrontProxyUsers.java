@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.authn;
 
-import dev.keelson.api.http.HttpCall;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.ClientCertificates;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.http.HttpCall;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.authn;
 
-import dev.keelson.api.http.HttpCall;
-import dev.keelson.api.http.Percent;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.Percent;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.call;
 
-import dev.keelson.api.http.Header;
 import dev.keelson.orchestrator.flow.Flow;
+import dev.keelson.serving.http.Header;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

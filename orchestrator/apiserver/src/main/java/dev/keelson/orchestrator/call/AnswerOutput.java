@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.call;
 
-import dev.keelson.api.http.PacedStream;
+import dev.keelson.serving.http.PacedStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;

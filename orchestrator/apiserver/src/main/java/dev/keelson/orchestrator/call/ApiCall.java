@@ -1,16 +1,16 @@
 package dev.keelson.orchestrator.call;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.api.http.AnswerStream;
-import dev.keelson.api.http.Header;
-import dev.keelson.api.http.HttpCall;
-import dev.keelson.api.http.PacedStream;
 import dev.keelson.orchestrator.flow.Flow;
 import dev.keelson.orchestrator.request.Acceptance;
 import dev.keelson.orchestrator.request.Query;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.PacedStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.LinkedHashSet;

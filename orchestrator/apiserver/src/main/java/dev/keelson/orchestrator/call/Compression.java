@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.call;
 
-import dev.keelson.api.http.Header;
-import dev.keelson.api.http.HttpCall;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.HttpCall;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

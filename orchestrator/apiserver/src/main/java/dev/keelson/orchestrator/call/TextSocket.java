@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.call;
 
-import dev.keelson.api.http.BlockingWebSocket;
-import dev.keelson.api.http.Header;
-import dev.keelson.api.http.HttpCall;
 import dev.keelson.orchestrator.authn.BearerToken;
+import dev.keelson.serving.http.BlockingWebSocket;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.HttpCall;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.discovery;
 
-import dev.keelson.api.http.HttpCall;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.resource.Registry;
+import dev.keelson.serving.http.HttpCall;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;

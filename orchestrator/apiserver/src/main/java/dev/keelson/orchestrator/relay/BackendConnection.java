@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.relay;
 
-import dev.keelson.api.http.Header;
-import dev.keelson.api.http.tls.TlsFailure;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.tls.TlsFailure;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.relay;
 
-import dev.keelson.api.http.tls.TlsFailure;
+import dev.keelson.serving.http.tls.TlsFailure;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;

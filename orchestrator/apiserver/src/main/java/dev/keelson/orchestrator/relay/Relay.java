@@ -1,9 +1,5 @@
 package dev.keelson.orchestrator.relay;
 
-import dev.keelson.api.http.Header;
-import dev.keelson.api.http.HttpCall;
-import dev.keelson.api.http.PacedStream;
-import dev.keelson.api.http.Tunnel;
 import dev.keelson.orchestrator.authn.BearerToken;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.call.TextSocket;
@@ -12,6 +8,10 @@ import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.PacedStream;
+import dev.keelson.serving.http.Tunnel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.relay;
 
-import dev.keelson.api.http.tls.AnyCertificate;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.serving.http.tls.AnyCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.security.GeneralSecurityException;

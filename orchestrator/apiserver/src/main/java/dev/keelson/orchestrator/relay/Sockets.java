@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.relay;
 
-import dev.keelson.api.http.tls.KeyStores;
-import dev.keelson.api.http.tls.KnownAuthorities;
 import dev.keelson.orchestrator.pki.Identity;
+import dev.keelson.serving.http.tls.KeyStores;
+import dev.keelson.serving.http.tls.KnownAuthorities;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

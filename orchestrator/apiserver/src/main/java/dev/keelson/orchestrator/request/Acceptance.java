@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.request;
 
-import dev.keelson.api.http.HttpCall;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.serving.http.HttpCall;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

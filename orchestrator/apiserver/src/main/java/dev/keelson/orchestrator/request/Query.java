@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.request;
 
-import dev.keelson.api.http.HttpCall;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.serving.http.HttpCall;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

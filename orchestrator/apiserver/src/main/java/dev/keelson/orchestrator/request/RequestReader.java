@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.request;
 
-import dev.keelson.api.http.HttpCall;
 import dev.keelson.orchestrator.request.RequestInfo.Target;
 import dev.keelson.orchestrator.resource.GroupVersion;
+import dev.keelson.serving.http.HttpCall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

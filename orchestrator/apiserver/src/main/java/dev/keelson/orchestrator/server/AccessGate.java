@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.server;
 
-import dev.keelson.api.http.HttpCall;
 import dev.keelson.orchestrator.authn.Authentication;
 import dev.keelson.orchestrator.authn.Impersonation;
 import dev.keelson.orchestrator.authz.Access;
@@ -8,6 +7,7 @@ import dev.keelson.orchestrator.authz.Attributes;
 import dev.keelson.orchestrator.request.Query;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.http.HttpCall;
 
 /** Authenticates and authorizes requests. */
 final class AccessGate implements Gate {

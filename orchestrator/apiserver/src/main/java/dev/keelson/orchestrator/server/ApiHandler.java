@@ -1,7 +1,5 @@
 package dev.keelson.orchestrator.server;
 
-import dev.keelson.api.http.HttpCall;
-import dev.keelson.api.http.HttpHandler;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.flow.FlowSchemas;
 import dev.keelson.orchestrator.request.RequestInfo;
@@ -9,6 +7,8 @@ import dev.keelson.orchestrator.request.RequestReader;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.HttpHandler;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,11 +1,5 @@
 package dev.keelson.orchestrator.server;
 
-import dev.keelson.api.grpc.CallMetrics;
-import dev.keelson.api.http.server.HttpServer;
-import dev.keelson.api.http.server.HttpServerLimits;
-import dev.keelson.api.http.server.ListenAddress;
-import dev.keelson.api.http.tls.Tls;
-import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
@@ -14,6 +8,12 @@ import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.server.page.VersionPage;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.grpc.CallMetrics;
+import dev.keelson.serving.http.server.HttpServer;
+import dev.keelson.serving.http.server.HttpServerLimits;
+import dev.keelson.serving.http.server.ListenAddress;
+import dev.keelson.serving.http.tls.Tls;
+import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

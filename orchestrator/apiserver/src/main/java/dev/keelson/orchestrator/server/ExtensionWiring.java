@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.server;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.plugin.Extensions;
 import dev.keelson.orchestrator.admission.policy.Policies;
@@ -21,6 +20,7 @@ import dev.keelson.orchestrator.server.background.Follower.Observer;
 import dev.keelson.orchestrator.server.background.PolicyKeeper;
 import dev.keelson.orchestrator.verb.Kinds;
 import dev.keelson.orchestrator.webhook.HttpsCaller;
+import dev.keelson.serving.lifecycle.Closer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.server;
 
-import dev.keelson.api.http.HttpCall;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.http.HttpCall;
 
 /** Decides whether a request is accepted. */
 public interface Gate {

@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.server;
 
-import dev.keelson.api.http.AnswerStream;
-import dev.keelson.api.http.Header;
-import dev.keelson.api.http.HttpCall;
 import dev.keelson.orchestrator.client.Transport.Request;
+import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.HttpCall;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;

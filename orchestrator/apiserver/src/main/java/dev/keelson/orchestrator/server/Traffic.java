@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.server;
 
-import dev.keelson.api.metrics.Family;
-import dev.keelson.api.metrics.Family.Kind;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.server.metrics.RequestMetrics;
+import dev.keelson.serving.metrics.Family;
+import dev.keelson.serving.metrics.Family.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

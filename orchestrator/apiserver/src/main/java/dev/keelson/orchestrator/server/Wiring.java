@@ -1,10 +1,6 @@
 package dev.keelson.orchestrator.server;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.api.lifecycle.Closer;
-import dev.keelson.api.metrics.Family;
-import dev.keelson.api.metrics.Family.Kind;
-import dev.keelson.api.metrics.ProcessMetrics;
 import dev.keelson.orchestrator.admission.plugin.Plugins;
 import dev.keelson.orchestrator.admission.plugin.RoleEscalation;
 import dev.keelson.orchestrator.aggregate.Aggregator;
@@ -72,6 +68,10 @@ import dev.keelson.orchestrator.server.page.VersionPage;
 import dev.keelson.orchestrator.storage.Compactor;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.verb.SystemFields;
+import dev.keelson.serving.lifecycle.Closer;
+import dev.keelson.serving.metrics.Family;
+import dev.keelson.serving.metrics.Family.Kind;
+import dev.keelson.serving.metrics.ProcessMetrics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -286,8 +286,8 @@ final class Wiring {
     families.addAll(work.families());
     families.add(Family.labelled("apiserver_storage_objects", Kind.GAUGE,
         "[STABLE] Number of stored objects at the time of last check split by kind.", this::storedObjects));
-    var all = new dev.keelson.api.metrics.Registry(families);
-    return call -> call.replyBytes(200, dev.keelson.api.metrics.Registry.CONTENT_TYPE, all.page());
+    var all = new dev.keelson.serving.metrics.Registry(families);
+    return call -> call.replyBytes(200, dev.keelson.serving.metrics.Registry.CONTENT_TYPE, all.page());
   }
 
   private Map<Map<String, String>, Double> storedObjects() {

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.webhook;
 
-import dev.keelson.api.http.tls.KnownAuthorities;
+import dev.keelson.serving.http.tls.KnownAuthorities;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

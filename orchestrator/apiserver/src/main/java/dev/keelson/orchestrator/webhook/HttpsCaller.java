@@ -2,8 +2,8 @@ package dev.keelson.orchestrator.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.api.http.tls.TlsFailure;
 import dev.keelson.orchestrator.admission.Lookup;
+import dev.keelson.serving.http.tls.TlsFailure;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;

@@ -2,11 +2,11 @@ package dev.keelson.orchestrator.call;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.api.grpc.CallMetrics;
-import dev.keelson.api.http.HttpCall;
-import dev.keelson.api.http.server.HttpServer;
-import dev.keelson.api.http.server.HttpServerLimits;
-import dev.keelson.api.http.server.ListenAddress;
+import dev.keelson.serving.grpc.CallMetrics;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.server.HttpServer;
+import dev.keelson.serving.http.server.HttpServerLimits;
+import dev.keelson.serving.http.server.ListenAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

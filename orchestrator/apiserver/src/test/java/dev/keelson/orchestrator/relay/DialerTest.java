@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.api.http.Header;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.pki.CertificateForm;
 import dev.keelson.orchestrator.pki.ClusterKeys;
@@ -16,6 +15,7 @@ import dev.keelson.orchestrator.pki.PkiLimits;
 import dev.keelson.orchestrator.pki.ServingNames;
 import dev.keelson.orchestrator.relay.Backend.Role;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.serving.http.Header;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;

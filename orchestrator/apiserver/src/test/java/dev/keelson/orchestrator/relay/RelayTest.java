@@ -2,8 +2,8 @@ package dev.keelson.orchestrator.relay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.api.http.Header;
 import dev.keelson.orchestrator.request.FakeCall;
+import dev.keelson.serving.http.Header;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

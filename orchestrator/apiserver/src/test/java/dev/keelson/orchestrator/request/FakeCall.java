@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.request;
 
-import dev.keelson.api.http.AnswerStream;
-import dev.keelson.api.http.Header;
-import dev.keelson.api.http.HttpCall;
+import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.HttpCall;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;

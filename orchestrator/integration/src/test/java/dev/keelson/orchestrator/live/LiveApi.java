@@ -2,7 +2,6 @@ package dev.keelson.orchestrator.live;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.admission.plugin.Choice;
 import dev.keelson.orchestrator.authn.ProxyHeaders;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -31,6 +30,7 @@ import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.server.ApiSettings;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -1,8 +1,6 @@
 package dev.keelson.orchestrator.scheduler;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.api.lifecycle.Closer;
-import dev.keelson.api.metrics.Registry;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -25,6 +23,8 @@ import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.read.NodeReader;
 import dev.keelson.orchestrator.scheduler.snapshot.read.PodReader;
+import dev.keelson.serving.lifecycle.Closer;
+import dev.keelson.serving.metrics.Registry;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;

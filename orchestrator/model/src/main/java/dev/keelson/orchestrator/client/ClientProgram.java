@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.client;
 
-import dev.keelson.api.lifecycle.Closer;
-import dev.keelson.api.log.Logs;
 import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.UserError;
+import dev.keelson.serving.lifecycle.Closer;
+import dev.keelson.serving.log.Logs;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.metrics;
 
-import dev.keelson.api.metrics.Durations;
 import dev.keelson.orchestrator.client.queue.QueueObserver;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
+import dev.keelson.serving.metrics.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.metrics;
 
-import dev.keelson.api.metrics.Durations;
-import dev.keelson.api.metrics.Family;
-import dev.keelson.api.metrics.Family.Kind;
+import dev.keelson.serving.metrics.Durations;
+import dev.keelson.serving.metrics.Family;
+import dev.keelson.serving.metrics.Family.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;

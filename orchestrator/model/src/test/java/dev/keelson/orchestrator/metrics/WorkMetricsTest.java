@@ -2,10 +2,10 @@ package dev.keelson.orchestrator.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.api.metrics.Registry;
 import dev.keelson.orchestrator.client.queue.Backoff;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.metrics.SchedulerMetrics.Result;
+import dev.keelson.serving.metrics.Registry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

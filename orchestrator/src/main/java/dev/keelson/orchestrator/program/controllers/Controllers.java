@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.program.controllers;
 
-import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.election.Election;
@@ -12,6 +11,7 @@ import dev.keelson.orchestrator.controller.ControlLoop;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.program.controllers.ControllerRoster.Entry;
+import dev.keelson.serving.lifecycle.Closer;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 

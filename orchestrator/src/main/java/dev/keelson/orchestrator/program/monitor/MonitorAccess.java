@@ -1,7 +1,5 @@
 package dev.keelson.orchestrator.program.monitor;
 
-import dev.keelson.api.http.HttpCall;
-import dev.keelson.api.http.HttpHandler;
 import dev.keelson.orchestrator.call.StatusJson;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.review.Access;
@@ -12,6 +10,8 @@ import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.HttpHandler;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.concurrent.Executor;

@@ -1,12 +1,5 @@
 package dev.keelson.orchestrator.program.monitor;
 
-import dev.keelson.api.grpc.CallMetrics;
-import dev.keelson.api.http.HttpHandler;
-import dev.keelson.api.http.server.HttpServer;
-import dev.keelson.api.http.server.HttpServerLimits;
-import dev.keelson.api.http.server.ListenAddress;
-import dev.keelson.api.http.tls.Tls;
-import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.gotext.HostName;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
@@ -20,6 +13,13 @@ import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.pki.PkiLimits;
 import dev.keelson.orchestrator.pki.ServingNames;
 import dev.keelson.orchestrator.user.ClientCertificates;
+import dev.keelson.serving.grpc.CallMetrics;
+import dev.keelson.serving.http.HttpHandler;
+import dev.keelson.serving.http.server.HttpServer;
+import dev.keelson.serving.http.server.HttpServerLimits;
+import dev.keelson.serving.http.server.ListenAddress;
+import dev.keelson.serving.http.tls.Tls;
+import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

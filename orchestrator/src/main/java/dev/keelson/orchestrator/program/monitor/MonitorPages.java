@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.program.monitor;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.api.http.HttpCall;
-import dev.keelson.api.metrics.ProcessMetrics;
-import dev.keelson.api.metrics.Registry;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.metrics.ProcessMetrics;
+import dev.keelson.serving.metrics.Registry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Set;

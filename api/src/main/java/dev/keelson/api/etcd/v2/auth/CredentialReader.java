@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.v2.auth;
 
 import dev.keelson.api.etcd.auth.Credentials;
-import dev.keelson.api.http.HttpCall;
+import dev.keelson.serving.http.HttpCall;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;

@@ -5,7 +5,7 @@ import dev.keelson.api.etcd.auth.Passwords;
 import dev.keelson.api.etcd.auth.RootRights;
 import dev.keelson.api.etcd.page.Texts;
 import dev.keelson.api.etcd.v2.text.Answers;
-import dev.keelson.api.http.HttpCall;
+import dev.keelson.serving.http.HttpCall;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package dev.keelson.api.etcd.v2.keys;
 
 import dev.keelson.api.etcd.v2.text.Answers;
-import dev.keelson.api.http.Header;
-import dev.keelson.api.http.HttpCall;
 import dev.keelson.raft.RaftStatus;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.HttpCall;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;

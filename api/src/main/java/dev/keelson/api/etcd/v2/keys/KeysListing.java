@@ -2,7 +2,7 @@ package dev.keelson.api.etcd.v2.keys;
 
 import dev.keelson.api.etcd.tree.TreeService;
 import dev.keelson.api.etcd.v2.text.Json;
-import dev.keelson.api.http.AnswerStream;
+import dev.keelson.serving.http.AnswerStream;
 import dev.keelson.store.v2.TreeCursor;
 import dev.keelson.store.v2.TreePart;
 import java.util.ArrayDeque;

@@ -2,7 +2,7 @@ package dev.keelson.api.etcd.v2.keys;
 
 import dev.keelson.api.etcd.v2.keys.KeysParameters.Wrong;
 import dev.keelson.api.etcd.v2.text.Form;
-import dev.keelson.api.http.HttpCall;
+import dev.keelson.serving.http.HttpCall;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.v2.Comparison;
 import dev.keelson.store.v2.TreeCommand;

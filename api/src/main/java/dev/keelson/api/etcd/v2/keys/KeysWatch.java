@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.v2.keys;
 
 import dev.keelson.api.etcd.v2.text.Answers;
-import dev.keelson.api.http.AnswerStream;
-import dev.keelson.api.http.HttpCall;
+import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.serving.http.HttpCall;
 import dev.keelson.store.v2.TreeRefusal;
 import dev.keelson.store.v2.watch.TreeSink;
 import dev.keelson.store.v2.watch.TreeWatcher;

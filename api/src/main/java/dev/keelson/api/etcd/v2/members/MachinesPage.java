@@ -3,7 +3,7 @@ package dev.keelson.api.etcd.v2.members;
 import dev.keelson.api.etcd.cluster.MemberChanges;
 import dev.keelson.api.etcd.page.Page;
 import dev.keelson.api.etcd.page.Texts;
-import dev.keelson.api.http.HttpCall;
+import dev.keelson.serving.http.HttpCall;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,10 +1,9 @@
 package dev.keelson.api.etcd.v2.text;
 
-import dev.keelson.api.http.FormPairs;
-import dev.keelson.api.http.HttpCall;
+import dev.keelson.serving.http.FormPairs;
+import dev.keelson.serving.http.HttpCall;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

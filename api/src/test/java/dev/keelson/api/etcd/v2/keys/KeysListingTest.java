@@ -9,7 +9,7 @@ import dev.keelson.api.etcd.call.DirectLoop;
 import dev.keelson.api.etcd.call.Reads;
 import dev.keelson.api.etcd.call.SingleReplica;
 import dev.keelson.api.etcd.tree.TreeService;
-import dev.keelson.api.http.AnswerStream;
+import dev.keelson.serving.http.AnswerStream;
 import dev.keelson.store.CommitListeners;
 import dev.keelson.store.Store;
 import dev.keelson.store.StoreSettings;

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.endpoint.output;
 
-import dev.keelson.api.http.PacedStream;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.call.TextSocket;
+import dev.keelson.serving.http.PacedStream;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.server.page;
 
-import dev.keelson.api.metrics.Family;
-import dev.keelson.api.metrics.Registry;
 import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.serving.metrics.Family;
+import dev.keelson.serving.metrics.Registry;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,10 +3,10 @@ package dev.keelson.orchestrator.server.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.api.metrics.Registry;
 import dev.keelson.orchestrator.request.FakeCall;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.request.RequestReader;
+import dev.keelson.serving.metrics.Registry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;

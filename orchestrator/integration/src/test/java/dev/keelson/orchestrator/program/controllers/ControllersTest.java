@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.program.controllers;
 
-import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
@@ -11,6 +10,7 @@ import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.serving.lifecycle.Closer;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.keelson.api.lifecycle.Closer;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.live.Callers;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
+import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,13 +2,13 @@ package dev.keelson.orchestrator.client.https;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.keelson.api.http.tls.KeyStores;
 import dev.keelson.gotext.PemText;
 import dev.keelson.gotext.TextFile;
 import dev.keelson.gotext.Typography;
 import dev.keelson.orchestrator.codec.SettingsFile;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Keys;
+import dev.keelson.serving.http.tls.KeyStores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

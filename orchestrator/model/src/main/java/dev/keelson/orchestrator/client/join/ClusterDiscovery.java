@@ -2,11 +2,11 @@ package dev.keelson.orchestrator.client.join;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.keelson.api.http.tls.AnyCertificate;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.pki.DetachedSignature;
 import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.value.HumanDuration;
+import dev.keelson.serving.http.tls.AnyCertificate;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

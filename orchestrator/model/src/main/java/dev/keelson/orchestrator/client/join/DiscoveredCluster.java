@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.client.join;
 
-import dev.keelson.api.http.tls.KeyStores;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -8,6 +7,7 @@ import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.serving.http.tls.KeyStores;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;

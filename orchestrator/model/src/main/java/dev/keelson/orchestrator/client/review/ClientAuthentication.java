@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.keelson.api.http.HttpCall;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.status.Refusals;
@@ -12,6 +11,7 @@ import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.ClientCertificates;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.http.HttpCall;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;

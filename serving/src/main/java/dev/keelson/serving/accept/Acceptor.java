@@ -1,0 +1,101 @@
+package dev.keelson.serving.accept;
+
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Accepts connections from a socket and serves each on a thread of its own, up to a limit. Further clients wait in the
+ * kernel's queue until a connection ends. It stops when the socket is closed.
+ */
+public final class Acceptor {
+  private static final Logger LOG = LoggerFactory.getLogger(Acceptor.class);
+
+  /** Before the next try, when a connection could not be taken: until others end there may be no file for it. */
+  private static final Duration PAUSE = Duration.ofMillis(50);
+
+  private final ServerSocket serverSocket;
+  private final Semaphore permits;
+  private final Service service;
+
+  /** What is done for a client. */
+  @FunctionalInterface
+  public interface Service {
+    /** The connection is closed afterwards. */
+    void serve(Socket client) throws IOException;
+  }
+
+  public Acceptor(ServerSocket serverSocket, int connectionsMax, Service service) {
+    this.serverSocket = serverSocket;
+    this.permits = new Semaphore(connectionsMax);
+    this.service = service;
+  }
+
+  /**
+   * The same service, for so long at most: each byte may come in time, or be read in time, and the whole still take
+   * hours, while others wait for the place.
+   */
+  public static Service within(Duration timeMax, Service service) {
+    return client -> {
+      var limit = Thread.ofVirtual().name("limit of a connection").start(() -> end(client, timeMax));
+      try {
+        service.serve(client);
+      } finally {
+        limit.interrupt();
+      }
+    };
+  }
+
+  private static void end(Socket client, Duration timeMax) {
+    try {
+      Thread.sleep(timeMax);
+      client.close();
+    } catch (InterruptedException served) {
+      Thread.currentThread().interrupt();
+    } catch (IOException gone) {
+      LOG.debug("a client has gone: {}", gone.getMessage());
+    }
+  }
+
+  /** Begins, on a thread of this name. */
+  public void start(String name) {
+    Thread.ofVirtual().name(name).start(() -> {
+      try {
+        run();
+      } catch (InterruptedException ending) {
+        Thread.currentThread().interrupt();
+      }
+    });
+  }
+
+  /** Serves until the socket is closed. */
+  public void run() throws InterruptedException {
+    while (!serverSocket.isClosed()) {
+      permits.acquire();
+      try {
+        var client = serverSocket.accept();
+        Thread.ofVirtual().name("connection").start(() -> serve(client));
+      } catch (IOException failed) {
+        permits.release(); // the socket is closed, or one client was gone before it was taken
+        if (!serverSocket.isClosed()) {
+          LOG.debug("a connection could not be taken: {}", failed.getMessage());
+          Thread.sleep(PAUSE);
+        }
+      }
+    }
+  }
+
+  private void serve(Socket client) {
+    try (client) {
+      service.serve(client);
+    } catch (IOException gone) {
+      LOG.debug("a client has gone: {}", gone.getMessage());
+    } finally {
+      permits.release();
+    }
+  }
+}

@@ -1,0 +1,17 @@
+package dev.keelson.serving.grpc;
+
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+
+/** Is notified of every call. Called on event loops; must be cheap. */
+public interface CallMetrics {
+  CallMetrics NONE = new CallMetrics() {};
+
+  default void callStarted(MethodDescriptor<?, ?> method) {}
+
+  default void messageReceived(MethodDescriptor<?, ?> method, int bytes) {}
+
+  default void messageSent(MethodDescriptor<?, ?> method, long bytes) {}
+
+  default void callEnded(MethodDescriptor<?, ?> method, Status status, long nanos) {}
+}

@@ -1,0 +1,301 @@
+package dev.keelson.serving.grpc;
+
+import dev.keelson.serving.grpc.message.MessageWriter;
+import dev.keelson.serving.grpc.message.WireMessage;
+import dev.keelson.serving.http.h2.Stream;
+import dev.keelson.serving.http.h2.StreamReader;
+import io.grpc.Attributes;
+import io.grpc.Context;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Headers;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One call: connects grpc-java's {@link io.grpc.ServerCall} to an HTTP/2 stream.
+ *
+ * <p>The event loop owns all state, except what a call with one reply collects until {@link #close}, which belongs to
+ * the responding thread. The listener is called on the loop.
+ */
+final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
+  private static final Logger LOG = LoggerFactory.getLogger(GrpcCall.class);
+
+  /** How far the call has come; it only moves down this list. */
+  private enum Stage {
+    /** The application may send. */
+    OPEN,
+    /** The application has closed; messages before the end are still being made. */
+    ENDING,
+    /** The end has been given to the connection. */
+    TRAILED,
+    /** The listener has been notified of the result. */
+    OVER
+  }
+
+  private final Stream stream;
+  private final MethodDescriptor<Q, R> method;
+  private final CallSettings settings;
+  private final String authority;
+  private final long startedNanos;
+  private final Context.CancellableContext context;
+  private final CallTasks callTasks;
+  private final Requests<Q> requests;
+  private final Responses<R> responses;
+  private final Application<Q> application;
+
+  private Stage stage = Stage.OPEN;
+
+  /** Throws IllegalArgumentException when the headers are malformed. */
+  GrpcCall(
+      Stream stream,
+      ServerMethodDefinition<Q, R> definition,
+      CallSettings settings,
+      Http2Headers headers,
+      boolean gzip) {
+    this.stream = stream;
+    this.method = definition.getMethodDescriptor();
+    this.settings = settings;
+    this.authority = String.valueOf(headers.authority());
+    this.startedNanos = stream.nanos();
+    this.context = CallContext.of(headers.get(Headers.TIMEOUT), stream.loop());
+    this.application = new Application<>(context, method.getFullMethodName(), this::abort);
+    this.callTasks = new CallTasks(stream.loop());
+    this.requests = new Requests<>(stream, method, settings, gzip, new RequestListener());
+    this.responses = new Responses<>(stream, method, settings, new WriterListener());
+  }
+
+  void start(ServerCallHandler<Q, R> handler, Http2Headers headers, Metadata metadata) {
+    settings.metrics().callStarted(method);
+    guarded(() -> requests.open(headers));
+    if (context.getDeadline() != null) {
+      context.addListener(this::contextEnded, Runnable::run);
+    }
+    if (stage == Stage.OPEN) {
+      application.start(() -> handler.startCall(this, metadata));
+    }
+  }
+
+  // ---- from the client, on the loop
+
+  @Override
+  public void received(ByteBuf piece, boolean last) {
+    guarded(() -> requests.received(piece, last));
+  }
+
+  @Override
+  public void hurry(long beforeNanos, boolean scarce) {
+    guarded(() -> requests.hurry(beforeNanos, scarce));
+  }
+
+  @Override
+  public void closed() {
+    if (stage == Stage.OPEN || stage == Stage.ENDING) {
+      cancelled(Status.CANCELLED);
+    }
+  }
+
+  @Override
+  public void drain() {
+    if (!method.getType().serverSendsOneMessage()) {
+      abort(Status.UNAVAILABLE.withDescription("transport is closing"));
+    }
+  }
+
+  /** What is not acceptable ends the call. */
+  private void guarded(Runnable step) {
+    try {
+      step.run();
+    } catch (StatusRuntimeException unacceptable) {
+      abort(unacceptable.getStatus());
+    }
+  }
+
+  private void contextEnded(Context ended) {
+    if (ended.cancellationCause() instanceof TimeoutException) {
+      abort(Timeout.PASSED);
+    }
+  }
+
+  // ---- from the application, on any thread
+
+  @Override
+  public void request(int messages) {
+    Runnable step = () -> guarded(() -> requests.want(messages));
+    if (method.getType().serverSendsOneMessage()) {
+      callTasks.run(() -> stream.budget().whenAnswersAreRead(step));
+    } else {
+      callTasks.run(step);
+    }
+  }
+
+  @Override
+  public void sendHeaders(Metadata headers) {
+    if (method.getType().serverSendsOneMessage()) {
+      responses.keep(headers);
+    } else {
+      callTasks.run(() -> whileOpen(() -> responses.writeHeaders(headers)));
+    }
+  }
+
+  @Override
+  public void sendMessage(R message) {
+    var encoded = responses.encode(message);
+    if (method.getType().serverSendsOneMessage()) {
+      responses.keep(encoded);
+    } else {
+      callTasks.run(() -> write(encoded));
+    }
+  }
+
+  @Override
+  public void close(Status status, Metadata trailers) {
+    callTasks.run(() -> end(status, trailers));
+  }
+
+  @Override
+  public boolean isReady() {
+    return responses.isWritable();
+  }
+
+  @Override
+  public boolean isCancelled() {
+    return responses.isStopped();
+  }
+
+  @Override
+  public MethodDescriptor<Q, R> getMethodDescriptor() {
+    return method;
+  }
+
+  @Override
+  public String getAuthority() {
+    return authority;
+  }
+
+  @Override
+  public Attributes getAttributes() {
+    return CallContext.attributes(stream);
+  }
+
+  // ---- to the client, on the loop
+
+  private void whileOpen(Runnable step) {
+    if (stage == Stage.OPEN) {
+      guarded(step);
+    }
+  }
+
+  private void write(WireMessage message) {
+    if (stage == Stage.OPEN) {
+      guarded(() -> responses.write(message));
+    } else {
+      responses.discard(message);
+    }
+  }
+
+  private void end(Status status, Metadata trailers) {
+    whileOpen(() -> responses.writeReply(status));
+    responses.discardReply();
+    whileOpen(() -> {
+      stage = Stage.ENDING;
+      requests.stop();
+      responses.finish(() -> {
+        stage = Stage.TRAILED;
+        writeTrailers(status, trailers);
+      });
+    });
+  }
+
+  private void writeTrailers(Status status, Metadata trailers) {
+    responses.writeTrailers(status, trailers).addListener(written -> {
+      if (!requests.ended()) {
+        stream.reset(Http2Error.NO_ERROR); // RFC 9113, section 8.1: the rest of the request is not needed
+      }
+      if (stage == Stage.TRAILED && written.isSuccess()) {
+        completed(status);
+      } else if (stage == Stage.TRAILED) {
+        cancelled(Status.CANCELLED);
+      }
+    });
+  }
+
+  /** Ends the call against the application's will. */
+  private void abort(Status why) {
+    if (stage == Stage.TRAILED || stage == Stage.OVER) {
+      return;
+    }
+    boolean whole = !responses.midMessage();
+    cancelled(why);
+    if (whole) {
+      writeTrailers(why, new Metadata());
+    } else {
+      stream.reset(Http2Error.CANCEL);
+    }
+  }
+
+  // ---- the outcome
+
+  private void completed(Status status) {
+    stage = Stage.OVER;
+    settings.metrics().callEnded(method, status, stream.nanos() - startedNanos);
+    context.cancel(null);
+    responses.over();
+    application.notifyListener(Listener::onComplete);
+  }
+
+  private void cancelled(Status why) {
+    stage = Stage.OVER;
+    responses.stop();
+    requests.stop();
+    settings.metrics().callEnded(method, why, stream.nanos() - startedNanos);
+    context.cancel(null);
+    responses.over();
+    application.notifyListener(Listener::onCancel);
+  }
+
+  private final class RequestListener implements Requests.Listener<Q> {
+    @Override
+    public void request(Q request) {
+      application.notifyListener(to -> to.onMessage(request));
+    }
+
+    @Override
+    public void noMore() {
+      application.notifyListener(Listener::onHalfClose);
+    }
+
+    @Override
+    public void admitted() {
+      callTasks.runApart(() -> guarded(requests::resume));
+    }
+  }
+
+  private final class WriterListener implements MessageWriter.Listener {
+    @Override
+    public void sent(long bytes) {
+      if (responses.sent(bytes) && stage == Stage.OPEN) {
+        application.notifyListener(Listener::onReady);
+      }
+    }
+
+    @Override
+    public void lost() {
+      closed();
+    }
+
+    @Override
+    public void failed(Throwable why) {
+      LOG.error("{} failed to write its answer", method.getFullMethodName(), why);
+      abort(Status.INTERNAL.withDescription("the server failed to write its answer"));
+    }
+  }
+}

@@ -1,0 +1,249 @@
+package dev.keelson.serving.grpc;
+
+import dev.keelson.serving.grpc.message.EncodedMessage;
+import dev.keelson.serving.grpc.message.WireMessage;
+import io.grpc.Attributes;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.SynchronizationContext;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A call of a service in this process without a connection: for servers that speak another protocol than gRPC, and for
+ * services that use other services.
+ *
+ * <p>The service gets the requests and the end in order, one at a time, on the thread that sends them. Fields without a
+ * lock of their own are only used in {@link #events}.
+ */
+public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
+  private static final Logger LOG = LoggerFactory.getLogger(InProcessCall.class);
+
+  /** What the service may have answered before it is to wait: as much as on a stream outside. */
+  private static final int UNTAKEN_BYTES_MAX = 1 << 20;
+
+  /** The caller. Notified of one thing after the other, on the service's threads; must not block. */
+  public interface Caller {
+    /**
+     * A response. The caller must close it if it is {@link WireMessage.Chunked}, and call {@link #taken} when it can
+     * receive more.
+     */
+    void answer(InProcessCall<?, ?> from, WireMessage answer);
+
+    /** The last word. */
+    void ended(Status status);
+  }
+
+  private final MethodDescriptor<Q, R> method;
+  private final Attributes attributes;
+  private final CallMetrics metrics;
+  private final LongSupplier nanos;
+  private final Caller caller;
+  private final long startedNanos;
+  private final SynchronizationContext events = new SynchronizationContext((_, broken) -> broke(broken));
+  private final Queue<Q> requests = new ArrayDeque<>();
+  private final AtomicLong untaken = new AtomicLong();
+  private final AtomicBoolean over = new AtomicBoolean();
+
+  /** True when the call has ended, false when it took too long. */
+  private final CompletableFuture<Boolean> inTime = new CompletableFuture<>();
+
+  private @Nullable Listener<Q> listener;
+  private @Nullable Runnable whenTaken;
+  private int wanted;
+  private boolean halfClosed;
+  private boolean halfCloseDelivered;
+
+  InProcessCall(
+      MethodDescriptor<Q, R> method, Attributes attributes, CallMetrics metrics, LongSupplier nanos, Caller caller) {
+    this.method = method;
+    this.attributes = attributes;
+    this.metrics = metrics;
+    this.nanos = nanos;
+    this.caller = caller;
+    this.startedNanos = nanos.getAsLong();
+  }
+
+  void start(ServerCallHandler<Q, R> handler, Metadata headers) {
+    metrics.callStarted(method);
+    events.execute(() -> {
+      listener = handler.startCall(this, headers);
+      listener.onReady();
+    });
+  }
+
+  // ---- from the caller, on any thread
+
+  /** Sends a request. */
+  public void send(Q request) {
+    events.execute(() -> {
+      requests.add(request);
+      deliver();
+    });
+  }
+
+  /** Runs a task when the service has taken all requests so far: the time to send more, if they are not to pile up. */
+  public void whenTaken(Runnable task) {
+    events.execute(() -> {
+      whenTaken = task;
+      deliver();
+    });
+  }
+
+  /** As {@link #send}, for callers that only have the method's name. */
+  public void sendObject(Object request) {
+    send(InProcessCalls.cast(method, request));
+  }
+
+  /** No more requests follow. */
+  public void halfClose() {
+    events.execute(() -> {
+      halfClosed = true;
+      deliver();
+    });
+  }
+
+  /** The caller has lost interest. */
+  public void cancel() {
+    if (end(Status.CANCELLED)) {
+      notifyListener(Listener::onCancel);
+    }
+  }
+
+  /** Ends the call with DEADLINE_EXCEEDED unless it ends before. At most once, before the first request. */
+  public void limit(long nanosMax) {
+    var _ = inTime.completeOnTimeout(false, nanosMax, TimeUnit.NANOSECONDS).thenAccept(kept -> {
+      if (!kept && end(Timeout.PASSED)) {
+        notifyListener(Listener::onCancel);
+        caller.ended(Timeout.PASSED);
+      }
+    });
+  }
+
+  /** Runs a task when the call has ended, on either side. */
+  public void whenOver(Runnable task) {
+    var _ = inTime.thenRun(task);
+  }
+
+  /** Whether it had not ended before. */
+  private boolean end(Status status) {
+    if (!over.compareAndSet(false, true)) {
+      return false;
+    }
+    metrics.callEnded(method, status, nanos.getAsLong() - startedNanos);
+    inTime.complete(true);
+    return true;
+  }
+
+  /** The client has read this many bytes of responses: a waiting service continues. */
+  public void taken(long bytes) {
+    long before = untaken.getAndAdd(-bytes);
+    if (before >= UNTAKEN_BYTES_MAX && before - bytes < UNTAKEN_BYTES_MAX) {
+      notifyListener(Listener::onReady);
+    }
+  }
+
+  private void deliver() {
+    var to = listener;
+    while (to != null && wanted > 0 && !requests.isEmpty() && !over.get()) {
+      wanted--;
+      to.onMessage(requests.remove());
+    }
+    var next = whenTaken;
+    if (next != null && requests.isEmpty()) {
+      whenTaken = null;
+      next.run();
+    }
+    if (to != null && halfClosed && !halfCloseDelivered && requests.isEmpty() && !over.get()) {
+      halfCloseDelivered = true;
+      to.onHalfClose();
+    }
+  }
+
+  private void notifyListener(Consumer<Listener<Q>> event) {
+    events.execute(() -> {
+      var to = listener;
+      if (to != null) {
+        event.accept(to);
+      }
+    });
+  }
+
+  private void broke(Throwable broken) {
+    if (broken instanceof StatusRuntimeException refusal) {
+      close(refusal.getStatus(), new Metadata());
+      return;
+    }
+    LOG.error("{} failed", method.getFullMethodName(), broken);
+    close(Status.UNKNOWN.withDescription("the server failed to handle the call"), new Metadata());
+  }
+
+  // ---- from the service, on any thread
+
+  @Override
+  public void request(int messages) {
+    events.execute(() -> {
+      wanted += messages;
+      deliver();
+    });
+  }
+
+  /** Callers have no use for them. */
+  @Override
+  public void sendHeaders(Metadata headers) {}
+
+  @Override
+  public void sendMessage(R message) {
+    var answer = EncodedMessage.of(message, method);
+    if (over.get()) {
+      if (answer instanceof WireMessage.Chunked chunks) {
+        chunks.close();
+      }
+      return;
+    }
+    metrics.messageSent(method, answer.wireSize());
+    untaken.addAndGet(answer.wireSize());
+    caller.answer(this, answer);
+  }
+
+  @Override
+  public void close(Status status, Metadata trailers) {
+    if (end(status)) {
+      caller.ended(status);
+      notifyListener(Listener::onComplete);
+    }
+  }
+
+  @Override
+  public boolean isReady() {
+    return !over.get() && untaken.get() < UNTAKEN_BYTES_MAX;
+  }
+
+  @Override
+  public boolean isCancelled() {
+    return over.get();
+  }
+
+  @Override
+  public MethodDescriptor<Q, R> getMethodDescriptor() {
+    return method;
+  }
+
+  @Override
+  public Attributes getAttributes() {
+    return attributes;
+  }
+}

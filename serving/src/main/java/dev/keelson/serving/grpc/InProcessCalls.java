@@ -1,0 +1,112 @@
+package dev.keelson.serving.grpc;
+
+import dev.keelson.serving.grpc.message.WireMessage;
+import io.grpc.Attributes;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.io.ByteArrayInputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Calls the services of this process without a connection. Immutable; any thread. */
+public final class InProcessCalls {
+  private final Services services;
+  private final CallMetrics metrics;
+  private final LongSupplier nanos;
+
+  /** @param nanos a clock that never jumps, for measuring */
+  public InProcessCalls(List<ServerServiceDefinition> services, CallMetrics metrics, LongSupplier nanos) {
+    this.services = new Services(services);
+    this.metrics = metrics;
+    this.nanos = nanos;
+  }
+
+  /** For services that are made of others: their clients' calls are counted already. */
+  public static InProcessCalls uncounted(List<ServerServiceDefinition> services) {
+    return new InProcessCalls(services, CallMetrics.NONE, () -> 0);
+  }
+
+  /** The method of a path such as {@code /etcdserverpb.KV/Range}. */
+  public Optional<ServerMethodDefinition<?, ?>> method(String path) {
+    return Optional.ofNullable(services.method(path));
+  }
+
+  /** Begins a call; requests follow. */
+  public <Q, R> InProcessCall<Q, R> start(
+      ServerMethodDefinition<Q, R> method, Metadata headers, Attributes attributes, InProcessCall.Caller caller) {
+    var call = new InProcessCall<>(method.getMethodDescriptor(), attributes, metrics, nanos, caller);
+    call.start(method.getServerCallHandler(), headers);
+    return call;
+  }
+
+  /** Begins a call of which only the client's side of the method is known. */
+  public InProcessCall<?, ?> start(
+      MethodDescriptor<?, ?> method, Metadata headers, Attributes attributes, InProcessCall.Caller caller) {
+    var definition = services.method('/' + method.getFullMethodName());
+    if (definition == null) {
+      throw new IllegalArgumentException("there is no " + method.getFullMethodName() + " in this process");
+    }
+    return start(definition, headers, attributes, caller);
+  }
+
+  /** Asks once. The future fails with the status of a refusal. */
+  public <Q, A> CompletableFuture<A> ask(
+      MethodDescriptor<Q, A> method, Q request, Metadata headers, Attributes attributes) {
+    var answer = new CompletableFuture<A>();
+    var call = start(method, headers, attributes, new InProcessCall.Caller() {
+      private @Nullable A given;
+
+      @Override
+      public void answer(InProcessCall<?, ?> from, WireMessage message) {
+        given = method.parseResponse(new ByteArrayInputStream(bytes(message)));
+      }
+
+      @Override
+      public void ended(Status status) {
+        var last = given;
+        if (status.isOk() && last != null) {
+          answer.complete(last);
+        } else {
+          answer.completeExceptionally(status.asRuntimeException());
+        }
+      }
+    });
+    call.sendObject(request);
+    call.halfClose();
+    return answer;
+  }
+
+  /** All of a message, which is closed then. May block on disk when it is {@link WireMessage.Chunked}. */
+  public static byte[] bytes(WireMessage message) {
+    ByteBuf all = Unpooled.buffer((int) message.wireSize());
+    switch (message) {
+      case WireMessage.Whole whole -> whole.writeTo(all);
+      case WireMessage.Chunked chunks -> {
+        try (chunks) {
+          while (all.readableBytes() < message.wireSize()) {
+            chunks.writeNext(all);
+          }
+        }
+      }
+    }
+    return ByteBufUtil.getBytes(all, 0, all.readableBytes(), false);
+  }
+
+  /** Casts a request to the method's type. The marshaller has checked it. */
+  static <Q> Q cast(MethodDescriptor<Q, ?> method, Object request) {
+    if (method.getRequestMarshaller() instanceof PrototypeMarshaller<Q> marshaller) {
+      return marshaller.getMessageClass().cast(request);
+    }
+    throw new IllegalStateException(method.getFullMethodName() + " was not made from a .proto file");
+  }
+}

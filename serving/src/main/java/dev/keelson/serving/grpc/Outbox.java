@@ -1,0 +1,49 @@
+package dev.keelson.serving.grpc;
+
+import dev.keelson.serving.http.h2.ConnectionBudget;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Counts the bytes of a call that wait to be sent. Any thread may add and query, the event loop subtracts. */
+final class Outbox {
+  private static final long SHUT = Long.MIN_VALUE / 2;
+
+  private final AtomicLong waiting = new AtomicLong();
+  private final long bytesMax;
+  private final ConnectionBudget budget;
+
+  Outbox(long bytesMax, ConnectionBudget budget) {
+    this.bytesMax = bytesMax;
+    this.budget = budget;
+  }
+
+  void add(long bytes) {
+    if (waiting.getAndAdd(bytes) >= 0) {
+      budget.outbox(bytes);
+    }
+  }
+
+  /** True if the client can receive more now, but could not before. */
+  boolean sent(long bytes) {
+    long before = waiting.getAndAdd(-bytes);
+    if (before < 0) {
+      return false; // its share was given back when it was shut
+    }
+    budget.outbox(-bytes);
+    boolean crossed = before >= bytesMax && before - bytes < bytesMax;
+    return crossed || ConnectionBudget.regainsShare(before, bytes);
+  }
+
+  boolean isWritable() {
+    long now = waiting.get();
+    return now >= 0 && now < bytesMax && budget.isWritable(now);
+  }
+
+  /** The client has disconnected: everything added from now on is discarded. Called once. */
+  void shut() {
+    budget.outbox(-waiting.getAndAdd(SHUT));
+  }
+
+  boolean isShut() {
+    return waiting.get() < 0;
+  }
+}

@@ -1,0 +1,166 @@
+package dev.keelson.serving.grpc.message;
+
+import dev.keelson.serving.http.h2.Stream;
+import io.netty.buffer.ByteBuf;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends one message in pieces. They are created on a reader thread, one at a time, and only while few of them wait to
+ * be sent. The event loop owns all state; a reader gets the message and a buffer, and posts both back.
+ */
+final class ChunkPump {
+  private static final Logger LOG = LoggerFactory.getLogger(ChunkPump.class);
+
+  /** Notifies the writer. */
+  interface Listener {
+    void wrote(boolean written, long bytes);
+
+    /** The last piece has been written. */
+    void done();
+
+    void failed(Throwable why);
+  }
+
+  private final Stream stream;
+  private final Executor readers;
+  private final WireMessage.Chunked message;
+  private final Listener listener;
+  private long missing;
+  private long inFlight;
+  private boolean prefixed;
+  private boolean making;
+  private boolean over;
+
+  ChunkPump(Stream stream, Executor readers, WireMessage.Chunked message, Listener listener) {
+    this.stream = stream;
+    this.readers = readers;
+    this.message = message;
+    this.listener = listener;
+    this.missing = message.wireSize();
+  }
+
+  /** Creates the next piece if the client can receive more. */
+  void fill() {
+    if (making || over || inFlight >= GrpcLimits.CHUNKS_IN_FLIGHT_BYTES_MAX || (inFlight > 0 && stream.isCrowded())) {
+      return;
+    }
+    ByteBuf piece;
+    try {
+      piece = stream.allocator().buffer(GrpcLimits.CHUNK_BYTES);
+    } catch (OutOfMemoryError ofDirectMemory) {
+      fail(ofDirectMemory);
+      return;
+    }
+    making = true;
+    if (!prefixed) {
+      prefixed = true;
+      piece.writeByte(0).writeInt((int) missing);
+      missing += GrpcLimits.PREFIX_BYTES;
+    }
+    execute(piece);
+  }
+
+  /** The client is gone. */
+  void abandon() {
+    if (!over) {
+      over = true;
+      closeWhenMade();
+    }
+  }
+
+  private void execute(ByteBuf piece) {
+    try {
+      readers.execute(() -> make(piece));
+    } catch (RejectedExecutionException closing) {
+      making = false;
+      piece.release();
+      fail(closing);
+    }
+  }
+
+  /** On a reader thread. */
+  private void make(ByteBuf piece) {
+    Throwable broken = null;
+    try {
+      message.writeNext(piece);
+    } catch (RuntimeException | Error thrown) {
+      broken = thrown;
+    }
+    @Nullable Throwable why = broken;
+    try {
+      stream.loop().execute(() -> made(piece, why));
+    } catch (RejectedExecutionException _) { // the loop has stopped, and will not touch the message again
+      piece.release();
+      closeNow(message);
+    }
+  }
+
+  private void made(ByteBuf piece, @Nullable Throwable why) {
+    making = false;
+    int bytes = piece.readableBytes();
+    if (over) {
+      piece.release();
+      closeWhenMade();
+    } else if (why != null) {
+      piece.release();
+      fail(why);
+    } else if (bytes == 0 || bytes > missing) {
+      piece.release();
+      fail(new IllegalStateException("a piece of " + bytes + " bytes where " + missing + " were missing"));
+    } else {
+      send(piece, bytes);
+    }
+  }
+
+  private void send(ByteBuf piece, int bytes) {
+    missing -= bytes;
+    inFlight += bytes;
+    stream.writeData(piece, false).addListener(written -> {
+      inFlight -= bytes;
+      listener.wrote(written.isSuccess(), bytes);
+      if (written.isSuccess()) {
+        fill();
+      }
+    });
+    if (missing > 0) {
+      fill();
+    } else if (!over) {
+      over = true;
+      closeWhenMade();
+      listener.done();
+    }
+  }
+
+  private void fail(Throwable why) {
+    over = true;
+    closeWhenMade();
+    listener.failed(why);
+  }
+
+  private void closeWhenMade() {
+    if (!making) {
+      close(message, readers);
+    }
+  }
+
+  /** Closing may block on disk, so a reader thread does it, unless they have stopped. */
+  static void close(WireMessage.Chunked message, Executor readers) {
+    try {
+      readers.execute(() -> closeNow(message));
+    } catch (RejectedExecutionException _) {
+      closeNow(message);
+    }
+  }
+
+  private static void closeNow(WireMessage.Chunked message) {
+    try {
+      message.close();
+    } catch (RuntimeException broken) {
+      LOG.error("failed to close a chunked message", broken);
+    }
+  }
+}

@@ -1,0 +1,218 @@
+package dev.keelson.serving.grpc.message;
+
+import dev.keelson.serving.http.h2.HeadSize;
+import dev.keelson.serving.http.h2.Pace;
+import dev.keelson.serving.http.h2.Stream;
+import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http2.Http2Headers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Splits incoming bytes into messages, and delivers as many as were requested. While none is requested, the flow
+ * control window is not renewed, so a client cannot send more than that ahead. Event loop only.
+ */
+public final class MessageReader {
+  /** Takes one message: the bytes between prefixes, and whether they are compressed. Lent for the call. */
+  public interface Sink {
+    void message(ByteBuf bytes, boolean compressed);
+  }
+
+  private final Stream stream;
+  private final MessageReservation reservation;
+  private final int messageBytesMax;
+  private final Sink sink;
+  private @Nullable ByteBuf held;
+  private int heldBack;
+  private long counted;
+  private HeadSize head = HeadSize.of(0);
+  private final Pace pace = new Pace();
+  private int wanted;
+  private boolean opened;
+  private boolean cutting;
+  private boolean stopped;
+
+  public MessageReader(Stream stream, MessageReservation reservation, int messageBytesMax, Sink sink) {
+    this.stream = stream;
+    this.reservation = reservation;
+    this.messageBytesMax = messageBytesMax;
+    this.sink = sink;
+  }
+
+  /** Counts the call, until its first message is here, and a large head until its end. */
+  public void open(Http2Headers headers) {
+    pace.begin(stream.nanos());
+    head = HeadSize.of(headers);
+    counted = head.waiting();
+    if (!stream.budget().unfinished(counted)) {
+      throw Status.RESOURCE_EXHAUSTED
+          .withDescription("grpc: too many calls without a request")
+          .asRuntimeException();
+    }
+  }
+
+  /**
+   * Ends a call whose client does not finish what it has started to send.
+   *
+   * @param silent whether the call may not wait for its first message either
+   * @param scarce whether memory is too short for slow clients
+   */
+  public void hurry(long beforeNanos, boolean silent, boolean scarce) {
+    boolean begun = held != null || (silent && !opened);
+    if (begun && hungry() && !stopped && pace.isLate(stream.nanos(), beforeNanos, scarce || reservation.isWanted())) {
+      throw Status.CANCELLED.withDescription("grpc: the request did not arrive in time").asRuntimeException();
+    }
+  }
+
+  /** The application wants that many more. */
+  public void want(int more) {
+    if (wanted == 0 && opened) {
+      pace.begin(stream.nanos());
+    }
+    wanted = (int) Math.min(Integer.MAX_VALUE, (long) wanted + more);
+    cutHeld();
+  }
+
+  /** There is memory for the message that has waited. */
+  public void resume() {
+    pace.begin(stream.nanos());
+    cutHeld();
+  }
+
+  private void cutHeld() {
+    if (!cutting && held != null) {
+      cutHeld(held);
+      settle();
+    }
+  }
+
+  /** Throws a status when a message is not acceptable. */
+  public void received(ByteBuf piece) {
+    heldBack += piece.readableBytes();
+    pace.came(piece.readableBytes());
+    if (stopped) {
+      settle();
+      return;
+    }
+    if (held == null) {
+      cut(piece);
+    }
+    if (piece.isReadable() && !stopped) {
+      hold(piece);
+    }
+    settle();
+  }
+
+  /** Whether there are messages, or parts of one, that have not been delivered. */
+  public boolean holds() {
+    return held != null || cutting;
+  }
+
+  /** Whether the application waits for the client to send the rest of a message. */
+  public boolean hungry() {
+    return wanted > 0 && !cutting && !reservation.isWaiting();
+  }
+
+  /** Nothing more is wanted, ever. */
+  public void stop() {
+    stopped = true;
+    opened = true;
+    reservation.release();
+    if (!cutting) {
+      release();
+      var _ = count();
+    }
+  }
+
+  private void hold(ByteBuf piece) {
+    if (held == null) {
+      held = stream.allocator().buffer((int) Math.max(piece.readableBytes(), reservation.coveredBytes()));
+      held.writeBytes(piece);
+    } else {
+      held.writeBytes(piece);
+      cutHeld(held);
+    }
+    if (!count()) {
+      throw Status.RESOURCE_EXHAUSTED
+          .withDescription("grpc: too many bytes of unfinished messages on this connection")
+          .asRuntimeException();
+    }
+  }
+
+  private void cutHeld(ByteBuf bytes) {
+    cut(bytes);
+    if (!bytes.isReadable() || stopped) {
+      release();
+    } else {
+      bytes.discardSomeReadBytes();
+    }
+  }
+
+  private void cut(ByteBuf bytes) {
+    cutting = true;
+    try {
+      while (wanted > 0 && !stopped && bytes.readableBytes() >= GrpcLimits.PREFIX_BYTES) {
+        long size = bytes.getUnsignedInt(bytes.readerIndex() + 1);
+        checkSize(size);
+        long whole = GrpcLimits.PREFIX_BYTES + size;
+        if (!reservation.admits(whole) || bytes.readableBytes() < whole) {
+          return;
+        }
+        wanted--;
+        opened = true;
+        boolean compressed = compressed(bytes.readByte());
+        bytes.skipBytes(Integer.BYTES);
+        sink.message(bytes.readSlice((int) size), compressed);
+        reservation.delivered();
+      }
+    } finally {
+      cutting = false;
+    }
+  }
+
+  private void checkSize(long size) {
+    if (size > messageBytesMax) {
+      throw MessageSize.refusal(size, messageBytesMax).asRuntimeException();
+    }
+  }
+
+  private static boolean compressed(byte flag) {
+    return switch (flag) {
+      case 0 -> false;
+      case 1 -> true;
+      default -> throw Status.INTERNAL
+          .withDescription("grpc: received unexpected payload format " + (flag & 0xff))
+          .asRuntimeException();
+    };
+  }
+
+  /**
+   * Renews the flow control window: for all received bytes while a message is incomplete and requested, otherwise for
+   * delivered ones.
+   */
+  private void settle() {
+    int keep = wanted > 0 || held == null ? 0 : held.readableBytes();
+    int back = heldBack - keep;
+    if (back > 0) {
+      heldBack = keep;
+      reservation.consumed(back);
+    }
+    var _ = count();
+  }
+
+  /** Brings the connection's budget up to what is held here; false when that is too much. */
+  private boolean count() {
+    long headBytes = stopped ? 0 : opened ? head.served() : head.waiting();
+    long now = (held == null ? 0 : Math.max(0, held.readableBytes() - reservation.coveredBytes())) + headBytes;
+    long more = now - counted;
+    counted = now;
+    return more == 0 || stream.budget().unfinished(more) || more < 0;
+  }
+
+  private void release() {
+    if (held != null) {
+      held.release();
+      held = null;
+    }
+  }
+}

@@ -1,0 +1,160 @@
+package dev.keelson.serving.grpc.message;
+
+import dev.keelson.serving.http.h2.Stream;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a call's messages and its end in order, even if creating one of them takes long. Event loop only.
+ *
+ * <p>Messages that wait here behind a chunked message count as unsent, and the sender stops when there are too many.
+ */
+public final class MessageWriter {
+  /** Notifies the call. */
+  public interface Listener {
+    /** That many bytes have left, prefixes included. */
+    void sent(long bytes);
+
+    /** The stream takes nothing more, although its end may not have been reported yet. */
+    void lost();
+
+    /** A message could not be made; nothing more will be written. */
+    void failed(Throwable why);
+  }
+
+  private final Stream stream;
+  private final Executor readers;
+  private final Listener listener;
+  private final Queue<WireMessage> waiting = new ArrayDeque<>(0);
+  private @Nullable ChunkPump pump;
+  private @Nullable Runnable end;
+  private boolean stopped;
+
+  public MessageWriter(Stream stream, Executor readers, Listener listener) {
+    this.stream = stream;
+    this.readers = readers;
+    this.listener = listener;
+  }
+
+  public void write(WireMessage message) {
+    if (stopped) {
+      discard(message);
+    } else if (pump != null) {
+      waiting.add(message);
+    } else {
+      begin(message);
+    }
+  }
+
+  /** Runs {@code end} once everything before it has been written. */
+  public void finish(Runnable end) {
+    if (pump == null) {
+      end.run();
+    } else {
+      this.end = end;
+    }
+  }
+
+  /** Whether a message has been written in part: the stream can only be reset now. */
+  public boolean midMessage() {
+    return pump != null;
+  }
+
+  /** The client is gone: gives back what is held. */
+  public void stop() {
+    stopped = true;
+    waiting.forEach(this::discard);
+    waiting.clear();
+    if (pump != null) {
+      pump.abandon();
+    }
+  }
+
+  private void begin(WireMessage message) {
+    switch (message) {
+      case WireMessage.Whole whole -> writeWhole(whole);
+      case WireMessage.Chunked chunked -> {
+        pump = new ChunkPump(stream, readers, chunked, new Progress());
+        pump.fill();
+      }
+    }
+  }
+
+  private void writeWhole(WireMessage.Whole message) {
+    ByteBuf frame;
+    try {
+      frame = frame(message);
+    } catch (RuntimeException | OutOfMemoryError broken) { // of direct memory: the stream must not go on with a gap
+      listener.failed(broken);
+      return;
+    }
+    int bytes = frame.readableBytes();
+    stream.writeData(frame, false).addListener(written -> report(written.isSuccess(), bytes));
+  }
+
+  /** Bytes that were not written make no room for more. */
+  private void report(boolean written, long bytes) {
+    if (written) {
+      listener.sent(bytes);
+    } else {
+      listener.lost();
+    }
+  }
+
+  private ByteBuf frame(WireMessage.Whole message) {
+    int size = Math.toIntExact(message.wireSize());
+    ByteBuf frame = stream.allocator().buffer(GrpcLimits.PREFIX_BYTES + size);
+    try {
+      frame.writeByte(0).writeInt(size);
+      message.writeTo(frame);
+      checkSize(size, frame.readableBytes() - GrpcLimits.PREFIX_BYTES);
+      return frame;
+    } catch (RuntimeException | OutOfMemoryError broken) {
+      frame.release();
+      throw broken;
+    }
+  }
+
+  private static void checkSize(int promised, int written) {
+    if (written != promised) {
+      throw new IllegalStateException("a message of " + promised + " bytes wrote " + written);
+    }
+  }
+
+  /** Gives back what a message holds that will not be written. */
+  public void discard(WireMessage message) {
+    if (message instanceof WireMessage.Chunked chunked) {
+      ChunkPump.close(chunked, readers);
+    }
+  }
+
+  private void next() {
+    pump = null;
+    while (pump == null && !stopped && !waiting.isEmpty()) {
+      begin(waiting.remove());
+    }
+    if (pump == null && !stopped && end != null) {
+      end.run();
+    }
+  }
+
+  private final class Progress implements ChunkPump.Listener {
+    @Override
+    public void wrote(boolean written, long bytes) {
+      report(written, bytes);
+    }
+
+    @Override
+    public void done() {
+      next();
+    }
+
+    @Override
+    public void failed(Throwable why) {
+      listener.failed(why);
+    }
+  }
+}

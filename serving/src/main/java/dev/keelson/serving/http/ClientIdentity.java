@@ -1,0 +1,38 @@
+package dev.keelson.serving.http;
+
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.List;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+
+/**
+ * The address and certificates of a client.
+ *
+ * @param address loopback for clients of a unix socket, which have none
+ * @param certificates as the client showed them, its own first; empty without TLS and when it has shown none
+ */
+public record ClientIdentity(InetSocketAddress address, boolean secure, List<X509Certificate> certificates) {
+  private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+
+  /** To be called when the first bytes of a request are here: then the handshake is over. */
+  public static ClientIdentity of(Channel channel) {
+    var address = channel.remoteAddress() instanceof InetSocketAddress tcp ? tcp : HERE;
+    var tls = channel.pipeline().get(SslHandler.class);
+    return tls == null
+        ? new ClientIdentity(address, false, List.of())
+        : new ClientIdentity(address, true, certificates(tls.engine().getSession()));
+  }
+
+  private static List<X509Certificate> certificates(SSLSession session) {
+    try {
+      return Arrays.stream(session.getPeerCertificates()).map(X509Certificate.class::cast).toList();
+    } catch (SSLPeerUnverifiedException _) {
+      return List.of();
+    }
+  }
+}

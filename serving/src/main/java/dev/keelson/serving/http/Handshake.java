@@ -1,0 +1,46 @@
+package dev.keelson.serving.http;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+
+/** The opening handshake of a {@link WebSocket} (RFC 6455, section 4.2). */
+public final class Handshake {
+  static final String KEY = "sec-websocket-key";
+  private static final String VERSION = "13";
+  private static final String SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+
+  private Handshake() {}
+
+  static boolean isAsked(RequestHeaders headers) {
+    return "websocket".equalsIgnoreCase(headers.first("upgrade")) && headers.first(KEY) != null
+        && VERSION.equals(headers.first("sec-websocket-version"));
+  }
+
+  /** The head of the answer, with {@code more} headers. */
+  static Answer answer(RequestHeaders headers, List<Header> more) {
+    return new Answer(101, headers(String.valueOf(headers.first(KEY)), more), new byte[0]);
+  }
+
+  /** The headers that accept the request with this key, then {@code more}. */
+  static List<Header> headers(String key, List<Header> more) {
+    var all = new ArrayList<Header>();
+    all.add(new Header("Upgrade", "websocket"));
+    all.add(new Header("Connection", "Upgrade"));
+    all.add(new Header("Sec-WebSocket-Accept", acceptance(key)));
+    all.addAll(more);
+    return all;
+  }
+
+  private static String acceptance(String key) {
+    try {
+      var sum = MessageDigest.getInstance("SHA-1").digest((key + SUFFIX).getBytes(StandardCharsets.US_ASCII));
+      return Base64.getEncoder().encodeToString(sum);
+    } catch (NoSuchAlgorithmException missing) {
+      throw new IllegalStateException("every Java runtime has SHA-1", missing);
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package dev.keelson.serving.http;
+
+import dev.keelson.serving.http.h1.syntax.AnswerHead;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A response header. Names may repeat; HTTP/2 gets them in lower case. Constants are encoded only once, so use them
+ * where possible.
+ */
+public final class Header {
+  private final String name;
+  private final String value;
+  private final byte[] line;
+
+  /** Throws IllegalArgumentException when these cannot stand in a head, such as line breaks. */
+  public Header(String name, String value) {
+    this.name = name;
+    this.value = value;
+    this.line = AnswerHead.line(name, value);
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public String value() {
+    return value;
+  }
+
+  /** As HTTP/1.1 has it. For reading only. */
+  public byte[] line() {
+    return line;
+  }
+
+  /** In the map's order. */
+  public static List<Header> all(Map<String, String> headers) {
+    var all = new ArrayList<Header>(headers.size());
+    headers.forEach((name, value) -> all.add(new Header(name, value)));
+    return all;
+  }
+
+  @Override
+  public String toString() {
+    return name + ": " + value;
+  }
+}

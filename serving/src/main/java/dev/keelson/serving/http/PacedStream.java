@@ -1,0 +1,57 @@
+package dev.keelson.serving.http;
+
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** A response that is sent as fast as its client reads. Owned by one thread, which blocks. */
+public final class PacedStream {
+  /** One piece on its way while the next one is made. */
+  private static final int PIECES_UNSENT_MAX = 1;
+
+  /** More permits than can be used, so that a thread that waits for a disconnected client continues. */
+  private static final int FREE = 1 << 20;
+
+  private final AnswerStream stream;
+  private final Semaphore permits = new Semaphore(PIECES_UNSENT_MAX);
+  private final AtomicLong sent = new AtomicLong();
+  private final AtomicLong sentBefore = new AtomicLong();
+
+  public PacedStream(AnswerStream stream) {
+    this.stream = stream;
+    stream.onDisconnect(() -> permits.release(FREE));
+  }
+
+  /** Returns when the client can receive the next piece, or immediately if it has disconnected. */
+  public void write(byte[] piece) throws InterruptedException {
+    stream.write(piece, () -> {
+      sent.incrementAndGet();
+      permits.release();
+    });
+    permits.acquire();
+  }
+
+  public void end() {
+    stream.end();
+  }
+
+  /** Breaks the answer off, so that the client sees that it is incomplete. */
+  public void breakOff() {
+    stream.breakOff();
+  }
+
+  /** Breaks the answer off when its client has read nothing since this was last called. Any thread. */
+  public void hurry() {
+    long now = sent.get();
+    if (sentBefore.getAndSet(now) == now) {
+      stream.breakOff();
+    }
+  }
+
+  /** Runs {@code disconnected} when the client has left. */
+  public void onDisconnect(Runnable disconnected) {
+    stream.onDisconnect(() -> {
+      permits.release(FREE); // the stream only notifies the last registered task
+      disconnected.run();
+    });
+  }
+}

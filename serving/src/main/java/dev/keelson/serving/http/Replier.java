@@ -1,0 +1,24 @@
+package dev.keelson.serving.http;
+
+/** Sends the response of a request. Exactly one of the methods that respond must be called, once, on any thread. */
+public interface Replier {
+  void reply(Answer answer);
+
+  /** The answer's body follows. */
+  AnswerStream begin(Answer head);
+
+  /** Runs {@code disconnected} when the client leaves before it is answered. The event loop. */
+  void onDisconnect(Runnable disconnected);
+
+  /** The client is authenticated. Any thread; may be called repeatedly. */
+  void authenticated();
+
+  /** Whether the connection can become a tunnel. */
+  boolean canUpgrade();
+
+  /** 101 Switching Protocols, and no more HTTP. */
+  Tunnel upgrade(Answer head);
+
+  /** The same for a WebSocket. */
+  WebSocket openWebSocket(Answer head);
+}

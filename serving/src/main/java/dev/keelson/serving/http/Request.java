@@ -1,0 +1,198 @@
+package dev.keelson.serving.http;
+
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A complete request of HTTP/1.1 or HTTP/2. */
+public final class Request implements HttpCall {
+  private static final Logger LOG = LoggerFactory.getLogger(Request.class);
+
+  private final String method;
+  private final RequestTarget target;
+  private final RequestHeaders headers;
+  private final byte[] body;
+  private final ClientIdentity clientIdentity;
+  private final Replier reply;
+  private final AtomicBoolean answered = new AtomicBoolean();
+
+  public Request(
+      String method,
+      RequestTarget target,
+      RequestHeaders headers,
+      byte[] body,
+      ClientIdentity clientIdentity,
+      Replier reply) {
+    this.method = method;
+    this.target = target;
+    this.headers = headers;
+    this.body = body;
+    this.clientIdentity = clientIdentity;
+    this.reply = reply;
+  }
+
+  @Override
+  public String method() {
+    return method;
+  }
+
+  @Override
+  public String path() {
+    return target.path();
+  }
+
+  @Override
+  public String pathOctets() {
+    return target.pathOctets();
+  }
+
+  @Override
+  public String rawQuery() {
+    return target.rawQuery();
+  }
+
+  @Override
+  public Map<String, List<String>> query() {
+    return target.query();
+  }
+
+  @Override
+  public Optional<String> header(String name) {
+    return Optional.ofNullable(headers.first(name));
+  }
+
+  @Override
+  public List<String> headers(String name) {
+    return headers.all(name);
+  }
+
+  @Override
+  public Collection<String> headerNames() {
+    return headers.names();
+  }
+
+  @Override
+  public byte[] body() {
+    return body;
+  }
+
+  @Override
+  public String target() {
+    return target.raw();
+  }
+
+  @Override
+  public InetSocketAddress remoteAddress() {
+    return clientIdentity.address();
+  }
+
+  @Override
+  public String scheme() {
+    return clientIdentity.secure() ? "https" : "http";
+  }
+
+  @Override
+  public List<X509Certificate> clientCertificates() {
+    return clientIdentity.certificates();
+  }
+
+  @Override
+  public void respond(int status, String contentType, byte[] body, List<Header> headers) {
+    claim();
+    reply.reply(new Answer(status, all(contentType, headers), body));
+  }
+
+  @Override
+  public void respondUncounted(int status, String contentType, byte[] body, List<Header> headers) {
+    claim();
+    reply.reply(Answer.uncounted(status, all(contentType, headers), body));
+  }
+
+  @Override
+  public AnswerStream begin(int status, String contentType, List<Header> headers) {
+    claim();
+    return reply.begin(new Answer(status, all(contentType, headers), new byte[0]));
+  }
+
+  @Override
+  public void onDisconnect(Runnable disconnected) {
+    reply.onDisconnect(disconnected);
+  }
+
+  @Override
+  public void authenticated() {
+    reply.authenticated();
+  }
+
+  @Override
+  public boolean canUpgrade() {
+    return reply.canUpgrade();
+  }
+
+  @Override
+  public Tunnel upgrade(List<Header> headers) {
+    claim();
+    return reply.upgrade(new Answer(101, headers, new byte[0]));
+  }
+
+  @Override
+  public boolean wantsWebSocket() {
+    return reply.canUpgrade() && Handshake.isAsked(headers);
+  }
+
+  @Override
+  public WebSocket openWebSocket(List<Header> more) {
+    claim();
+    return reply.openWebSocket(Handshake.answer(headers, more));
+  }
+
+  private void claim() {
+    if (!answered.compareAndSet(false, true)) {
+      throw new IllegalStateException(method + " " + target.raw() + " was answered twice");
+    }
+  }
+
+  private static List<Header> all(String contentType, List<Header> headers) {
+    if (contentType.isEmpty()) {
+      return headers;
+    }
+    var all = new ArrayList<Header>(headers.size() + 1);
+    all.add(new Header("Content-Type", contentType));
+    all.addAll(headers);
+    return all;
+  }
+
+  /** Runs the handler. One that throws has answered 500. */
+  public void handleBy(HttpHandler handler) {
+    handle(handler::handle);
+  }
+
+  /** As {@link #handleBy}, for a body that was too long. */
+  public void refuseBodyBy(HttpHandler handler) {
+    handle(handler::refuseBody);
+  }
+
+  /** As {@link #handleBy}, for a head whose body is still to come. */
+  public void checkAccessBy(HttpHandler handler, Runnable admitted) {
+    handle(call -> handler.checkAccess(call, admitted));
+  }
+
+  private void handle(Consumer<HttpCall> handling) {
+    try {
+      handling.accept(this);
+    } catch (RuntimeException | Error broken) {
+      LOG.error("failed to answer {} {}", method, target.path(), broken); // a query may have values of keys
+      if (answered.compareAndSet(false, true)) {
+        reply.reply(Answer.refusal(500, "Internal Server Error"));
+      }
+    }
+  }
+}

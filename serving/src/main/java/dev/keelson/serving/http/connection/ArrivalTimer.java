@@ -1,0 +1,89 @@
+package dev.keelson.serving.http.connection;
+
+import dev.keelson.serving.http.h2.Pace;
+import dev.keelson.serving.http.h2.RequestBudget;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.util.concurrent.Future;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Closes the connection of a client that starts a request and does not finish it in time. It is the first handler of
+ * the pipeline. The timer starts when the bytes of a read do not complete a request, and {@link #arrived} stops it, so
+ * a request that arrives as a whole, as most do, needs no timer. Idle clients are not affected.
+ */
+public final class ArrivalTimer extends ChannelInboundHandlerAdapter {
+  private final long nanosMax;
+  private final RequestBudget budget;
+  private final Pace pace = new Pace();
+  private boolean begun;
+  private @Nullable Future<?> alarm;
+
+  public ArrivalTimer(Duration arrivalMax, RequestBudget budget) {
+    this.nanosMax = arrivalMax.toNanos();
+    this.budget = budget;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    begun = true;
+    pace.came(((ByteBuf) message).readableBytes());
+    context.fireChannelRead(message);
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext context) {
+    if (begun) {
+      start(context);
+    }
+    context.fireChannelReadComplete();
+  }
+
+  @Override
+  public void handlerRemoved(ChannelHandlerContext context) {
+    arrived();
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    arrived();
+    context.fireChannelInactive();
+  }
+
+  /** For what was read before, and is looked at only now. */
+  public void start(ChannelHandlerContext context) {
+    if (alarm == null) {
+      pace.begin(now(context));
+      wait(context);
+    }
+  }
+
+  private void wait(ChannelHandlerContext context) {
+    alarm = context.executor().schedule(() -> ring(context), nanosMax, TimeUnit.NANOSECONDS);
+  }
+
+  private void ring(ChannelHandlerContext context) {
+    long now = now(context);
+    if (pace.isLate(now, now, budget.isScarce())) {
+      var _ = context.close();
+    } else {
+      wait(context);
+    }
+  }
+
+  private static long now(ChannelHandlerContext context) {
+    return context.executor().ticker().nanoTime();
+  }
+
+  /** What had begun is complete. */
+  public void arrived() {
+    begun = false;
+    if (alarm != null) {
+      alarm.cancel(false);
+      alarm = null;
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package dev.keelson.serving.http.connection;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.CorruptedFrameException;
+import java.io.IOException;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Closes a connection after an exception. Clients that reset a connection or send invalid frames are normal, and are
+ * not logged.
+ */
+public final class BrokenConnection {
+  private static final Logger LOG = LoggerFactory.getLogger(BrokenConnection.class);
+
+  private BrokenConnection() {}
+
+  /** Whether the exception is normal. Failed handshakes are wrapped, and clients could fill the log with them. */
+  private static boolean isTransient(Throwable cause) {
+    return cause instanceof IOException || cause instanceof CorruptedFrameException
+        || cause.getCause() instanceof SSLException;
+  }
+
+  public static void hangUp(ChannelHandlerContext context, Throwable cause) {
+    if (isTransient(cause)) {
+      LOG.debug("a client broke its connection", cause);
+    } else {
+      LOG.warn("a connection broke", cause);
+    }
+    var _ = context.close();
+  }
+}

@@ -1,0 +1,98 @@
+package dev.keelson.serving.http.connection;
+
+import io.netty.channel.Channel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Chooses which connection is closed when there are too many: first the one that has sent no request for the longest
+ * time, then the one of an unauthenticated client that has been idle for the longest time. Connections that are being
+ * served or are authenticated stay; if all are, the new one is closed. So nobody can lock others out by opening
+ * connections. Any thread.
+ */
+public final class ConnectionTracker {
+  /** Looking through all takes time, so this share of them leaves at once. */
+  private static final int LEAVING_SHARE = 64;
+  /** An answer that is just being written may get through. */
+  private static final Duration GRACE = Duration.ofSeconds(1);
+
+  private final int connectionsMax;
+  private final int handshakesMax;
+  private final LinkedHashSet<Channel> withoutRequest = new LinkedHashSet<>();
+  private final LinkedHashSet<Channel> handshaking = new LinkedHashSet<>();
+  private final Map<Channel, TrackedConnection> withRequests = new HashMap<>();
+  private int open;
+
+  /** @param handshakesMax of TLS connections without a request: a handshake costs much more than waiting */
+  public ConnectionTracker(int connectionsMax, int handshakesMax) {
+    this.connectionsMax = connectionsMax;
+    this.handshakesMax = handshakesMax;
+  }
+
+  public void enter(Channel newChannel, boolean secure) {
+    var toClose = List.<Channel>of();
+    var idle = List.<TrackedConnection>of();
+    synchronized (this) {
+      open++;
+      if (secure && handshaking.size() >= handshakesMax) {
+        toClose = List.of(handshaking.getFirst());
+      } else if (open > connectionsMax && !withoutRequest.isEmpty()) {
+        toClose = List.of(withoutRequest.getFirst());
+      } else if (open > connectionsMax) {
+        idle = idle();
+        toClose = idle.isEmpty() ? List.of(newChannel) : List.of();
+      }
+      toClose.forEach(this::forget);
+      withoutRequest.add(newChannel);
+      if (secure) {
+        handshaking.add(newChannel);
+      }
+    }
+    newChannel.closeFuture().addListener(_ -> closed(newChannel));
+    toClose.forEach(ConnectionTracker::hangUp);
+    idle.forEach(connection -> connection.channel().pipeline().fireUserEventTriggered(new Drain(GRACE)));
+  }
+
+  /** The connections that have been idle for the longest time; no active ones. */
+  private List<TrackedConnection> idle() {
+    record Idle(TrackedConnection connection, long sinceNanos) {}
+    var idle = new ArrayList<Idle>();
+    for (var connection : withRequests.values()) {
+      if (connection.isClosable()) {
+        idle.add(new Idle(connection, connection.idleSinceNanos()));
+      }
+    }
+    idle.sort((one, other) -> Long.signum(one.sinceNanos() - other.sinceNanos()));
+    var toClose = idle.stream().limit(1 + open / LEAVING_SHARE).map(Idle::connection).toList();
+    toClose.forEach(connection -> withRequests.remove(connection.channel()));
+    return toClose;
+  }
+
+  /** A first request has come. */
+  synchronized void firstRequest(TrackedConnection connection) {
+    forget(connection.channel());
+    if (connection.channel().isOpen()) {
+      withRequests.put(connection.channel(), connection);
+    }
+  }
+
+  private synchronized void closed(Channel channel) {
+    forget(channel);
+    withRequests.remove(channel);
+    open--;
+  }
+
+  private void forget(Channel channel) {
+    withoutRequest.remove(channel);
+    handshaking.remove(channel);
+  }
+
+  /** From the first handler on, and so past what later ones would still wait for. */
+  public static void hangUp(Channel connection) {
+    var _ = connection.pipeline().firstContext().close();
+  }
+}

@@ -1,0 +1,77 @@
+package dev.keelson.serving.http.connection;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The connections with responses that their clients have not read yet. When these take too much memory in total, the
+ * connections that have read nothing for the longest time are closed. Any thread.
+ */
+public final class SlowReaders {
+  private final long bytesMax;
+  /**
+   * The connections with the number of bytes last seen. Those that have been read completely are removed when memory is
+   * needed.
+   */
+  private final Map<UnsentData, Long> waiting = new HashMap<>();
+  private long bytes;
+
+  public SlowReaders(long bytesMax) {
+    this.bytesMax = bytesMax;
+  }
+
+  /** To be called when the socket has not taken all. */
+  void look(UnsentData connection) {
+    List<UnsentData> leaving;
+    synchronized (this) {
+      see(connection);
+      leaving = bytes <= bytesMax ? List.of() : freeMemory();
+    }
+    leaving.forEach(UnsentData::hangUp);
+  }
+
+  private void see(UnsentData connection) {
+    forget(connection);
+    long now = connection.waitingBytes();
+    if (now > 0) {
+      waiting.put(connection, now);
+      bytes += now;
+    }
+  }
+
+  private List<UnsentData> freeMemory() {
+    List.copyOf(waiting.keySet()).forEach(this::see);
+    if (bytes <= bytesMax) {
+      return List.of();
+    }
+    var now = new ArrayList<>(waiting.keySet());
+    var read = new HashMap<UnsentData, Long>();
+    now.forEach(connection -> read.put(connection, connection.readNanos())); // it changes during sorting
+    now.sort((one, other) -> Long.signum(read.getOrDefault(one, 0L) - read.getOrDefault(other, 0L)));
+    now.removeLast(); // a single client may request a response of any size
+    var leaving = new ArrayList<UnsentData>();
+    for (var connection : now) {
+      if (bytes > bytesMax) {
+        forget(connection);
+        leaving.add(connection);
+      }
+    }
+    return leaving;
+  }
+
+  synchronized void left(UnsentData connection) {
+    forget(connection);
+  }
+
+  private void forget(UnsentData connection) {
+    Long before = waiting.remove(connection);
+    bytes -= before == null ? 0 : before;
+  }
+
+  /** Whether so much data waits that each response should have only one piece in flight. */
+  public synchronized boolean isCrowded() {
+    return bytes > bytesMax / 2;
+  }
+}

@@ -1,0 +1,300 @@
+package dev.keelson.serving.http.h1;
+
+import dev.keelson.serving.http.Answer;
+import dev.keelson.serving.http.ClientIdentity;
+import dev.keelson.serving.http.HttpHandler;
+import dev.keelson.serving.http.HttpLimits;
+import dev.keelson.serving.http.LoopStream;
+import dev.keelson.serving.http.Request;
+import dev.keelson.serving.http.RequestTarget;
+import dev.keelson.serving.http.connection.ArrivalTimer;
+import dev.keelson.serving.http.connection.BrokenConnection;
+import dev.keelson.serving.http.connection.Drain;
+import dev.keelson.serving.http.connection.TrackedConnection;
+import dev.keelson.serving.http.h1.syntax.BadRequest;
+import dev.keelson.serving.http.h1.syntax.Inbox;
+import dev.keelson.serving.http.h1.syntax.RequestBody;
+import dev.keelson.serving.http.h1.syntax.RequestHead;
+import dev.keelson.serving.http.h2.RequestBudget;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One HTTP/1.1 connection, which serves one request after the other.
+ *
+ * <p>While a request is served, or the client does not read its responses, nothing is read from the socket, so at most
+ * one read of pipelined requests waits in the inbox. For a client that waits for each response, reading never stops:
+ * that saves two system calls. Responses to all requests of a read leave together. Owned by the event loop.
+ */
+public final class Http1Connection extends ChannelInboundHandlerAdapter {
+  private final HttpHandler handler;
+  private final int bodyBytesMax;
+  private final ArrivalTimer timer;
+  private final ClientIdentity clientIdentity;
+  private final Http1Writer writer;
+  private final RequestMemory requestMemory;
+  private final TrackedConnection trackedConnection;
+  private final Inbox inbox = new Inbox(HttpLimits.HEADERS_BYTES_MAX);
+  private final OpenAnswer openAnswer = new OpenAnswer();
+  private @Nullable RequestHead head;
+  private @Nullable RequestBody body;
+  private boolean advancing;
+  private boolean answering;
+  private boolean checkingAccess;
+  private boolean accessChecked;
+  private boolean closing;
+  private boolean bodyArriving; // one that nobody needs
+
+  public Http1Connection(
+      HttpHandler handler, int bodyBytesMax, ArrivalTimer timer, ClientIdentity clientIdentity, Http1Writer writer,
+      RequestBudget budget, TrackedConnection trackedConnection) {
+    this.handler = handler;
+    this.bodyBytesMax = bodyBytesMax;
+    this.timer = timer;
+    this.clientIdentity = clientIdentity;
+    this.writer = writer;
+    this.requestMemory = new RequestMemory(budget);
+    this.trackedConnection = trackedConnection;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    var piece = (ByteBuf) message;
+    try {
+      if (!closing) {
+        inbox.add(piece);
+      }
+    } finally {
+      piece.release();
+    }
+    if (answering) {
+      timer.arrived(); // what comes ahead is in no hurry
+    }
+    advance(context);
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext context) {
+    if (answering) {
+      timer.arrived(); // also what only TLS had to say, such as new keys: the client may wait for hours
+    }
+    context.flush();
+  }
+
+  /** The client has read what kept the next request waiting. */
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    if (context.channel().isWritable()) {
+      advance(context);
+      context.flush();
+    }
+    context.fireChannelWritabilityChanged();
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    closing = true;
+    body = null;
+    requestMemory.release();
+    openAnswer.clientLeft();
+    context.fireChannelInactive();
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
+    if (event instanceof Drain) {
+      closing = true;
+      if (!answering || openAnswer.isStream()) {
+        var _ = context.close();
+      }
+    }
+    super.userEventTriggered(context, event);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    BrokenConnection.hangUp(context, cause);
+  }
+
+  /** Hands over what has arrived, until a request is not whole or its answer takes time. */
+  private void advance(ChannelHandlerContext context) {
+    if (advancing) {
+      return; // the response was sent while its request was dispatched, below
+    }
+    advancing = true;
+    try {
+      while (!answering && !closing && context.channel().isWritable() && arrive(context)) {
+        // one more request
+      }
+    } catch (BadRequest bad) {
+      refuse(context, Answer.refusal(bad.status(), String.valueOf(bad.getMessage())));
+    } finally {
+      advancing = false;
+    }
+    long arrived = (long) inbox.size() + (body == null ? 0 : body.heldBytes());
+    if (!requestMemory.count(head, arrived) && !answering && !closing) {
+      refuse(context, Answer.refusal(429, "Too Many Requests"));
+    }
+    if (closing) {
+      return; // the caller that closes it decides whether to continue reading
+    }
+    boolean unread = !context.channel().isWritable();
+    context.channel().config().setAutoRead(inbox.isEmpty() || (!answering && !unread));
+    if (unread) {
+      timer.arrived(); // it is not the client's request that is late
+    } else if (!answering && (head != null || !inbox.isEmpty())) {
+      timer.start(context);
+    }
+  }
+
+  /** Whether a request was whole. */
+  private boolean arrive(ChannelHandlerContext context) throws BadRequest {
+    boolean begins = head == null;
+    if (begins) {
+      head = inbox.head();
+    }
+    if (head == null) {
+      return false;
+    }
+    trackedConnection.requestStarted();
+    if (body == null) {
+      body = head.body(bodyBytesMax);
+    }
+    body.take(inbox);
+    if (!body.isTooLong() && !body.isComplete()) {
+      if (!accessChecked && body.expectedBytes() > HttpLimits.UNJUDGED_BODY_BYTES_MAX) {
+        checkAccess(context, head);
+      } else if (begins && head.expectsContinue()) {
+        var _ = context.writeAndFlush(writer.continueResponse());
+      }
+      return false;
+    }
+    dispatch(context, head, body);
+    return true;
+  }
+
+  /** If the client may not make this request, it need not send the body. */
+  private void checkAccess(ChannelHandlerContext context, RequestHead requestHead) throws BadRequest {
+    var request = request(context, requestHead, new byte[0]);
+    answering = true;
+    checkingAccess = true;
+    request.checkAccessBy(handler, () -> context.executor().execute(() -> admitted(context, requestHead)));
+  }
+
+  private void admitted(ChannelHandlerContext context, RequestHead requestHead) {
+    if (closing) {
+      var _ = context.close(); // the server is shutting down, so this request would get no response
+      return;
+    }
+    if (!checkingAccess) {
+      return;
+    }
+    answering = false;
+    checkingAccess = false;
+    accessChecked = true;
+    openAnswer.ended();
+    if (requestHead.expectsContinue() && inbox.isEmpty() && (body == null || body.heldBytes() == 0)) {
+      // if the client already sends the body, it does not wait for this
+      var _ = context.write(writer.continueResponse());
+    }
+    advance(context);
+    context.flush();
+  }
+
+  private Request request(ChannelHandlerContext context, RequestHead from, byte[] content) throws BadRequest {
+    try {
+      return new Request(from.method(), RequestTarget.parse(from.target()), new Http1Headers(from.fields()), content,
+          clientIdentity, new Http1Replier(this, context, from));
+    } catch (IllegalArgumentException _) {
+      throw BadRequest.malformed();
+    }
+  }
+
+  private void dispatch(ChannelHandlerContext context, RequestHead whole, RequestBody content) throws BadRequest {
+    head = null;
+    body = null;
+    accessChecked = false;
+    timer.arrived();
+    var request = request(context, whole, content.isTooLong() ? new byte[0] : content.bytes());
+    answering = true;
+    if (content.isTooLong()) {
+      closing = true;
+      bodyArriving = true;
+      request.refuseBodyBy(handler);
+    } else {
+      requestMemory.asked(whole, content.heldBytes());
+      request.handleBy(handler);
+    }
+  }
+
+  /** What the client sends after this cannot be understood. */
+  private void refuse(ChannelHandlerContext context, Answer answer) {
+    timer.arrived();
+    closing = true;
+    writer.write(context, answer, null, true);
+    LingeringClose.close(context);
+  }
+
+  /** Runs {@code then} when the client leaves before the request that was handed over is answered. */
+  void runOnDisconnect(Runnable then) {
+    openAnswer.onDisconnect(then);
+  }
+
+  /** The answer to the request that was handed over. */
+  void answered(ChannelHandlerContext context, RequestHead request, Answer answer) {
+    closing |= checkingAccess || !request.keepsAlive();
+    writer.write(context, answer, request, closing);
+    if (answer.body().length > HttpLimits.UNFLUSHED_BYTES_MAX) {
+      context.flush(); // only then is it known whether the client reads
+    }
+    proceed(context);
+  }
+
+  /** The answer's head leaves; its pieces follow. */
+  void streamed(ChannelHandlerContext context, RequestHead request, Answer answer, LoopStream pieces) {
+    if (!context.channel().isActive()) {
+      pieces.leave();
+      return;
+    }
+    openAnswer.streamed(pieces);
+    requestMemory.asked(request, 0);
+    var _ = requestMemory.count(null, inbox.size());
+    closing |= checkingAccess || !request.keepsAlive() || request.old();
+    writer.begin(context, answer, request, closing);
+  }
+
+  /** The last piece of a stream has been written, and what ends it. */
+  void ended(ChannelHandlerContext context) {
+    proceed(context);
+    context.flush();
+  }
+
+  /** Takes the next request, or closes the connection once all has left that was written. */
+  private void proceed(ChannelHandlerContext context) {
+    openAnswer.ended();
+    answering = false;
+    requestMemory.answered();
+    if (!closing) {
+      trackedConnection.becameIdle();
+      advance(context);
+    } else if (checkingAccess || bodyArriving) {
+      LingeringClose.close(context);
+    } else {
+      Http1Writer.close(context);
+    }
+  }
+
+  TrackedConnection trackedConnection() {
+    return trackedConnection;
+  }
+
+  Http1Upgrade upgrade() {
+    return new Http1Upgrade(inbox, writer, requestMemory);
+  }
+
+  Http1WebSocket socket(ChannelHandlerContext context) {
+    return new Http1WebSocket(context.channel(), bodyBytesMax, timer, requestMemory, trackedConnection);
+  }
+}

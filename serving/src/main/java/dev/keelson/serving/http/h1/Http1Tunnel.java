@@ -1,0 +1,170 @@
+package dev.keelson.serving.http.h1;
+
+import dev.keelson.serving.http.HttpLimits;
+import dev.keelson.serving.http.Tunnel;
+import dev.keelson.serving.http.connection.BrokenConnection;
+import dev.keelson.serving.http.connection.Drain;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * An HTTP/1.1 connection after 101 Switching Protocols. It reads from the socket only on demand, so {@code arrived}
+ * holds at most one read.
+ */
+final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
+  private static final byte[] END = {};
+
+  private final Channel channel;
+  private final BlockingQueue<byte[]> arrived = new LinkedBlockingQueue<>();
+  private final AtomicBoolean closed = new AtomicBoolean();
+
+  Http1Tunnel(Channel channel) {
+    this.channel = channel;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    var piece = (ByteBuf) message;
+    try {
+      if (piece.isReadable() && !closed.get()) {
+        var bytes = new byte[piece.readableBytes()];
+        piece.readBytes(bytes);
+        arrived.add(bytes);
+      }
+    } finally {
+      piece.release();
+    }
+  }
+
+  /** The client has gone. */
+  void left() {
+    arrived.add(END);
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    left();
+    context.fireChannelInactive();
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
+    if (event instanceof Drain) {
+      var _ = channel.close();
+    }
+    super.userEventTriggered(context, event);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    BrokenConnection.hangUp(context, cause);
+  }
+
+  @Override
+  public InputStream input() {
+    return new Input();
+  }
+
+  @Override
+  public OutputStream output() {
+    return new Output();
+  }
+
+  /** A closed socket answers any further byte, such as a ping, with a reset, and discards what it has not sent. */
+  @Override
+  public void close() {
+    if (closed.getAndSet(true)) {
+      return;
+    }
+    left();
+    try {
+      channel.eventLoop().execute(this::linger);
+    } catch (RejectedExecutionException _) {
+      // The loop has stopped, and with it the connection.
+    }
+  }
+
+  private void linger() {
+    var context = channel.pipeline().context(this);
+    if (context != null && channel.isActive()) {
+      LingeringClose.closeAfterClient(context, HttpLimits.TUNNEL_LINGERING_MAX);
+    }
+  }
+
+  /** Owned by its reader. */
+  private final class Input extends InputStream {
+    private byte[] piece = END;
+    private int next;
+    private boolean over;
+
+    @Override
+    public int read() throws IOException {
+      var one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+      if (length == 0) {
+        return 0; // a client that has received everything must not wait for more
+      }
+      if (next == piece.length && !more()) {
+        return -1;
+      }
+      int taken = Math.min(length, piece.length - next);
+      System.arraycopy(piece, next, into, offset, taken);
+      next += taken;
+      return taken;
+    }
+
+    private boolean more() throws IOException {
+      if (over) {
+        return false;
+      }
+      try {
+        channel.read();
+        piece = arrived.take();
+        next = 0;
+        over = piece.length == 0;
+        return !over;
+      } catch (InterruptedException hurried) {
+        Thread.currentThread().interrupt();
+        throw new IOException("interrupted", hurried);
+      }
+    }
+  }
+
+  private final class Output extends OutputStream {
+    @Override
+    public void write(int one) throws IOException {
+      write(new byte[] {(byte) one}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] from, int offset, int length) throws IOException {
+      if (closed.get()) {
+        throw new IOException("the connection is closed");
+      }
+      var sent = channel.writeAndFlush(Unpooled.copiedBuffer(from, offset, length));
+      try {
+        sent.await();
+      } catch (InterruptedException hurried) {
+        Thread.currentThread().interrupt();
+        throw new IOException("interrupted", hurried);
+      }
+      if (!sent.isSuccess()) {
+        throw new IOException("the client has left", sent.cause());
+      }
+    }
+  }
+}

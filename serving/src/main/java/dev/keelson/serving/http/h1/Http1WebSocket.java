@@ -1,0 +1,277 @@
+package dev.keelson.serving.http.h1;
+
+import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.serving.http.Handshake;
+import dev.keelson.serving.http.LoopStream;
+import dev.keelson.serving.http.WebSocket;
+import dev.keelson.serving.http.connection.ArrivalTimer;
+import dev.keelson.serving.http.connection.BrokenConnection;
+import dev.keelson.serving.http.connection.Drain;
+import dev.keelson.serving.http.connection.TrackedConnection;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
+import io.netty.handler.codec.http.websocketx.WebSocket13FrameEncoder;
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
+import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
+import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import io.netty.handler.flow.FlowControlHandler;
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** An HTTP/1.1 connection after the {@link Handshake} of a WebSocket. Owned by the event loop. */
+final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> implements WebSocket {
+  private final Channel channel;
+  private final int messageBytesMax;
+  private final ArrivalTimer timer;
+  private final RequestMemory requestMemory;
+  private final TrackedConnection trackedConnection;
+  private final LoopStream answers;
+  private final Decoder decoder;
+  /** Of a message that comes in several frames; a new one for each, because a used one keeps its memory. */
+  private ByteArrayOutputStream begun = new ByteArrayOutputStream(0);
+  private @Nullable Consumer<byte[]> consumer;
+  /** A frame that arrived before a message was requested. Until one is, nothing more is read. */
+  private @Nullable WebSocketFrame early;
+  /** The size of the last complete message, which counts until the next one is requested. */
+  private int takenBytes;
+  /** Whether the last text message is incomplete. */
+  private boolean unended;
+
+  Http1WebSocket(
+      Channel channel, int messageBytesMax, ArrivalTimer timer, RequestMemory requestMemory,
+      TrackedConnection trackedConnection) {
+    this.channel = channel;
+    this.messageBytesMax = messageBytesMax;
+    this.timer = timer;
+    this.requestMemory = requestMemory;
+    this.trackedConnection = trackedConnection;
+    this.answers = new LoopStream(channel.eventLoop(), new Outlet());
+    this.decoder = new Decoder(messageBytesMax);
+  }
+
+  /**
+   * Takes over a connection that is only read on demand from now on. The encoder is before the decoder, which sends
+   * errors itself if a frame is malformed or too long.
+   */
+  void open() {
+    channel.pipeline().addLast(new WebSocket13FrameEncoder(false), decoder, new FlowControlHandler(), this);
+    trackedConnection.becameIdle(); // a client that has not sent a message loses nothing
+    readOn();
+  }
+
+  // ---- from the client
+
+  private final class Decoder extends WebSocket13FrameDecoder {
+    /** What an empty frame takes, with its buffer: one read may bring thousands. */
+    private static final int FRAME_BYTES = 256;
+
+    /** The size of complete frames that have not been requested yet. */
+    private long waitingBytes;
+
+    Decoder(int frameBytesMax) {
+      super(WebSocketDecoderConfig.newBuilder().maxFramePayloadLength(frameBytesMax).build());
+    }
+
+    int heldBytes() {
+      return actualReadableBytes();
+    }
+
+    long waitingBytes() {
+      return waitingBytes;
+    }
+
+    void waits(WebSocketFrame frame) {
+      waitingBytes += bytes(frame);
+    }
+
+    /** This frame waits no more. */
+    void handedOut(WebSocketFrame frame) {
+      waitingBytes -= bytes(frame);
+    }
+
+    private static int bytes(WebSocketFrame frame) {
+      return FRAME_BYTES + frame.content().readableBytes();
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws Exception {
+      super.decode(context, in, out);
+      if (!out.isEmpty() && out.getLast() instanceof WebSocketFrame frame) {
+        waits(frame);
+      }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object piece) throws Exception {
+      super.channelRead(context, piece);
+      var _ = measure(context);
+    }
+
+    /** Also for reads that only contain TLS messages, such as new keys, which do not start a message. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) throws Exception {
+      super.channelReadComplete(context);
+      var _ = measure(context);
+    }
+  }
+
+  /**
+   * Counts the memory of a message like that of any other request, from its first byte until the next message is
+   * requested. An incomplete message must arrive within the same time as a request, while it is read.
+   *
+   * @return false if the limit is exceeded; then the client has got an error
+   */
+  private boolean measure(ChannelHandlerContext context) {
+    int bytes = decoder.heldBytes() + begun.size();
+    if (bytes > 0 && early == null) {
+      timer.start(context);
+    } else {
+      timer.arrived();
+    }
+    boolean fits = requestMemory.count(null, bytes + decoder.waitingBytes() + takenBytes);
+    if (!fits) {
+      echoClose(new CloseWebSocketFrame(WebSocketCloseStatus.TRY_AGAIN_LATER));
+    }
+    return fits;
+  }
+
+  @Override
+  public void next(Consumer<byte[]> then) {
+    channel.eventLoop().execute(() -> {
+      consumer = then;
+      takenBytes = 0;
+      var context = channel.pipeline().context(FlowControlHandler.class);
+      var first = early;
+      if (context != null && measure(context) && first != null) {
+        early = null;
+        context.fireChannelRead(first);
+      }
+    });
+  }
+
+  @Override
+  protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
+    decoder.handedOut(frame);
+    switch (frame) {
+      case CloseWebSocketFrame close -> echoClose(close.retain());
+      // Read on once the answer has left: else a client that reads none would fill the memory with them.
+      case PingWebSocketFrame ping ->
+          channel.writeAndFlush(new PongWebSocketFrame(ping.content().retain())).addListener(_ -> readOn());
+      case PongWebSocketFrame _ -> readOn();
+      case WebSocketFrame _ when consumer == null -> {
+        decoder.waits(frame);
+        early = frame.retain();
+        var _ = measure(context); // while nothing is read, the client cannot be late
+      }
+      default -> take(context, frame);
+    }
+  }
+
+  /** After this frame: what is asked for while a read is being handed out counts as a part of it. */
+  private void readOn() {
+    channel.eventLoop().execute(channel::read);
+  }
+
+  private void take(ChannelHandlerContext context, WebSocketFrame frame) {
+    if (frame.content().readableBytes() > messageBytesMax - begun.size()) {
+      echoClose(new CloseWebSocketFrame(WebSocketCloseStatus.MESSAGE_TOO_BIG));
+      return;
+    }
+    begun.writeBytes(ByteBufUtil.getBytes(frame.content()));
+    if (!frame.isFinalFragment()) {
+      if (measure(context)) {
+        readOn();
+      }
+      return;
+    }
+    var to = Objects.requireNonNull(consumer, "nothing is taken but for somebody");
+    var message = begun.toByteArray();
+    begun = new ByteArrayOutputStream(0);
+    consumer = null;
+    takenBytes = message.length;
+    if (measure(context)) {
+      trackedConnection.requestStarted();
+      readOn(); // pings and the close frame may come at any time
+      to.accept(message);
+    }
+  }
+
+  /** The client has gone. */
+  void left() {
+    requestMemory.release();
+    if (early != null) {
+      early.release();
+      early = null;
+    }
+    answers.leave();
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    left();
+    context.fireChannelInactive();
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
+    if (event instanceof Drain) {
+      echoClose(new CloseWebSocketFrame(WebSocketCloseStatus.ENDPOINT_UNAVAILABLE));
+    }
+    super.userEventTriggered(context, event);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    BrokenConnection.hangUp(context, cause);
+  }
+
+  private void echoClose(CloseWebSocketFrame reason) {
+    channel.writeAndFlush(reason).addListener(ChannelFutureListener.CLOSE);
+  }
+
+  // ---- to the client
+
+  @Override
+  public AnswerStream answers() {
+    return answers;
+  }
+
+  private final class Outlet implements LoopStream.Outlet {
+    @Override
+    public ChannelFuture write(byte[] piece) {
+      boolean ends = piece.length > 0 && piece[piece.length - 1] == '\n';
+      var text = Unpooled.wrappedBuffer(piece, 0, ends ? piece.length - 1 : piece.length);
+      var frame = unended ? new ContinuationWebSocketFrame(ends, 0, text) : new TextWebSocketFrame(ends, 0, text);
+      unended = !ends;
+      return channel.writeAndFlush(frame);
+    }
+
+    @Override
+    public void end() {
+      if (unended) {
+        var _ = channel.write(new ContinuationWebSocketFrame(true, 0, Unpooled.EMPTY_BUFFER));
+      }
+      echoClose(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE));
+    }
+
+    @Override
+    public void breakOff() {
+      var _ = channel.close();
+    }
+  }
+}

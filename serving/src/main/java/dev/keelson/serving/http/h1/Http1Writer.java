@@ -1,0 +1,114 @@
+package dev.keelson.serving.http.h1;
+
+import dev.keelson.serving.http.Answer;
+import dev.keelson.serving.http.HttpLimits;
+import dev.keelson.serving.http.h1.syntax.AnswerHead;
+import dev.keelson.serving.http.h1.syntax.RequestHead;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes responses to HTTP/1.1 connections, short ones as a single buffer. Shared by all connections; called on their
+ * event loops.
+ */
+public final class Http1Writer {
+  /** To copy more into one buffer costs more than a second one. */
+  private static final int BODY_BYTES_COPIED_MAX = 16 << 10;
+
+  private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] NOTHING = {};
+
+  private final DateHeader date;
+
+  public Http1Writer(DateHeader date) {
+    this.date = date;
+  }
+
+  ByteBuf continueResponse() {
+    return Unpooled.wrappedBuffer(CONTINUE);
+  }
+
+  /** When everything has left that was written. */
+  static void close(ChannelHandlerContext context) {
+    context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+  }
+
+  /** The head of an answer whose body follows in pieces; for a client of HTTP/1.0 its end is the connection's. */
+  void begin(ChannelHandlerContext context, Answer answer, RequestHead request, boolean closing) {
+    var head = head(answer).line(date.now().line());
+    if (closing) {
+      head.closing();
+    }
+    if (Http1Outlet.isChunked(request)) {
+      head.chunked();
+    }
+    var _ = context.writeAndFlush(head.end(context.alloc(), NOTHING), context.voidPromise());
+  }
+
+  /** 101 has neither date nor length. */
+  void upgrade(ChannelHandlerContext context, Answer answer) {
+    var head = head(answer);
+    var _ = context.writeAndFlush(head.end(context.alloc(), NOTHING), context.voidPromise());
+  }
+
+  private static AnswerHead head(Answer answer) {
+    var head = new AnswerHead(answer.status());
+    var headers = answer.headers();
+    for (int at = 0; at < headers.size(); at++) {
+      head.line(headers.get(at).line());
+    }
+    return head;
+  }
+
+  /**
+   * Writes a complete response, which is not flushed yet.
+   *
+   * @param request null if it was invalid
+   * @param closing whether the response announces that the connection will be closed
+   */
+  void write(ChannelHandlerContext context, Answer answer, @Nullable RequestHead request, boolean closing) {
+    var head = head(answer);
+    var body = answer.body();
+    if (request != null) { // as Go's server, which has no time for what is no request
+      head.line(date.now().line());
+    }
+    boolean chunked = !answer.isCounted() && request != null && Http1Outlet.isChunked(request);
+    boolean counted = answer.isCounted() || request == null || request.old();
+    if (counted && !hasNoBody(answer.status())) {
+      head.length(body.length);
+    }
+    if (closing) {
+      head.closing();
+    } else if (request != null && request.old()) {
+      head.keepingAlive();
+    }
+    if (chunked) {
+      head.chunked();
+    }
+    if (hasNoBody(answer.status()) || (request != null && request.isHead())) {
+      var _ = context.write(head.end(context.alloc(), NOTHING), context.voidPromise());
+    } else if (body.length <= BODY_BYTES_COPIED_MAX) {
+      var _ = context.write(
+          chunked ? head.endChunked(context.alloc(), body) : head.end(context.alloc(), body), context.voidPromise());
+    } else {
+      var _ = context.write(head.end(context.alloc(), NOTHING), context.voidPromise());
+      write(context, chunked ? Http1Outlet.onlyChunk(body) : Unpooled.wrappedBuffer(body));
+    }
+  }
+
+  private static void write(ChannelHandlerContext context, ByteBuf body) {
+    while (body.readableBytes() > HttpLimits.PIECE_BYTES) {
+      var _ = context.write(body.readRetainedSlice(HttpLimits.PIECE_BYTES), context.voidPromise());
+    }
+    var _ = context.write(body, context.voidPromise());
+  }
+
+  /** RFC 9110, sections 15.3.5 and 15.4.5. */
+  private static boolean hasNoBody(int status) {
+    return status == 204 || status == 304;
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * HTTP/1.1 connections: requests one after the other, and upgrades to WebSocket or to a plain stream.
+ *
+ * <p>Enter at {@link dev.keelson.serving.http.h1.Http1Connection}. The connection's event loop owns everything here.
+ *
+ * <p>Must not know: what requests mean, other connections.
+ */
+@NullMarked
+package dev.keelson.serving.http.h1;
+
+import org.jspecify.annotations.NullMarked;

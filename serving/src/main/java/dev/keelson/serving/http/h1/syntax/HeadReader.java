@@ -1,0 +1,101 @@
+package dev.keelson.serving.http.h1.syntax;
+
+import java.util.Arrays;
+
+/** Parses the head of a request in one pass. */
+final class HeadReader {
+  private static final int FIELDS_USUAL = 8;
+  private static final String VERSION = "http/1.";
+
+  private final byte[] bytes;
+  private final int end;
+  private int at;
+
+  /** @param end behind the empty line */
+  HeadReader(byte[] bytes, int from, int end) {
+    this.bytes = bytes;
+    this.at = from;
+    this.end = end;
+  }
+
+  RequestHead read() throws BadRequest {
+    int line = at;
+    int lineEnd = endOfLine();
+    int method = find((byte) ' ', line, lineEnd);
+    int target = find((byte) ' ', method + 1, lineEnd);
+    if (!Latin1.isToken(bytes, line, method) || target == lineEnd) {
+      throw BadRequest.malformed();
+    }
+    if (target - method > RequestHead.TARGET_BYTES_MAX) {
+      throw BadRequest.headTooLong();
+    }
+    boolean old = isOld(target + 1, lineEnd);
+    var fields = fields();
+    int hosts = fields.count("host");
+    if (hosts > 1 || (hosts == 0 && !old)) { // RFC 9112, section 3.2
+      throw hosts > 1 ? BadRequest.malformed() : BadRequest.malformed("missing required Host header");
+    }
+    return new RequestHead(Latin1.text(bytes, line, method), Latin1.text(bytes, method + 1, target), old, fields);
+  }
+
+  private boolean isOld(int from, int to) throws BadRequest {
+    if (to - from != VERSION.length() + 1 || bytes[to - 1] < '0' || bytes[to - 1] > '9') {
+      throw BadRequest.malformed();
+    }
+    if (!Latin1.same(bytes, from, to - 1, VERSION)) {
+      throw new BadRequest(505, "HTTP Version Not Supported: unsupported protocol version");
+    }
+    return bytes[to - 1] == '0';
+  }
+
+  /** Lines that go on in the next (obsolete line folding) are refused, as RFC 9112 lets a server do. */
+  private Fields fields() throws BadRequest {
+    var places = new int[4 * FIELDS_USUAL];
+    int used = 0;
+    for (int from = at, to = endOfLine(); to > from; from = at, to = endOfLine()) {
+      int colon = find((byte) ':', from, to);
+      if (colon == to || Latin1.isBlank(bytes[from])) {
+        throw BadRequest.malformed();
+      }
+      if (!Latin1.isToken(bytes, from, colon)) {
+        throw BadRequest.malformed("invalid header name");
+      }
+      int value = colon + 1;
+      while (value < to && Latin1.isBlank(bytes[value])) {
+        value++;
+      }
+      int valueEnd = to;
+      while (valueEnd > value && Latin1.isBlank(bytes[valueEnd - 1])) {
+        valueEnd--;
+      }
+      if (!Latin1.isValue(bytes, value, valueEnd)) {
+        throw BadRequest.malformed("invalid header value");
+      }
+      if (used == places.length) {
+        places = Arrays.copyOf(places, 2 * used);
+      }
+      places[used++] = from;
+      places[used++] = colon;
+      places[used++] = value;
+      places[used++] = valueEnd;
+    }
+    return new Fields(bytes, places, used);
+  }
+
+  /** Of the line that begins here, without what ends it; the next one begins here then. */
+  private int endOfLine() {
+    int from = at;
+    int lineFeed = find((byte) '\n', from, end);
+    at = lineFeed + 1;
+    return lineFeed > from && bytes[lineFeed - 1] == '\r' ? lineFeed - 1 : lineFeed;
+  }
+
+  /** {@code to} when it is not there. */
+  private int find(byte octet, int from, int to) {
+    int place = from;
+    while (place < to && bytes[place] != octet) {
+      place++;
+    }
+    return Math.min(place, to);
+  }
+}

@@ -1,0 +1,126 @@
+package dev.keelson.serving.http.h1.syntax;
+
+import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Buffers received bytes until they are consumed. Consumed bytes are never overwritten, so a head can be parsed in
+ * place. An empty inbox uses no memory.
+ */
+public final class Inbox {
+  private static final byte[] NOTHING = {};
+
+  private final int headBytesMax;
+  private byte[] bytes = NOTHING;
+  private int from;
+  private int to;
+  /** Up to here no head has ended. */
+  private int searched;
+
+  public Inbox(int headBytesMax) {
+    this.headBytesMax = headBytesMax;
+  }
+
+  public boolean isEmpty() {
+    return from == to;
+  }
+
+  /** Copies what is readable. */
+  public void add(ByteBuf piece) {
+    int more = piece.readableBytes();
+    if (more > bytes.length - to) {
+      reserve(more);
+    }
+    piece.readBytes(bytes, to, more);
+    to += more;
+  }
+
+  /** Doubles the size at least, so that data that arrives byte by byte is not copied each time. */
+  private void reserve(int more) {
+    int left = to - from;
+    var larger = new byte[left == 0 ? more : Math.max(2 * left, left + more)];
+    System.arraycopy(bytes, from, larger, 0, left);
+    bytes = larger;
+    searched = Math.max(0, searched - from);
+    from = 0;
+    to = left;
+  }
+
+  /** The next request's head; null when it has not come to its end. Empty lines before it are passed over. */
+  public @Nullable RequestHead head() throws BadRequest {
+    while (from < to && (bytes[from] == '\r' || bytes[from] == '\n')) {
+      take(1);
+    }
+    int end = endOfHead();
+    if (end < 0 ? to - from > headBytesMax : end - from > headBytesMax) {
+      throw BadRequest.headTooLong();
+    }
+    if (end < 0) {
+      return null;
+    }
+    var head = new HeadReader(bytes, from, end).read();
+    take(end - from);
+    return head;
+  }
+
+  /** Just behind the first empty line; -1 when there is none. */
+  private int endOfHead() {
+    for (int at = Math.max(from, searched); at < to; at++) {
+      if (bytes[at] == '\n' && endsEmptyLine(at)) {
+        return at + 1;
+      }
+    }
+    searched = to;
+    return -1;
+  }
+
+  private boolean endsEmptyLine(int at) {
+    int before = at > from && bytes[at - 1] == '\r' ? at - 2 : at - 1;
+    return before >= from && bytes[before] == '\n';
+  }
+
+  /** A line without its end; null when that has not come. */
+  @Nullable String line(int bytesMax) throws BadRequest {
+    for (int at = from; at < to; at++) {
+      if (bytes[at] == '\n') {
+        int end = at > from && bytes[at - 1] == '\r' ? at - 1 : at;
+        var line = Latin1.text(bytes, from, end);
+        take(at + 1 - from);
+        return line;
+      }
+    }
+    if (to - from > bytesMax) {
+      throw BadRequest.malformed();
+    }
+    return null;
+  }
+
+  /** Moves the available bytes, at most {@code most}, and returns their number. */
+  int moveTo(byte[] target, int offset, int most) {
+    int moved = Math.min(most, to - from);
+    System.arraycopy(bytes, from, target, offset, moved);
+    take(moved);
+    return moved;
+  }
+
+  public int size() {
+    return to - from;
+  }
+
+  /** All remaining bytes, for the next protocol of the connection. */
+  public byte[] rest() {
+    var rest = new byte[to - from];
+    moveTo(rest, 0, rest.length);
+    return rest;
+  }
+
+  private void take(int count) {
+    from += count;
+    if (from == to) {
+      bytes = NOTHING;
+      from = 0;
+      to = 0;
+      searched = 0;
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package dev.keelson.serving.http.h1.syntax;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request without its body.
+ *
+ * @param old whether it is HTTP/1.0
+ */
+public record RequestHead(String method, String target, boolean old, Fields fields) {
+  /** URLs longer than this do not pass common proxies either. */
+  static final int TARGET_BYTES_MAX = 16 << 10;
+
+  private static final int LENGTH_DIGITS_MAX = 18;
+
+  /** Whether the client takes another answer on the same connection. */
+  public boolean keepsAlive() {
+    return !fields.lists("connection", "close") && (!old || fields.lists("connection", "keep-alive"));
+  }
+
+  /** Whether the client waits for a word before it sends the body. */
+  public boolean expectsContinue() {
+    return !old && fields.lists("expect", "100-continue");
+  }
+
+  /** The memory that it has: the read that brought it, at least. */
+  public int heldBytes() {
+    return fields.heldBytes();
+  }
+
+  public boolean isHead() {
+    return method.equals("HEAD");
+  }
+
+  /** The body that follows, of at most {@code bytesMax}. Throws when its end cannot be known. */
+  public RequestBody body(int bytesMax) throws BadRequest {
+    int codings = fields.count("transfer-encoding");
+    if (codings > 0 && old) {
+      throw BadRequest.malformed(); // RFC 9112, section 6.1
+    }
+    if (codings > 1 || (codings == 1 && !"chunked".equalsIgnoreCase(fields.first("transfer-encoding")))) {
+      throw new BadRequest(501, "Unsupported transfer encoding");
+    }
+    return codings == 1 ? RequestBody.chunked(bytesMax) : RequestBody.counted(length(), bytesMax);
+  }
+
+  /** Several that say the same are one (RFC 9110, section 8.6). */
+  private long length() throws BadRequest {
+    String first = fields.first("content-length");
+    if (first == null) {
+      return 0;
+    }
+    if (fields.count("content-length") > 1 && !fields.all("content-length").stream().allMatch(first::equals)) {
+      throw BadRequest.malformed();
+    }
+    return number(first);
+  }
+
+  private static long number(@Nullable String digits) throws BadRequest {
+    if (digits == null || digits.isEmpty() || digits.length() > LENGTH_DIGITS_MAX) {
+      throw BadRequest.malformed();
+    }
+    long number = 0;
+    for (int at = 0; at < digits.length(); at++) {
+      int digit = digits.charAt(at) - '0';
+      if (digit < 0 || digit > 9) {
+        throw BadRequest.malformed();
+      }
+      number = 10 * number + digit;
+    }
+    return number;
+  }
+}

@@ -1,0 +1,126 @@
+package dev.keelson.serving.http.h2;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Counts the memory of all streams of one connection, so that the limit also holds for many streams: unread responses
+ * and incomplete messages.
+ *
+ * <p>Outboxes are counted on any thread; the rest belongs to the event loop.
+ */
+public final class ConnectionBudget {
+  /** Added to the count of a closed connection, whose streams may still report from other threads. */
+  private static final long CLOSED = Long.MIN_VALUE / 2;
+
+  private final AtomicLong outboxBytes = new AtomicLong();
+  private final ReservationQueue.Share largeRequests = new ReservationQueue.Share();
+  private final Queue<Runnable> waiting = new ArrayDeque<>(0);
+  private long answerBytes;
+  private final RequestBudget requestBudget;
+  private final OutboxBudget outboxBudget;
+  private final Runnable begun;
+  private long unfinishedBytes;
+  private boolean taking;
+  private boolean closed;
+
+  /** @param begun runs when something unfinished is here, at least when before there was nothing */
+  ConnectionBudget(RequestBudget requestBudget, OutboxBudget outboxBudget, Runnable begun) {
+    this.outboxBudget = outboxBudget;
+    this.requestBudget = requestBudget;
+    this.begun = begun;
+  }
+
+  /** Some stream has that many bytes more (or less) to send. Any thread. */
+  public void outbox(long moreBytes) {
+    if (outboxBytes.getAndAdd(moreBytes) > CLOSED / 2) {
+      outboxBudget.add(moreBytes);
+    }
+  }
+
+  /** Whether a stream with so many bytes to send may add to them. Each may have a small share, whatever others have. */
+  public boolean isWritable(long ownBytes) {
+    return ownBytes < Http2Limits.STREAM_OUTBOX_SHARE_BYTES
+        || (outboxBytes.get() < Http2Limits.CONNECTION_OUTBOX_BYTES_MAX && outboxBudget.hasRoom());
+  }
+
+  /** Whether sending this many bytes makes {@link #isWritable} true for a stream again. */
+  public static boolean regainsShare(long ownBytesBefore, long fewer) {
+    return ownBytesBefore >= Http2Limits.STREAM_OUTBOX_SHARE_BYTES
+        && ownBytesBefore - fewer < Http2Limits.STREAM_OUTBOX_SHARE_BYTES;
+  }
+
+  /** Runs {@code step}, which takes a request, once the client has read enough of what it was answered before. */
+  public void whenAnswersAreRead(Runnable step) {
+    if (answersAreRead()) {
+      step.run();
+    } else {
+      waiting.add(step);
+    }
+  }
+
+  /** An answer waits for the client. */
+  public void answered(long bytes) {
+    answerBytes += bytes;
+  }
+
+  /** Must be called when it was sent or is no longer needed. */
+  public void answerRead(long bytes) {
+    answerBytes -= bytes;
+    if (taking) {
+      return; // a request that was taken below has ended at once
+    }
+    taking = true;
+    while (!waiting.isEmpty() && answersAreRead()) {
+      waiting.remove().run();
+    }
+    taking = false;
+  }
+
+  /** Takes in {@code moreBytes} (or gives them back) of something that is not complete; false when that is too much. */
+  public boolean unfinished(long moreBytes) {
+    if (closed) {
+      return true;
+    }
+    if (unfinishedBytes == 0 && moreBytes > 0) {
+      begun.run();
+    }
+    unfinishedBytes += moreBytes;
+    boolean granted = requestBudget.take(moreBytes, unfinishedBytes);
+    return granted && unfinishedBytes <= Http2Limits.CONNECTION_UNFINISHED_BYTES_MAX;
+  }
+
+  /**
+   * Takes a place in the queue of all connections for memory that a large message needs.
+   *
+   * @param later runs when it is granted, on any thread; not if that is so at once
+   */
+  public ReservationQueue.Reservation reserve(long bytes, Runnable later) {
+    begun.run();
+    return requestBudget.large().reserve(largeRequests, bytes, later);
+  }
+
+  /** Whether others wait for memory that was given to this connection or another one. */
+  public boolean isMemoryWanted() {
+    return requestBudget.large().isFull();
+  }
+
+  boolean hasUnfinished() {
+    return unfinishedBytes > 0 || requestBudget.large().isUsedBy(largeRequests);
+  }
+
+  /** The connection is gone, and all that it held. */
+  void close() {
+    if (!closed) {
+      outboxBudget.add(-outboxBytes.getAndAdd(CLOSED));
+    }
+    requestBudget.take(-unfinishedBytes, 0);
+    unfinishedBytes = 0;
+    closed = true;
+  }
+
+  private boolean answersAreRead() {
+    return answerBytes < Http2Limits.CONNECTION_ANSWER_BYTES_MAX;
+  }
+}

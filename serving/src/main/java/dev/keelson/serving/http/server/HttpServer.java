@@ -1,0 +1,97 @@
+package dev.keelson.serving.http.server;
+
+import dev.keelson.serving.grpc.CallMetrics;
+import dev.keelson.serving.http.HttpHandler;
+import dev.keelson.serving.http.connection.ConnectionTracker;
+import dev.keelson.serving.http.connection.Drain;
+import io.grpc.ServerServiceDefinition;
+import io.netty.channel.Channel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.UnixDomainSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** An HTTP server: gRPC calls go to services, all other requests to an {@link HttpHandler}. */
+public final class HttpServer implements AutoCloseable {
+  private static final Duration GRACE = Duration.ofMillis(500);
+  private static final Duration LOOPS_END_MAX = Duration.ofSeconds(1);
+
+  private final Loops loops;
+  private final ChannelGroup connections;
+  private final List<ListenAddress> listenAddresses = new ArrayList<>();
+  private final List<Channel> listeners = new ArrayList<>();
+
+  private HttpServer(Loops loops) {
+    this.loops = loops;
+    this.connections = new DefaultChannelGroup(loops.group().next());
+  }
+
+  /**
+   * Starts listening.
+   *
+   * @param readers where chunked messages are made, which may block
+   * @throws IOException when an address cannot be bound; the message names the address and the reason
+   */
+  public static HttpServer open(
+      List<ListenAddress> listenAddresses,
+      List<ServerServiceDefinition> services,
+      HttpHandler http,
+      HttpServerLimits limits,
+      CallMetrics metrics,
+      Executor readers)
+      throws IOException {
+    var pipelines = new Pipelines(services, http, limits, metrics, readers);
+    var server = new HttpServer(Loops.start(limits.loops()));
+    try {
+      for (var address : listenAddresses) {
+        var listener = server.loops.listen(address, server.connections, pipelines);
+        server.listeners.add(listener);
+        server.listenAddresses.add(
+            listener.localAddress() instanceof InetSocketAddress tcp ? address.boundTo(tcp) : address);
+      }
+      return server;
+    } catch (IOException refused) {
+      server.close(Duration.ZERO);
+      throw refused;
+    }
+  }
+
+  /** The addresses where it listens; port 0 is resolved. */
+  public List<ListenAddress> listenAddresses() {
+    return List.copyOf(listenAddresses);
+  }
+
+  private Stream<SocketFile> socketFiles() {
+    return listenAddresses.stream().map(ListenAddress::address).filter(UnixDomainSocketAddress.class::isInstance)
+        .map(UnixDomainSocketAddress.class::cast).map(SocketFile::of);
+  }
+
+  /** Those of {@link #listenAddresses} that are reached by TCP. */
+  public List<InetSocketAddress> addresses() {
+    return listenAddresses.stream().map(ListenAddress::address).filter(InetSocketAddress.class::isInstance)
+        .map(InetSocketAddress.class::cast).toList();
+  }
+
+  /** Stops accepting, lets unary calls end, ends streams, and closes; not longer than {@code grace}. */
+  public void close(Duration grace) {
+    socketFiles().forEach(SocketFile::remove);
+    listeners.forEach(listener -> listener.close().awaitUninterruptibly());
+    connections.forEach(connection -> connection.pipeline().fireUserEventTriggered(new Drain(grace)));
+    connections.newCloseFuture().awaitUninterruptibly(grace.toMillis());
+    connections.forEach(ConnectionTracker::hangUp);
+    loops.group().shutdownGracefully(0, LOOPS_END_MAX.toMillis(), TimeUnit.MILLISECONDS)
+        .awaitUninterruptibly(LOOPS_END_MAX.toMillis());
+  }
+
+  @Override
+  public void close() {
+    close(GRACE);
+  }
+}

@@ -1,0 +1,29 @@
+package dev.keelson.serving.lifecycle;
+
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opened resources, which are closed in reverse order, even if closing one of them fails. Any thread. */
+public final class Closer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Closer.class);
+
+  private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>();
+
+  public <T extends AutoCloseable> T add(T part) {
+    parts.push(part);
+    return part;
+  }
+
+  @Override
+  public void close() {
+    for (AutoCloseable part = parts.poll(); part != null; part = parts.poll()) {
+      try {
+        part.close();
+      } catch (Exception failed) {
+        LOG.warn("while stopping, {} did not close", part.getClass().getSimpleName(), failed);
+      }
+    }
+  }
+}

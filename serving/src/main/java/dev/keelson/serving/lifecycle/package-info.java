@@ -1,0 +1,11 @@
+/**
+ * The start and stop of a server: notifies systemd, and closes what the server has opened.
+ *
+ * <p>Enter at {@link dev.keelson.serving.lifecycle.Closer}. Any thread.
+ *
+ * <p>Must not know: what it closes.
+ */
+@NullMarked
+package dev.keelson.serving.lifecycle;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,28 @@
+package dev.keelson.serving.metrics;
+
+import dev.keelson.meter.Histogram;
+import dev.keelson.meter.Timings;
+import java.time.Duration;
+import java.util.List;
+
+/** A histogram of durations, for code that does not know the store. Any thread. */
+public final class Durations {
+  private final Timings timings;
+
+  /**
+   * Nothing so far.
+   *
+   * @param boundsSeconds of the buckets, ascending, without the infinite one
+   */
+  public Durations(List<Double> boundsSeconds) {
+    this.timings = new Timings(boundsSeconds);
+  }
+
+  public void add(Duration took) {
+    timings.add(took.toNanos());
+  }
+
+  Histogram histogram() {
+    return timings.histogram();
+  }
+}
