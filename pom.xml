@@ -26,6 +26,7 @@
     <module>etcdctl-compat/picocli</module>
     <module>api</module>
     <module>etcdctl-compat</module>
+    <module>etcdutl</module>
     <module>orchestrator/fixtures</module>
     <module>orchestrator/model</module>
     <module>orchestrator/apiserver</module>
@@ -243,6 +244,11 @@
       <dependency>
         <groupId>dev.keelson</groupId>
         <artifactId>keelson-setup</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
+        <artifactId>keelson-etcdutl</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

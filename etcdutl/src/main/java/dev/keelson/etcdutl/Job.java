@@ -1,4 +1,4 @@
-package dev.keelson.dist.etcdutl;
+package dev.keelson.etcdutl;
 
 import dev.keelson.etcdctl.command.Arguments;
 import dev.keelson.etcdctl.terminal.Failure;

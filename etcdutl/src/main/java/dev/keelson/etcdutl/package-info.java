@@ -2,10 +2,10 @@
  * {@code etcdutl}: commands for the data of stopped members, ours and etcd's. Arguments, exit codes and output are
  * those of etcd 3.6.
  *
- * <p>Enter at {@link dev.keelson.dist.etcdutl.Etcdutl}. The main thread owns everything. Must not know: file formats,
+ * <p>Enter at {@link dev.keelson.etcdutl.Etcdutl}. The main thread owns everything. Must not know: file formats,
  * the network.
  */
 @NullMarked
-package dev.keelson.dist.etcdutl;
+package dev.keelson.etcdutl;
 
 import org.jspecify.annotations.NullMarked;

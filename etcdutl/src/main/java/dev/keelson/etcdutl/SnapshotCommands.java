@@ -1,4 +1,4 @@
-package dev.keelson.dist.etcdutl;
+package dev.keelson.etcdutl;
 
 import dev.keelson.api.etcd.config.ConfigException;
 import dev.keelson.api.etcd.config.Settings;
@@ -8,12 +8,12 @@ import dev.keelson.api.etcd.member.Identity;
 import dev.keelson.api.etcd.offline.Database;
 import dev.keelson.api.etcd.offline.Snapshot;
 import dev.keelson.api.etcd.offline.StoppedMember;
-import dev.keelson.dist.etcdutl.Result.Value;
 import dev.keelson.etcdctl.command.Arguments;
 import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.Flag;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.v3.report.ByteSize;
+import dev.keelson.etcdutl.Result.Value;
 import dev.keelson.gotext.GoQuote;
 import java.io.IOException;
 import java.nio.file.Path;

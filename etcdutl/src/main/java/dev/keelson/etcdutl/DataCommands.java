@@ -1,13 +1,13 @@
-package dev.keelson.dist.etcdutl;
+package dev.keelson.etcdutl;
 
 import dev.keelson.api.etcd.answer.ServerVersion;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.etcd.offline.KeyHash;
 import dev.keelson.api.etcd.offline.StoppedMember;
-import dev.keelson.dist.etcdutl.Result.Value;
 import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.Flag;
 import dev.keelson.etcdctl.terminal.Failure;
+import dev.keelson.etcdutl.Result.Value;
 import dev.keelson.gotext.GoQuote;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.keelson.dist.etcdutl;
+package dev.keelson.etcdutl;
 
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.etcdctl.command.Command;
