@@ -41,6 +41,7 @@
     <module>setup</module>
     <module>bench</module>
     <module>dist</module>
+    <module>acceptance</module>
   </modules>
 
   <!-- Why these versions: docs/decisions/0002-dependencies.md. -->
@@ -76,6 +77,7 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <kubernetes-client-java.version>27.0.0</kubernetes-client-java.version>
+    <jetcd.version>0.8.6</jetcd.version>
     <fabric8.version>8.0.0</fabric8.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
@@ -244,6 +246,11 @@
       <dependency>
         <groupId>dev.keelson</groupId>
         <artifactId>keelson-setup</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
+        <artifactId>keelson-dist</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -579,7 +586,7 @@
   </build>
 
   <profiles>
-    <!-- Names the jars of the compiler's checkers, for dist/scripts/maven.sh. -->
+    <!-- Names the jars of the compiler's checkers, for scripts/maven.sh. -->
     <profile>
       <id>checkers</id>
       <dependencies>

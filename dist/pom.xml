@@ -8,12 +8,11 @@
   </parent>
   <artifactId>keelson-dist</artifactId>
   <name>Keelson dist</name>
-  <description>Assembles the product in target/keelson, and tests it from outside.</description>
+  <description>Assembles the product in target/keelson.</description>
 
   <properties>
     <skipITs>false</skipITs>
     <keelson.home>${project.build.directory}/keelson</keelson.home>
-    <jetcd.version>0.8.6</jetcd.version>
     <rocksdb.classes>${project.build.directory}/rocksdb-classes</rocksdb.classes>
     <bouncycastle.classes>${project.build.directory}/bouncycastle-classes</bouncycastle.classes>
   </properties>
@@ -56,71 +55,10 @@
       <artifactId>keelson-picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.keelson</groupId>
-      <artifactId>keelson-fixtures</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.keelson</groupId>
-      <artifactId>keelson-seeds</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.code-intelligence</groupId>
-      <artifactId>jazzer</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- The tests' own, and what keelson apiserver speaks to a store elsewhere with: as "test" it would be left out of
-           the product. -->
+      <!-- keelson apiserver connects to an external store with it. -->
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
       <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.etcd</groupId>
-      <artifactId>jetcd-core</artifactId>
-      <version>${jetcd.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-client</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <!-- Its Vert.x is not jetcd's. -->
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-httpclient-vertx-5</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-httpclient-jdk</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.kubernetes</groupId>
-      <artifactId>client-java</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <!-- The product's own is enough for it, and stays the version that it is. -->
-        <exclusion>
-          <groupId>org.yaml</groupId>
-          <artifactId>snakeyaml</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 
@@ -292,32 +230,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <keelson.home>${keelson.home}</keelson.home>
-          </systemPropertyVariables>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <keelson.sources>${project.basedir}/..</keelson.sources>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

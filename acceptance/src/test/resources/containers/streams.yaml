@@ -11,7 +11,7 @@
 # > 1
 # $ kubectl run once --rm -i --restart=Never --image=busybox:1 -- sh -c 'read word; echo "said $word"' <<<yes
 # ~ said yes
-# $ dist/src/test/resources/containers/every-kubectl.sh
+# $ acceptance/src/test/resources/containers/every-kubectl.sh
 # > every kubectl speaks to containers
 apiVersion: v1
 kind: Pod

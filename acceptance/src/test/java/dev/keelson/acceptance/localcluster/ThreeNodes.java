@@ -64,7 +64,7 @@ final class ThreeNodes implements AutoCloseable {
 
   /** Whatever registry an image names, its nodes reach this one and no other. */
   static ThreeNodes up(OutsideRegistry outside) {
-    var nodes = new ThreeNodes("dist/target/nodes-" + ProcessHandle.current().pid(), Map.of(
+    var nodes = new ThreeNodes("acceptance/target/nodes-" + ProcessHandle.current().pid(), Map.of(
         "KEELSON_NETWORK", freeNetwork(), "KEELSON_PORT_BASE", Integer.toString(Ports.row(PORTS)),
         "KEELSON_REGISTRIES", outside.address(), "KEELSON_OCI_RUNTIME", "crun,runc,crun"));
     // A test run that is interrupted must not leave nodes behind, nor a mount that ./dev clean cannot remove.

@@ -9,7 +9,7 @@
 # A machine has systemd as process 1, this machine's programs except Java, and DIR/share as /mnt.
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
-# shellcheck source=dist/scripts/machines/hub.sh
+# shellcheck source=acceptance/scripts/machines/hub.sh
 source "$here/hub.sh"
 
 # The directories of a machine's cgroup: one with cgroup v2, one for each hierarchy with v1.

@@ -3,7 +3,7 @@
 # Their processor is emulated, and older than any that builds Keelson: code that was compiled for the builder's own
 # would crash. A guest's /mnt is a read-only copy of DIR/share as it was when the guest was started.
 set -euo pipefail
-# shellcheck source=dist/scripts/machines/hub.sh
+# shellcheck source=acceptance/scripts/machines/hub.sh
 source "$(dirname "$(readlink -f "$0")")/hub.sh"
 readonly image=${KEELSON_GUEST_DISK:?must name the directory of guest-disk.sh}
 # Emulated, Java's optimising compiler costs far more than it saves.

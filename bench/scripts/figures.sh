@@ -2,8 +2,8 @@
 # ./dev bench nodes: how soon pods run on nodes with containers, and what these nodes take. Sourced by ./dev, after cluster.sh.
 # It starts a cluster of its own below the checkout and ends it, so that ./run and what is in it stay as they are.
 
-# shellcheck source=dist/scripts/install-figures.sh
-source dist/scripts/install-figures.sh
+# shellcheck source=bench/scripts/install-figures.sh
+source bench/scripts/install-figures.sh
 
 readonly settle_seconds=60 idle_seconds=30 single_pods=15 pods_per_half=50
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** How {@code ./dev test} judges the reports of a run. */
 final class ReportsScriptTest {
-  private static final Path SCRIPT = Path.of("scripts", "reports.sh").toAbsolutePath();
+  private static final Path SCRIPT = Path.of("..", "scripts", "reports.sh").toAbsolutePath();
   private static final String TIMEOUT = "dev.keelson.acceptance.cluster.OutOfTime";
   private static final String WRONG_ANSWER = "org.opentest4j.AssertionFailedError";
   private static final String PASSED = "  <testcase name=\"works\" time=\"1\"/>\n";
@@ -102,7 +102,7 @@ final class ReportsScriptTest {
   }
 
   private void report(String name, String cases) throws IOException {
-    var reports = Files.createDirectories(checkout.resolve("dist/target/failsafe-reports"));
+    var reports = Files.createDirectories(checkout.resolve("acceptance/target/failsafe-reports"));
     Files.writeString(reports.resolve("TEST-" + name + ".xml"),
         "<testsuite name=\"" + name + "\" errors=\"0\" failures=\"0\">\n" + cases + "</testsuite>");
   }

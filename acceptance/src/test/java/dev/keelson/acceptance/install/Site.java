@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Throwaway machines on a network of their own, made by the scripts in dist/scripts/machines. */
+/** Throwaway machines on a network of their own, made by the scripts in acceptance/scripts/machines. */
 final class Site implements AutoCloseable {
   private static final Path SCRIPTS = Path.of("scripts", "machines").toAbsolutePath();
   private static final Path TARGET = Path.of("target").toAbsolutePath();

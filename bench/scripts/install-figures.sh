@@ -5,7 +5,7 @@
 
 readonly site=dist/target/bench-machines
 
-machines() { dist/scripts/machines/namespaces.sh $site "$@"; }
+machines() { acceptance/scripts/machines/namespaces.sh $site "$@"; }
 
 # on N SCRIPT
 on() { machines run "$1" env KUBECONFIG=/var/lib/keelson/pki/admin.conf bash -ec "$2"; }

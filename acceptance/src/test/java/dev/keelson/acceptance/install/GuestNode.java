@@ -18,12 +18,12 @@ final class GuestNode implements AutoCloseable {
 
   private static final String REGISTRY = "10.0.0.254:5000";
   private static final String JAVA_HOME = "KEELSON_JAVA_HOME=" + System.getProperty("java.home");
-  private static final Path IMAGES = Path.of("target", "images").toAbsolutePath();
+  private static final Path IMAGES = Path.of("..", "dist", "target", "images").toAbsolutePath().normalize();
 
   /** The guest plays all three nodes of the local cluster, for which the manifests are written. */
   private static final String SHARE_MANIFESTS = """
-      mkdir -p dist/src/test/resources; cp -r '%s' dist/src/test/resources
-      sed -Ei 's/\\bnode[123]\\b/m1/g; s/(KEELSON_NETWORK.0.1)[123]/\\1/' dist/src/test/resources/containers/*
+      mkdir -p acceptance/src/test/resources; cp -r '%s' acceptance/src/test/resources
+      sed -Ei 's/\\bnode[123]\\b/m1/g; s/(KEELSON_NETWORK.0.1)[123]/\\1/' acceptance/src/test/resources/containers/*
       cp /usr/lib/nginx/modules/ngx_stream_module.so .
       """.formatted(Manifests.FILES);
 
@@ -90,7 +90,7 @@ final class GuestNode implements AutoCloseable {
   Manifests manifests() {
     shell().succeeds(
         "systemd-run --socket-property=ListenStream=6443 /usr/lib/systemd/systemd-socket-proxyd 10.0.0.254:6443");
-    return new Manifests(site.share().resolve("dist/src/test/resources/containers"), kubectl()::succeeds,
+    return new Manifests(site.share().resolve("acceptance/src/test/resources/containers"), kubectl()::succeeds,
         expected -> kubectl().await(expected.withCommand("set +e\n" + expected.command())));
   }
 

@@ -73,7 +73,7 @@ abstract class ImageCases {
   void three_members_of_the_etcd_image_keep_their_data_when_a_pod_is_deleted() {
     var image = nodes.succeeds(IMAGES + "load " + Packages.etcdImage()).split(" ", 3)[1];
     try {
-      nodes.succeeds("sed 's,image: IMAGE,image: " + image + ",' dist/src/test/resources/images/etcd.yaml"
+      nodes.succeeds("sed 's,image: IMAGE,image: " + image + ",' acceptance/src/test/resources/images/etcd.yaml"
           + " | kubectl apply -f -");
       nodes.until("3", ETCD + "get statefulset etcd -o jsonpath='{.status.readyReplicas}'");
       nodes.until("OK", ETCD + "exec etcd-0 -- etcdctl put colour blue");

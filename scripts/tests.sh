@@ -3,8 +3,8 @@
 # An acceptance test that ran out of time gets a second try, alone and after all others; its report replaces the first.
 # Every other failure is final.
 
-# shellcheck source=dist/scripts/reports.sh
-source dist/scripts/reports.sh
+# shellcheck source=scripts/reports.sh
+source scripts/reports.sh
 
 readonly reruns_max=10 # more classes than this do not fail by accident
 
@@ -71,6 +71,6 @@ try_again() {
 
 # All shell scripts, except those that are older than this check and do not pass it.
 lint_scripts() {
-  find dev .ci bench/run ./*/scripts ./*/src ./*/*/src -type f \( -name '*.sh' -o -name dev -o -name run \) |
-    grep -vxF -f dist/scripts/not-linted.txt | xargs shellcheck -x
+  find dev .ci bench/run ./scripts ./*/scripts ./*/src ./*/*/src -type f \( -name '*.sh' -o -name dev -o -name run \) |
+    grep -vxF -f scripts/not-linted.txt | xargs shellcheck -x
 }
