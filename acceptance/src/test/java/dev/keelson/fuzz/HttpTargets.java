@@ -75,7 +75,7 @@ final class HttpTargets {
       boolean isHttp2 = new String(input, ISO_8859_1).startsWith(Http2.PREFACE);
       assertTrue(isHttp2 || output.isEmpty() || output.startsWith("HTTP/1."), output);
       try {
-        Internals.callStatic("agent.probe.wire.HttpReply", "read", new ByteArrayInputStream(input));
+        Internals.callStatic("agent.pod.probe.wire.HttpReply", "read", new ByteArrayInputStream(input));
       } catch (IOException invalid) {
         assertNotNull(invalid.getMessage());
       }

@@ -94,8 +94,9 @@ final class ArchitectureTest {
   @ArchTest
   static final ArchRule agents_are_clients = noClasses()
       .that(resideInAPackage("dev.keelson.agent..").and(not(resideInAnyPackage(
-          "dev.keelson.agent.program..", "dev.keelson.agent.server..", "dev.keelson.agent.join..",
-          "dev.keelson.agent.manifest..", "dev.keelson.agent.registry..", "dev.keelson.agent.containerd.."))))
+          "dev.keelson.agent.program..", "dev.keelson.agent.server..", "dev.keelson.agent.node.join..",
+          "dev.keelson.agent.pod.staticpod..", "dev.keelson.agent.runtime.registry..",
+          "dev.keelson.agent.runtime.containerd.."))))
       .should().dependOnClassesThat(resideInAPackage("dev.keelson..").and(not(resideInAnyPackage(
           "dev.keelson.agent..", "dev.keelson.serving.accept..", "dev.keelson.serving.http.tls..",
           "dev.keelson.api.proto.health..", "dev.keelson.gotext..",
@@ -106,7 +107,7 @@ final class ArchitectureTest {
   @ArchTest
   static final ArchRule only_probes_servers_and_joining_nodes_have_tls_of_their_own = noClasses()
       .that(resideInAPackage("dev.keelson.agent..").and(not(resideInAnyPackage(
-          "dev.keelson.agent.probe.wire..", "dev.keelson.agent.server..", "dev.keelson.agent.join.."))))
+          "dev.keelson.agent.pod.probe.wire..", "dev.keelson.agent.server..", "dev.keelson.agent.node.join.."))))
       .should().dependOnClassesThat().resideInAPackage("dev.keelson.serving.http.tls..");
 
   /** What clients and server share is in orchestrator/model; the rest belongs to the server. */
@@ -129,7 +130,8 @@ final class ArchitectureTest {
   /** Other packages that need the runtime declare an interface for it. */
   @ArchTest
   static final ArchRule only_cri_and_runtime_use_the_messages_of_the_container_runtime =
-      onlyIn("dev.keelson.agent.cri..", "dev.keelson.agent.cri..", "dev.keelson.agent.runtime..",
+      onlyIn("dev.keelson.agent.runtime.cri..", "dev.keelson.agent.runtime.cri..", "dev.keelson.agent.runtime",
+          "dev.keelson.agent.runtime.config", "dev.keelson.agent.runtime.container", "dev.keelson.agent.runtime.image",
           "dev.keelson.agent.program..");
 
   @ArchTest
@@ -140,7 +142,8 @@ final class ArchitectureTest {
   /** So the life cycle can be tested as a pure function. */
   @ArchTest
   static final ArchRule the_life_cycle_of_pods_depends_neither_on_nodes_nor_on_clients = noClasses()
-      .that().resideInAPackage("dev.keelson.agent.pod..")
+      .that().resideInAnyPackage(
+          "dev.keelson.agent.pod", "dev.keelson.agent.pod.spec", "dev.keelson.agent.pod.status")
       .should().dependOnClassesThat().resideInAnyPackage("dev.keelson.agent.node..", "dev.keelson.agent.hollow..",
           "dev.keelson.agent.program..", "dev.keelson.orchestrator.client..");
 
@@ -173,14 +176,15 @@ final class ArchitectureTest {
   @ArchTest
   static final ArchRule only_the_http_layer_and_connections_between_processes_use_netty =
       onlyIn("io.netty..", "dev.keelson.serving.http..", "dev.keelson.serving.grpc..", "dev.keelson.api.etcd..",
-          "dev.keelson.raft.wire..", "dev.keelson.agent.cri..");
+          "dev.keelson.raft.wire..", "dev.keelson.agent.runtime.cri..");
 
   @ArchTest
-  static final ArchRule only_the_package_dns_uses_dnsjava = onlyIn("org.xbill.DNS..", "dev.keelson.agent.dns..");
+  static final ArchRule only_the_package_dns_uses_dnsjava =
+      onlyIn("org.xbill.DNS..", "dev.keelson.agent.network.dns..");
 
   @ArchTest
   static final ArchRule only_the_package_containerd_reads_toml =
-      onlyIn("com.fasterxml.jackson.dataformat.toml..", "dev.keelson.agent.containerd..");
+      onlyIn("com.fasterxml.jackson.dataformat.toml..", "dev.keelson.agent.runtime.containerd..");
 
   /** Large responses are written into Netty's buffers piece by piece. */
   @ArchTest
@@ -197,13 +201,14 @@ final class ArchitectureTest {
   static final ArchRule only_the_services_and_clients_of_etcd_and_container_runtimes_use_protobuf =
       onlyIn("com.google.protobuf..", "dev.keelson.api.proto..", "dev.keelson.serving.grpc.message..",
           "dev.keelson.api.etcd..", "dev.keelson.etcdctl.grpc..", "dev.keelson.etcdctl.v3..",
-          "dev.keelson.orchestrator.storage.etcd..", "dev.keelson.agent.cri..", "dev.keelson.agent.runtime..");
+          "dev.keelson.orchestrator.storage.etcd..", "dev.keelson.agent.runtime.cri..", "dev.keelson.agent.runtime",
+          "dev.keelson.agent.runtime.config", "dev.keelson.agent.runtime.container", "dev.keelson.agent.runtime.image");
 
   /** The store's errors are gRPC's, wherever the store runs. Probes may ask by gRPC's health protocol. */
   @ArchTest
   static final ArchRule only_the_api_of_etcd_and_clients_of_grpc_servers_use_grpc =
       onlyIn("io.grpc..", "dev.keelson.api..", "dev.keelson.serving.grpc..", "dev.keelson.orchestrator.storage..",
-          "dev.keelson.agent.cri..", "dev.keelson.agent.probe.wire..");
+          "dev.keelson.agent.runtime.cri..", "dev.keelson.agent.pod.probe.wire..");
 
   /**
    * Who joins a cluster has no credentials for the client yet. Probes, webhooks and the relay write HTTP/1 themselves:

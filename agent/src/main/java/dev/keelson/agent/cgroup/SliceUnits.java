@@ -1,8 +1,8 @@
 package dev.keelson.agent.cgroup;
 
 import dev.keelson.agent.linux.Removal;
-import dev.keelson.agent.tool.ToolFailure;
-import dev.keelson.agent.tool.Tools;
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.linux.tool.Tools;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.DirectoryNotEmptyException;

@@ -1,6 +1,6 @@
 package dev.keelson.agent.eviction;
 
-import dev.keelson.agent.machine.Resource;
+import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.gotext.GoDuration;
 import dev.keelson.gotext.GoQuote;
 import dev.keelson.gotext.UserError;

@@ -3,7 +3,7 @@ package dev.keelson.agent.eviction;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.machine.Resource;
+import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.gotext.GoDuration;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.keelson.agent.eviction;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.collect.PodDiskUse;
-import dev.keelson.agent.machine.Capacity;
-import dev.keelson.agent.machine.Resource;
+import dev.keelson.agent.node.machine.Capacity;
+import dev.keelson.agent.node.machine.Resource;
+import dev.keelson.agent.runtime.gc.PodDiskUse;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.keelson.agent.eviction;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.collect.PodDiskUse;
-import dev.keelson.agent.machine.Resource;
 import dev.keelson.agent.node.Pressure;
+import dev.keelson.agent.node.machine.Resource;
+import dev.keelson.agent.runtime.gc.PodDiskUse;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

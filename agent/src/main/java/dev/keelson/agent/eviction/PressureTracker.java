@@ -1,8 +1,8 @@
 package dev.keelson.agent.eviction;
 
-import dev.keelson.agent.machine.Capacity;
-import dev.keelson.agent.machine.Resource;
 import dev.keelson.agent.node.Pressure;
+import dev.keelson.agent.node.machine.Capacity;
+import dev.keelson.agent.node.machine.Resource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

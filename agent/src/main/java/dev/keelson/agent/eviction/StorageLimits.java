@@ -2,8 +2,8 @@ package dev.keelson.agent.eviction;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.cgroup.Amounts;
-import dev.keelson.agent.collect.PodDiskUse;
 import dev.keelson.agent.linux.Footprint;
+import dev.keelson.agent.runtime.gc.PodDiskUse;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.keelson.agent.eviction;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.Amounts;
-import dev.keelson.agent.machine.Resource;
+import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.keelson.agent.hollow;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.lifecycle.PodLifecycle;
-import dev.keelson.agent.lifecycle.Report;
-import dev.keelson.agent.lifecycle.Timers;
+import dev.keelson.agent.pod.lifecycle.PodLifecycle;
+import dev.keelson.agent.pod.lifecycle.Report;
+import dev.keelson.agent.pod.lifecycle.Timers;
 import dev.keelson.orchestrator.client.ObjectKey;
 import java.util.Collection;
 import java.util.HashMap;

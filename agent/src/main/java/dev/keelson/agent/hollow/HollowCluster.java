@@ -1,10 +1,10 @@
 package dev.keelson.agent.hollow;
 
-import dev.keelson.agent.lifecycle.Loop;
-import dev.keelson.agent.lifecycle.Reports;
-import dev.keelson.agent.lifecycle.Timers;
 import dev.keelson.agent.node.Heartbeats;
 import dev.keelson.agent.node.NodeInfo;
+import dev.keelson.agent.pod.lifecycle.Loop;
+import dev.keelson.agent.pod.lifecycle.Reports;
+import dev.keelson.agent.pod.lifecycle.Timers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;

@@ -1,8 +1,8 @@
 package dev.keelson.agent.hollow;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.lifecycle.TrackedPod;
 import dev.keelson.agent.pod.PodRun;
+import dev.keelson.agent.pod.lifecycle.TrackedPod;
 import java.util.HashMap;
 import java.util.Map;
 

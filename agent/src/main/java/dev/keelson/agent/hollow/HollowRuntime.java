@@ -1,8 +1,6 @@
 package dev.keelson.agent.hollow;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.lifecycle.PodRuntime;
-import dev.keelson.agent.lifecycle.Timers;
 import dev.keelson.agent.pod.Action;
 import dev.keelson.agent.pod.ContainerState;
 import dev.keelson.agent.pod.End;
@@ -11,6 +9,8 @@ import dev.keelson.agent.pod.Instance;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.Termination;
+import dev.keelson.agent.pod.lifecycle.PodRuntime;
+import dev.keelson.agent.pod.lifecycle.Timers;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.orchestrator.client.event.EventType;
 import java.time.Duration;

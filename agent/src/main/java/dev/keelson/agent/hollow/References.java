@@ -2,7 +2,7 @@ package dev.keelson.agent.hollow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.environment.Source;
+import dev.keelson.agent.pod.environment.Source;
 import dev.keelson.orchestrator.client.ObjectKey;
 import java.util.Locale;
 import java.util.Optional;

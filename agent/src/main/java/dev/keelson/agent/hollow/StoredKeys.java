@@ -1,6 +1,6 @@
 package dev.keelson.agent.hollow;
 
-import dev.keelson.agent.environment.Source;
+import dev.keelson.agent.pod.environment.Source;
 import dev.keelson.orchestrator.client.ObjectKey;
 import java.util.Optional;
 import java.util.Set;

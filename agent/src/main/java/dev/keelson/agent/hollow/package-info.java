@@ -4,7 +4,7 @@
  *
  * <p>Enter at {@link dev.keelson.agent.hollow.HollowCluster}. One watch receives the pods of all nodes. The {@link
  * dev.keelson.agent.hollow.Fleet} has the nodes with their addresses and images, and is owned by the loop of its {@link
- * dev.keelson.agent.lifecycle.PodLifecycle}.
+ * dev.keelson.agent.pod.lifecycle.PodLifecycle}.
  *
  * <p>{@link dev.keelson.agent.hollow.Latency} defines how long operations take, and {@link
  * dev.keelson.agent.hollow.Script} what a container does, according to its command.

@@ -1,12 +1,11 @@
 /**
- * The pod network: every pod can reach every other pod at its own address, on any node.
+ * The networking of a node. This package only groups its parts.
  *
- * <p>Enter at {@link dev.keelson.agent.network.PodNetwork}. It writes the CNI configuration for the container runtime,
- * sets routes and tunnels to the pods of other nodes, masquerades packets that leave the cluster, and opens the
- * machine's firewall for pods. The state is in the kernel and is read from there; the desired state is a function of
- * the nodes and of the results of {@link dev.keelson.agent.network.PathProbe}.
+ * <p>{@code podnetwork} connects pods, {@code proxy} implements Services, {@code balancer} announces load balancer
+ * addresses, {@code policy} enforces network policies, {@code dns} serves cluster DNS, and {@code selftest} checks that
+ * all of this works. They share {@code address}, {@code firewall} and {@code service}.
  *
- * <p>Must not know: services, pods.
+ * <p>Must not know: how containers are run.
  */
 @NullMarked
 package dev.keelson.agent.network;

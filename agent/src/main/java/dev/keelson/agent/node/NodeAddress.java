@@ -1,6 +1,6 @@
 package dev.keelson.agent.node;
 
-import dev.keelson.agent.readiness.Worker;
+import dev.keelson.agent.node.readiness.Worker;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;

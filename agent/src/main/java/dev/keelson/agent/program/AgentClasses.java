@@ -1,7 +1,7 @@
 package dev.keelson.agent.program;
 
-import dev.keelson.agent.cri.Cri;
-import dev.keelson.agent.cri.CriFailure;
+import dev.keelson.agent.runtime.cri.Cri;
+import dev.keelson.agent.runtime.cri.CriFailure;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

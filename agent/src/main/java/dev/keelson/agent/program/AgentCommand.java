@@ -1,14 +1,14 @@
 package dev.keelson.agent.program;
 
-import dev.keelson.agent.containerd.RegistryHosts;
 import dev.keelson.agent.eviction.EvictionFlags;
-import dev.keelson.agent.join.Joining;
-import dev.keelson.agent.join.KnownServers;
-import dev.keelson.agent.join.MemberTransport;
-import dev.keelson.agent.join.Membership;
-import dev.keelson.agent.proxy.ProxySettings;
-import dev.keelson.agent.proxy.iptables.Layout;
-import dev.keelson.agent.registry.Registries;
+import dev.keelson.agent.network.proxy.ProxySettings;
+import dev.keelson.agent.network.proxy.iptables.Layout;
+import dev.keelson.agent.node.join.Joining;
+import dev.keelson.agent.node.join.KnownServers;
+import dev.keelson.agent.node.join.MemberTransport;
+import dev.keelson.agent.node.join.Membership;
+import dev.keelson.agent.runtime.containerd.RegistryHosts;
+import dev.keelson.agent.runtime.registry.Registries;
 import dev.keelson.gotext.HostName;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.ObjectKey;

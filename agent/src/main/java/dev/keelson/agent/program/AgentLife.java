@@ -1,10 +1,10 @@
 package dev.keelson.agent.program;
 
+import dev.keelson.agent.linux.systemd.SystemState;
+import dev.keelson.agent.linux.systemd.Watchdog;
+import dev.keelson.agent.network.proxy.HealthPort;
 import dev.keelson.agent.pod.Signal;
-import dev.keelson.agent.proxy.HealthPort;
 import dev.keelson.agent.runtime.PodAdmission;
-import dev.keelson.agent.systemd.SystemState;
-import dev.keelson.agent.systemd.Watchdog;
 import dev.keelson.orchestrator.client.ClientProgram;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.lifecycle.NotifySocket;

@@ -1,12 +1,12 @@
 package dev.keelson.agent.program;
 
-import dev.keelson.agent.containerd.DropIns;
-import dev.keelson.agent.containerd.RegistryHosts;
-import dev.keelson.agent.environment.NodeResolvers;
-import dev.keelson.agent.join.KnownServers;
+import dev.keelson.agent.network.proxy.ProxySettings;
+import dev.keelson.agent.network.proxy.iptables.Layout;
 import dev.keelson.agent.node.Taint;
-import dev.keelson.agent.proxy.ProxySettings;
-import dev.keelson.agent.proxy.iptables.Layout;
+import dev.keelson.agent.node.join.KnownServers;
+import dev.keelson.agent.pod.environment.NodeResolvers;
+import dev.keelson.agent.runtime.containerd.DropIns;
+import dev.keelson.agent.runtime.containerd.RegistryHosts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.keelson.agent.program;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.CgroupDriver;
-import dev.keelson.agent.machine.Reserve;
+import dev.keelson.agent.node.machine.Reserve;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;

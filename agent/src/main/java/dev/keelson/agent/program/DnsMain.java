@@ -1,6 +1,6 @@
 package dev.keelson.agent.program;
 
-import dev.keelson.agent.dns.DnsProgram;
+import dev.keelson.agent.network.dns.DnsProgram;
 
 /** The entry point of the DNS process that an agent starts. */
 public final class DnsMain {

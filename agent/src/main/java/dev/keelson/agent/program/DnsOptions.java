@@ -1,6 +1,6 @@
 package dev.keelson.agent.program;
 
-import dev.keelson.agent.environment.NodeResolvers;
+import dev.keelson.agent.pod.environment.NodeResolvers;
 import java.io.IOException;
 import java.nio.file.Files;
 import picocli.CommandLine.ITypeConverter;

@@ -1,6 +1,6 @@
 package dev.keelson.agent.program;
 
-import dev.keelson.agent.join.ServingCertificate.Requests;
+import dev.keelson.agent.node.join.ServingCertificate.Requests;
 import dev.keelson.gotext.GoDuration;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.value.IpSyntax;

@@ -1,13 +1,13 @@
 package dev.keelson.agent.program;
 
-import dev.keelson.agent.collect.LogDisk;
-import dev.keelson.agent.cri.Cri;
-import dev.keelson.agent.cri.CriFailure;
 import dev.keelson.agent.eviction.Threshold;
 import dev.keelson.agent.linux.NativeLinux;
-import dev.keelson.agent.machine.Resource;
 import dev.keelson.agent.node.NodeEvents;
 import dev.keelson.agent.node.Pressure;
+import dev.keelson.agent.node.machine.Resource;
+import dev.keelson.agent.runtime.cri.Cri;
+import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.agent.runtime.gc.LogDisk;
 import dev.keelson.gotext.Causes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;

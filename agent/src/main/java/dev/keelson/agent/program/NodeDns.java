@@ -1,12 +1,12 @@
 package dev.keelson.agent.program;
 
-import dev.keelson.agent.dns.DnsProcess;
-import dev.keelson.agent.dns.DnsProgram;
-import dev.keelson.agent.dns.DnsReplacement;
-import dev.keelson.agent.dns.DnsSettings;
-import dev.keelson.agent.proxy.EarlyDnsRedirect;
-import dev.keelson.agent.readiness.Readiness;
-import dev.keelson.agent.service.ServiceBook;
+import dev.keelson.agent.network.dns.DnsProcess;
+import dev.keelson.agent.network.dns.DnsProgram;
+import dev.keelson.agent.network.dns.DnsReplacement;
+import dev.keelson.agent.network.dns.DnsSettings;
+import dev.keelson.agent.network.proxy.EarlyDnsRedirect;
+import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;

@@ -1,16 +1,16 @@
 package dev.keelson.agent.program;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.agent.address.PodRanges;
-import dev.keelson.agent.network.PodNetwork;
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.agent.network.address.PodRanges;
+import dev.keelson.agent.network.podnetwork.PodNetwork;
+import dev.keelson.agent.network.selftest.Check;
+import dev.keelson.agent.network.selftest.SelfTest;
+import dev.keelson.agent.network.selftest.SelfTestSettings;
+import dev.keelson.agent.network.selftest.SelfTestSettings.Scope;
 import dev.keelson.agent.node.NodeEvents;
 import dev.keelson.agent.node.StoredRegistration;
-import dev.keelson.agent.readiness.Readiness;
-import dev.keelson.agent.selftest.Check;
-import dev.keelson.agent.selftest.SelfTest;
-import dev.keelson.agent.selftest.SelfTestSettings;
-import dev.keelson.agent.selftest.SelfTestSettings.Scope;
-import dev.keelson.agent.tool.Tools;
+import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;

@@ -2,8 +2,8 @@ package dev.keelson.agent.program;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.eviction.Importance;
-import dev.keelson.agent.lifecycle.Reports;
-import dev.keelson.agent.readiness.Readiness;
+import dev.keelson.agent.node.readiness.Readiness;
+import dev.keelson.agent.pod.lifecycle.Reports;
 import dev.keelson.agent.runtime.PodShutdown;
 import java.time.Duration;
 import java.util.Optional;

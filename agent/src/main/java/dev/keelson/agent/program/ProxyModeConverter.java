@@ -1,6 +1,6 @@
 package dev.keelson.agent.program;
 
-import dev.keelson.agent.proxy.ProxySettings.Mode;
+import dev.keelson.agent.network.proxy.ProxySettings.Mode;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.stream.Stream;

@@ -1,11 +1,11 @@
 package dev.keelson.agent.program;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.collect.GarbageCollectionSettings;
-import dev.keelson.agent.collect.ImageDisk;
-import dev.keelson.agent.collect.ImageLifetime;
-import dev.keelson.agent.collect.LogRotation;
-import dev.keelson.agent.containerd.DropIns;
+import dev.keelson.agent.runtime.containerd.DropIns;
+import dev.keelson.agent.runtime.gc.GarbageCollectionSettings;
+import dev.keelson.agent.runtime.gc.ImageDisk;
+import dev.keelson.agent.runtime.gc.ImageLifetime;
+import dev.keelson.agent.runtime.gc.LogRotation;
 import dev.keelson.gotext.GoDuration;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.value.InvalidValue;

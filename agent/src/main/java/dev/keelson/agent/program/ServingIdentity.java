@@ -3,7 +3,7 @@ package dev.keelson.agent.program;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.CgroupDriver;
-import dev.keelson.agent.join.ServingCertificate;
+import dev.keelson.agent.node.join.ServingCertificate;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.pki.ServingNames;

@@ -1,18 +1,18 @@
 package dev.keelson.agent.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.cri.CriFailure;
 import dev.keelson.agent.pod.ContainerRun;
 import dev.keelson.agent.pod.ContainerState;
 import dev.keelson.agent.pod.End;
 import dev.keelson.agent.pod.Instance;
 import dev.keelson.agent.pod.Signal;
+import dev.keelson.agent.pod.probe.Prober;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.pod.spec.PodSpec;
-import dev.keelson.agent.probe.Prober;
 import dev.keelson.agent.runtime.container.ContainerWork;
 import dev.keelson.agent.runtime.container.Inventory;
+import dev.keelson.agent.runtime.cri.CriFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

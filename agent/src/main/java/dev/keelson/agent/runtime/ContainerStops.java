@@ -1,10 +1,10 @@
 package dev.keelson.agent.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.hook.HookFailure;
+import dev.keelson.agent.pod.hook.HookFailure;
+import dev.keelson.agent.pod.probe.Prober;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.ContainerSpec;
-import dev.keelson.agent.probe.Prober;
 import dev.keelson.agent.runtime.container.ContainerWork;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.keelson.agent.runtime;
 
-import dev.keelson.agent.cri.Cri;
-import dev.keelson.agent.cri.CriFailure;
-import dev.keelson.agent.probe.Commands;
+import dev.keelson.agent.pod.probe.Commands;
+import dev.keelson.agent.runtime.cri.Cri;
+import dev.keelson.agent.runtime.cri.CriFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.keelson.agent.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.lifecycle.PodRuntime;
 import dev.keelson.agent.pod.Action;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.Signal;
+import dev.keelson.agent.pod.lifecycle.PodRuntime;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.runtime.container.ContainerWork;
 import dev.keelson.agent.runtime.container.Inventory;

@@ -1,9 +1,9 @@
 package dev.keelson.agent.runtime;
 
-import dev.keelson.agent.cri.Cri;
-import dev.keelson.agent.cri.CriFailure;
-import dev.keelson.agent.cri.proto.AttachRequest;
-import dev.keelson.agent.cri.proto.ExecRequest;
+import dev.keelson.agent.runtime.cri.Cri;
+import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.agent.runtime.cri.proto.AttachRequest;
+import dev.keelson.agent.runtime.cri.proto.ExecRequest;
 import dev.keelson.agent.server.Streams;
 import java.io.IOException;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package dev.keelson.agent.runtime;
 
-import dev.keelson.agent.environment.Objects;
+import dev.keelson.agent.pod.environment.Objects;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 

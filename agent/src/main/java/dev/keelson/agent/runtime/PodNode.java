@@ -1,16 +1,16 @@
 package dev.keelson.agent.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.cri.CriFailure;
-import dev.keelson.agent.lifecycle.Loop;
-import dev.keelson.agent.lifecycle.PodLifecycle;
-import dev.keelson.agent.lifecycle.Report;
-import dev.keelson.agent.lifecycle.Timers;
+import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.pod.Signal;
-import dev.keelson.agent.readiness.Worker;
+import dev.keelson.agent.pod.lifecycle.Loop;
+import dev.keelson.agent.pod.lifecycle.PodLifecycle;
+import dev.keelson.agent.pod.lifecycle.Report;
+import dev.keelson.agent.pod.lifecycle.Timers;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.runtime.container.RuntimeSettings;
+import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import java.time.Duration;

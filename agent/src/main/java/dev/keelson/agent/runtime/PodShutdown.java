@@ -1,10 +1,10 @@
 package dev.keelson.agent.runtime;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.agent.cri.Cri;
-import dev.keelson.agent.cri.CriFailure;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.runtime.container.Inventory;
+import dev.keelson.agent.runtime.cri.Cri;
+import dev.keelson.agent.runtime.cri.CriFailure;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

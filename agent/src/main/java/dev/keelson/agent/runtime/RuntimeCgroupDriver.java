@@ -3,9 +3,9 @@ package dev.keelson.agent.runtime;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.cgroup.CgroupDriver;
-import dev.keelson.agent.cri.Cri;
-import dev.keelson.agent.cri.CriFailure;
-import dev.keelson.agent.cri.proto.RuntimeConfigResponse;
+import dev.keelson.agent.runtime.cri.Cri;
+import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.agent.runtime.cri.proto.RuntimeConfigResponse;
 import java.util.Optional;
 
 /** Asks a container runtime for its cgroup driver. */

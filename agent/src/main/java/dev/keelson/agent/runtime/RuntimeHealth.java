@@ -1,14 +1,14 @@
 package dev.keelson.agent.runtime;
 
-import dev.keelson.agent.cri.Cri;
-import dev.keelson.agent.cri.CriFailure;
 import dev.keelson.agent.node.NodeHealth;
 import dev.keelson.agent.node.NodeImage;
 import dev.keelson.agent.node.NodeRuntimeHandler;
 import dev.keelson.agent.node.Pressure;
-import dev.keelson.agent.readiness.Readiness;
-import dev.keelson.agent.readiness.Worker;
+import dev.keelson.agent.node.readiness.Readiness;
+import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.runtime.container.RuntimeState;
+import dev.keelson.agent.runtime.cri.Cri;
+import dev.keelson.agent.runtime.cri.CriFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

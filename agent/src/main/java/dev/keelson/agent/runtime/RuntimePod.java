@@ -1,8 +1,8 @@
 package dev.keelson.agent.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.lifecycle.TrackedPod;
 import dev.keelson.agent.pod.PodRun;
+import dev.keelson.agent.pod.lifecycle.TrackedPod;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.runtime.container.Sandbox;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package dev.keelson.agent.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.cri.CriFailure;
-import dev.keelson.agent.cri.proto.ContainerState;
 import dev.keelson.agent.pod.ContainerRun;
 import dev.keelson.agent.runtime.config.ContainerRequest;
 import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.runtime.container.SandboxWork;
+import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.agent.runtime.cri.proto.ContainerState;
 import dev.keelson.agent.server.NodePods;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.keelson.agent.runtime;
 
-import dev.keelson.agent.cri.Cri;
-import dev.keelson.agent.cri.CriFailure;
-import dev.keelson.agent.cri.proto.VersionResponse;
+import dev.keelson.agent.runtime.cri.Cri;
+import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.agent.runtime.cri.proto.VersionResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

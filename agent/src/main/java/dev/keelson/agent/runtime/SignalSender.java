@@ -1,10 +1,10 @@
 package dev.keelson.agent.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.lifecycle.Loop;
-import dev.keelson.agent.lifecycle.Timers;
 import dev.keelson.agent.pod.Action;
 import dev.keelson.agent.pod.Signal;
+import dev.keelson.agent.pod.lifecycle.Loop;
+import dev.keelson.agent.pod.lifecycle.Timers;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;

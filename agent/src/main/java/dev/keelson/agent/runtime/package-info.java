@@ -2,7 +2,7 @@
  * Runs pods in a container runtime: executes the actions of {@link dev.keelson.agent.pod.PodMachine}.
  *
  * <p>Enter at {@link dev.keelson.agent.runtime.PodNode}. {@link dev.keelson.agent.runtime.CriRuntime} and its {@link
- * dev.keelson.agent.runtime.RuntimePod}s are owned by the loop of {@link dev.keelson.agent.lifecycle.PodLifecycle};
+ * dev.keelson.agent.runtime.RuntimePod}s are owned by the loop of {@link dev.keelson.agent.pod.lifecycle.PodLifecycle};
  * everything that blocks runs on virtual threads, which post their results to the loop. Only the container runtime
  * knows what is running, so a restarted agent reads it from there.
  *

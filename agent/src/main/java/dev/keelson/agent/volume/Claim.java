@@ -2,8 +2,8 @@ package dev.keelson.agent.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.environment.ConfigFailure;
-import dev.keelson.agent.environment.Objects;
+import dev.keelson.agent.pod.environment.ConfigFailure;
+import dev.keelson.agent.pod.environment.Objects;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.selector.NodeSelector;

@@ -1,8 +1,8 @@
 package dev.keelson.agent.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.agent.environment.ConfigFailure;
-import dev.keelson.agent.environment.Expansion;
+import dev.keelson.agent.pod.environment.ConfigFailure;
+import dev.keelson.agent.pod.environment.Expansion;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.agent.volume.files.VersionedFiles;
 import java.io.IOException;

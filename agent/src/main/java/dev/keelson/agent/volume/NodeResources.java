@@ -1,6 +1,6 @@
 package dev.keelson.agent.volume;
 
-import dev.keelson.agent.environment.Objects;
+import dev.keelson.agent.pod.environment.Objects;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import java.util.LinkedHashMap;

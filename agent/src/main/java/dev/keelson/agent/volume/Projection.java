@@ -2,12 +2,12 @@ package dev.keelson.agent.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.environment.Addresses;
-import dev.keelson.agent.environment.ConfigFailure;
-import dev.keelson.agent.environment.Objects;
-import dev.keelson.agent.environment.PodFields;
-import dev.keelson.agent.environment.ResourceFields;
-import dev.keelson.agent.environment.Source;
+import dev.keelson.agent.pod.environment.Addresses;
+import dev.keelson.agent.pod.environment.ConfigFailure;
+import dev.keelson.agent.pod.environment.Objects;
+import dev.keelson.agent.pod.environment.PodFields;
+import dev.keelson.agent.pod.environment.ResourceFields;
+import dev.keelson.agent.pod.environment.Source;
 import dev.keelson.agent.volume.files.Content;
 import dev.keelson.agent.volume.files.Ownership;
 import dev.keelson.orchestrator.client.ObjectKey;

@@ -1,7 +1,7 @@
 package dev.keelson.agent.volume;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.readiness.PartHealth;
+import dev.keelson.agent.node.readiness.PartHealth;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 

@@ -1,11 +1,11 @@
 package dev.keelson.agent.volume;
 
-import dev.keelson.agent.environment.ConfigFailure;
 import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.linux.LinuxFailure;
 import dev.keelson.agent.linux.OpenDirectory;
 import dev.keelson.agent.linux.Opened;
 import dev.keelson.agent.linux.RawPath;
+import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.keelson.agent.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.agent.environment.ConfigFailure;
+import dev.keelson.agent.pod.environment.ConfigFailure;
 import java.util.Set;
 
 /** Explains why some kinds of volumes are not supported. */

@@ -1,6 +1,6 @@
 package dev.keelson.agent.volume;
 
-import dev.keelson.agent.environment.ConfigFailure;
+import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.volume.files.Content;
 import dev.keelson.agent.volume.files.VersionedFiles;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.keelson.agent.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.environment.ConfigFailure;
+import dev.keelson.agent.pod.environment.ConfigFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -2,13 +2,13 @@ package dev.keelson.agent.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.environment.ConfigFailure;
-import dev.keelson.agent.environment.Objects;
 import dev.keelson.agent.linux.FileTree;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.linux.NativeLinux;
-import dev.keelson.agent.readiness.PartHealth;
+import dev.keelson.agent.node.readiness.PartHealth;
+import dev.keelson.agent.pod.environment.ConfigFailure;
+import dev.keelson.agent.pod.environment.Objects;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.orchestrator.client.ApiClient;

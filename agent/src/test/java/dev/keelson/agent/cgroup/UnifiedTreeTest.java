@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.agent.cri.proto.LinuxContainerResources;
-import dev.keelson.agent.cri.proto.LinuxContainerSecurityContext;
-import dev.keelson.agent.environment.ConfigFailure;
+import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.runtime.config.ContainerRequest;
+import dev.keelson.agent.runtime.cri.proto.LinuxContainerResources;
+import dev.keelson.agent.runtime.cri.proto.LinuxContainerSecurityContext;
 import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.Pods;
-import dev.keelson.agent.collect.PodDiskUse;
 import dev.keelson.agent.eviction.PodEviction.Eviction;
 import dev.keelson.agent.linux.Footprint;
-import dev.keelson.agent.machine.Capacity;
-import dev.keelson.agent.machine.Resource;
 import dev.keelson.agent.node.Pressure;
+import dev.keelson.agent.node.machine.Capacity;
+import dev.keelson.agent.node.machine.Resource;
+import dev.keelson.agent.runtime.gc.PodDiskUse;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.cgroup.Pods;
-import dev.keelson.agent.collect.PodDiskUse;
 import dev.keelson.agent.linux.Footprint;
+import dev.keelson.agent.runtime.gc.PodDiskUse;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.lifecycle.Report;
-import dev.keelson.agent.lifecycle.Timers;
 import dev.keelson.agent.node.NodeInfo;
+import dev.keelson.agent.pod.lifecycle.Report;
+import dev.keelson.agent.pod.lifecycle.Timers;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.cgroup.CgroupDriver;
-import dev.keelson.agent.machine.Reserve;
+import dev.keelson.agent.node.machine.Reserve;
 import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;
 import java.util.Map;

@@ -4,10 +4,10 @@ import static dev.keelson.orchestrator.client.ResourceTypes.ENDPOINT_SLICES;
 import static dev.keelson.orchestrator.client.ResourceTypes.SERVICES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.agent.dns.DnsReplacement;
-import dev.keelson.agent.proxy.SampleCluster;
+import dev.keelson.agent.network.dns.DnsReplacement;
+import dev.keelson.agent.network.proxy.SampleCluster;
+import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.agent.sample.MemoryApi;
-import dev.keelson.agent.service.ServiceBook;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.Random;

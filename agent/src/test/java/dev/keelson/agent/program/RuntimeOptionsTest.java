@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.agent.collect.GarbageCollectionSettings;
-import dev.keelson.agent.collect.ImageDisk;
-import dev.keelson.agent.collect.ImageLifetime;
-import dev.keelson.agent.collect.LogRotation;
-import dev.keelson.agent.environment.FakeApi;
+import dev.keelson.agent.pod.environment.FakeApi;
+import dev.keelson.agent.runtime.gc.GarbageCollectionSettings;
+import dev.keelson.agent.runtime.gc.ImageDisk;
+import dev.keelson.agent.runtime.gc.ImageLifetime;
+import dev.keelson.agent.runtime.gc.LogRotation;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package dev.keelson.agent.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.agent.cri.Cri;
-import dev.keelson.agent.cri.proto.RuntimeStatus;
-import dev.keelson.agent.cri.proto.StatusResponse;
 import dev.keelson.agent.node.NodeRuntimeHandler;
-import dev.keelson.agent.readiness.Readiness;
+import dev.keelson.agent.node.readiness.Readiness;
+import dev.keelson.agent.runtime.cri.Cri;
+import dev.keelson.agent.runtime.cri.proto.RuntimeStatus;
+import dev.keelson.agent.runtime.cri.proto.StatusResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

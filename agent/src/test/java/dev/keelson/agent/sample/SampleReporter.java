@@ -1,7 +1,7 @@
 package dev.keelson.agent.sample;
 
-import dev.keelson.agent.firewall.RuleReporter;
-import dev.keelson.agent.readiness.PartHealth;
+import dev.keelson.agent.network.firewall.RuleReporter;
+import dev.keelson.agent.node.readiness.PartHealth;
 import dev.keelson.orchestrator.client.ObjectKey;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;

@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.environment.FakeApi;
 import dev.keelson.agent.linux.Mount;
 import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.linux.OddTrees;
 import dev.keelson.agent.linux.Privilege;
 import dev.keelson.agent.linux.Removal;
+import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import java.io.IOException;

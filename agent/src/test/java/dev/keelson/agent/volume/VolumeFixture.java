@@ -3,9 +3,9 @@ package dev.keelson.agent.volume;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.environment.FakeApi;
 import dev.keelson.agent.linux.FakeLinux;
-import dev.keelson.agent.readiness.Readiness;
+import dev.keelson.agent.node.readiness.Readiness;
+import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import java.io.IOException;
 import java.nio.file.Files;

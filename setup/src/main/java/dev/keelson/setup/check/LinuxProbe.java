@@ -1,7 +1,7 @@
 package dev.keelson.setup.check;
 
-import dev.keelson.agent.tool.ToolFailure;
-import dev.keelson.agent.tool.Tools;
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.gotext.PortOwner;
 import dev.keelson.orchestrator.client.join.ClusterDiscovery;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.keelson.setup.check;
 
-import dev.keelson.agent.containerd.CniPlugins;
+import dev.keelson.agent.runtime.containerd.CniPlugins;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.keelson.setup.check;
 
 import dev.keelson.agent.eviction.Threshold;
-import dev.keelson.agent.machine.Resource;
+import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.setup.config.Program;
 import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;

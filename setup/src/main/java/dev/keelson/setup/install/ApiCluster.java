@@ -1,7 +1,7 @@
 package dev.keelson.setup.install;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.agent.join.KnownServers;
+import dev.keelson.agent.node.join.KnownServers;
 import dev.keelson.gotext.Causes;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;

@@ -1,7 +1,7 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.agent.containerd.DropIns;
-import dev.keelson.agent.registry.Registries;
+import dev.keelson.agent.runtime.containerd.DropIns;
+import dev.keelson.agent.runtime.registry.Registries;
 import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.value.IpSyntax;

@@ -1,6 +1,6 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.agent.join.KnownServers;
+import dev.keelson.agent.node.join.KnownServers;
 import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.Unreachable;

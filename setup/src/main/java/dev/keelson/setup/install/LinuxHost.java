@@ -1,6 +1,6 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.agent.balancer.VirtualAddressCheck;
+import dev.keelson.agent.network.balancer.VirtualAddressCheck;
 import dev.keelson.gotext.HostName;
 import dev.keelson.orchestrator.pki.WholeFile;
 import dev.keelson.orchestrator.value.IpSyntax;

@@ -1,6 +1,6 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.agent.join.Membership;
+import dev.keelson.agent.node.join.Membership;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Kubeconfig;

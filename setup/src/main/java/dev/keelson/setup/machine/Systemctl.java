@@ -1,7 +1,7 @@
 package dev.keelson.setup.machine;
 
-import dev.keelson.agent.tool.ToolFailure;
-import dev.keelson.agent.tool.Tools;
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.linux.tool.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.keelson.setup.status;
 
-import dev.keelson.agent.join.Membership;
 import dev.keelson.agent.linux.MachineProcesses;
 import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.agent.node.join.Membership;
 import dev.keelson.gotext.TextFile;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.machine.MachineLayout;

@@ -1,8 +1,8 @@
 package dev.keelson.agent.runtime.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.agent.cri.proto.NamespaceMode;
-import dev.keelson.agent.cri.proto.NamespaceOption;
+import dev.keelson.agent.runtime.cri.proto.NamespaceMode;
+import dev.keelson.agent.runtime.cri.proto.NamespaceOption;
 import java.util.Optional;
 
 /** Which of the node's namespaces a pod uses, and which its containers share. */

@@ -1,12 +1,12 @@
 package dev.keelson.agent.runtime.container;
 
-import dev.keelson.agent.cri.Cri;
-import dev.keelson.agent.cri.CriFailure;
-import dev.keelson.agent.cri.proto.Container;
-import dev.keelson.agent.cri.proto.ContainerState;
-import dev.keelson.agent.cri.proto.PodSandbox;
-import dev.keelson.agent.cri.proto.PodSandboxState;
 import dev.keelson.agent.runtime.config.Labels;
+import dev.keelson.agent.runtime.cri.Cri;
+import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.agent.runtime.cri.proto.Container;
+import dev.keelson.agent.runtime.cri.proto.ContainerState;
+import dev.keelson.agent.runtime.cri.proto.PodSandbox;
+import dev.keelson.agent.runtime.cri.proto.PodSandboxState;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

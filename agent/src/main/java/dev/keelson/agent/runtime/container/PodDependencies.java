@@ -1,11 +1,11 @@
 package dev.keelson.agent.runtime.container;
 
 import dev.keelson.agent.cgroup.PodCgroups;
-import dev.keelson.agent.cri.Cri;
-import dev.keelson.agent.environment.Environment;
-import dev.keelson.agent.environment.Objects;
-import dev.keelson.agent.hook.Hooks;
-import dev.keelson.agent.probe.Prober;
+import dev.keelson.agent.pod.environment.Environment;
+import dev.keelson.agent.pod.environment.Objects;
+import dev.keelson.agent.pod.hook.Hooks;
+import dev.keelson.agent.pod.probe.Prober;
+import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.volume.Volumes;
 
 /** Everything that is needed to run a pod. */

@@ -2,8 +2,8 @@ package dev.keelson.agent.runtime.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.cri.proto.ContainerStatus;
-import dev.keelson.agent.environment.HostsFile;
+import dev.keelson.agent.pod.environment.HostsFile;
+import dev.keelson.agent.runtime.cri.proto.ContainerStatus;
 import dev.keelson.agent.volume.MountPoint;
 import dev.keelson.agent.volume.Propagation;
 import java.io.IOException;

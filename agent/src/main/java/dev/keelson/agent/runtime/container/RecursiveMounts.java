@@ -1,10 +1,10 @@
 package dev.keelson.agent.runtime.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.agent.cri.Cri;
-import dev.keelson.agent.cri.CriFailure;
-import dev.keelson.agent.cri.proto.Mount;
-import dev.keelson.agent.environment.ConfigFailure;
+import dev.keelson.agent.pod.environment.ConfigFailure;
+import dev.keelson.agent.runtime.cri.Cri;
+import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.agent.runtime.cri.proto.Mount;
 import dev.keelson.agent.volume.MountPoint;
 import java.util.List;
 import java.util.stream.Stream;

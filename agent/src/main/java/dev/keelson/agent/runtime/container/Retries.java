@@ -1,6 +1,6 @@
 package dev.keelson.agent.runtime.container;
 
-import dev.keelson.agent.cri.CriFailure;
+import dev.keelson.agent.runtime.cri.CriFailure;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,6 @@
 package dev.keelson.agent.runtime.container;
 
-import dev.keelson.agent.environment.NodeResolvers;
+import dev.keelson.agent.pod.environment.NodeResolvers;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -2,9 +2,9 @@ package dev.keelson.agent.runtime.container;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.agent.cri.proto.RuntimeCondition;
-import dev.keelson.agent.cri.proto.StatusResponse;
 import dev.keelson.agent.node.NodeRuntimeHandler;
+import dev.keelson.agent.runtime.cri.proto.RuntimeCondition;
+import dev.keelson.agent.runtime.cri.proto.StatusResponse;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

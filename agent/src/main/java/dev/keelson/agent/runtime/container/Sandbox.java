@@ -1,6 +1,6 @@
 package dev.keelson.agent.runtime.container;
 
-import dev.keelson.agent.cri.proto.PodSandboxConfig;
+import dev.keelson.agent.runtime.cri.proto.PodSandboxConfig;
 import java.util.List;
 
 /**

@@ -1,15 +1,15 @@
 package dev.keelson.agent.runtime.container;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.cri.CriFailure;
-import dev.keelson.agent.cri.proto.PodIP;
-import dev.keelson.agent.cri.proto.PodSandbox;
-import dev.keelson.agent.cri.proto.PodSandboxConfig;
-import dev.keelson.agent.cri.proto.PodSandboxState;
-import dev.keelson.agent.environment.DnsConfig;
-import dev.keelson.agent.environment.Objects;
-import dev.keelson.agent.environment.PodDns;
+import dev.keelson.agent.pod.environment.DnsConfig;
+import dev.keelson.agent.pod.environment.Objects;
+import dev.keelson.agent.pod.environment.PodDns;
 import dev.keelson.agent.runtime.config.SandboxConfig;
+import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.agent.runtime.cri.proto.PodIP;
+import dev.keelson.agent.runtime.cri.proto.PodSandbox;
+import dev.keelson.agent.runtime.cri.proto.PodSandboxConfig;
+import dev.keelson.agent.runtime.cri.proto.PodSandboxState;
 import dev.keelson.agent.volume.VolumeFailure;
 import dev.keelson.orchestrator.client.ObjectKey;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package dev.keelson.agent.runtime.image;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.cri.Cri;
-import dev.keelson.agent.cri.CriFailure;
-import dev.keelson.agent.cri.proto.AuthConfig;
-import dev.keelson.agent.cri.proto.Image;
 import dev.keelson.agent.pod.ImageName;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.spec.ContainerSpec;
+import dev.keelson.agent.runtime.cri.Cri;
+import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.agent.runtime.cri.proto.AuthConfig;
+import dev.keelson.agent.runtime.cri.proto.Image;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

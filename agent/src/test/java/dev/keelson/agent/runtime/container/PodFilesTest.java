@@ -3,10 +3,10 @@ package dev.keelson.agent.runtime.container;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.agent.cri.proto.ContainerMetadata;
-import dev.keelson.agent.cri.proto.ContainerStatus;
-import dev.keelson.agent.environment.FakeApi;
-import dev.keelson.agent.environment.NodeResolvers;
+import dev.keelson.agent.pod.environment.FakeApi;
+import dev.keelson.agent.pod.environment.NodeResolvers;
+import dev.keelson.agent.runtime.cri.proto.ContainerMetadata;
+import dev.keelson.agent.runtime.cri.proto.ContainerStatus;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

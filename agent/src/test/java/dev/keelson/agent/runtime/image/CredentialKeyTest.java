@@ -3,9 +3,9 @@ package dev.keelson.agent.runtime.image;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.agent.environment.FakeApi;
-import dev.keelson.agent.environment.Objects;
 import dev.keelson.agent.pod.ImageName;
+import dev.keelson.agent.pod.environment.FakeApi;
+import dev.keelson.agent.pod.environment.Objects;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import java.util.Base64;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.keelson.agent.volume.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.agent.environment.FakeApi;
 import dev.keelson.agent.linux.FakeLinux;
+import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.orchestrator.client.ObjectKey;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.environment.FakeApi;
 import dev.keelson.agent.linux.FakeLinux;
+import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.orchestrator.client.ObjectKey;

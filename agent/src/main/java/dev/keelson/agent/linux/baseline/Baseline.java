@@ -1,0 +1,81 @@
+package dev.keelson.agent.linux.baseline;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What a machine had before its first agent started, as named lists and maps in a file of the data directory. The
+ * kernel's state is kept apart from the rest, because a reboot resets it. One thread.
+ */
+public final class Baseline {
+  public static final String FILE = "baseline.json";
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final ObjectNode root;
+
+  /** How long a recorded value is true. */
+  public enum Scope {
+    DISK,
+    BOOT
+  }
+
+  private Baseline(ObjectNode root) {
+    this.root = root;
+  }
+
+  /**
+   * Reads the record of a data directory, without what is from an earlier boot. It is empty if the file is missing or
+   * damaged: neither an agent nor a reset may fail for that.
+   */
+  public static Baseline read(Path data, String bootId) {
+    var root = JSON.createObjectNode();
+    try {
+      if (JSON.readTree(Files.readAllBytes(data.resolve(FILE))) instanceof ObjectNode stored) {
+        root = stored;
+      }
+    } catch (IOException absent) {
+      // Agents of earlier releases recorded nothing.
+    }
+    if (!root.path("bootId").asText().equals(bootId)) {
+      root.put("bootId", bootId).remove(Scope.BOOT.name());
+    }
+    return new Baseline(root);
+  }
+
+  public boolean has(Scope scope) {
+    return root.has(scope.name());
+  }
+
+  public List<String> list(Scope scope, String name) {
+    return root.path(scope.name()).path(name).valueStream().map(JsonNode::asText).toList();
+  }
+
+  public Map<String, String> map(Scope scope, String name) {
+    var values = new TreeMap<String, String>();
+    root.path(scope.name()).path(name).forEachEntry((key, value) -> values.put(key, value.asText()));
+    return values;
+  }
+
+  public void put(Scope scope, String name, Collection<String> values) {
+    values.forEach(root.withObjectProperty(scope.name()).putArray(name)::add);
+  }
+
+  public void put(Scope scope, String name, Map<String, String> values) {
+    values.forEach(root.withObjectProperty(scope.name()).putObject(name)::put);
+  }
+
+  public void write(Path data) throws IOException {
+    var draft = data.resolve(FILE + ".new");
+    Files.write(draft, JSON.writeValueAsBytes(root));
+    Files.move(draft, data.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+  }
+}

@@ -1,0 +1,37 @@
+package dev.keelson.agent.linux.systemd;
+
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.linux.tool.Tools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Whether systemd manages this machine, and whether it is shutting the machine down. */
+public final class SystemState {
+  private static final Logger LOG = LoggerFactory.getLogger(SystemState.class);
+
+  private SystemState() {}
+
+  /** A node of a local cluster has its own process 1, and must not use the systemd of its host. */
+  public static boolean hasSystemd() {
+    try {
+      return Files.isDirectory(Path.of("/run/systemd/system"))
+          && Files.readString(Path.of("/proc/1/comm")).strip().equals("systemd");
+    } catch (IOException hidden) {
+      return false;
+    }
+  }
+
+  /** True from the moment that a reboot or power-off is queued, which is before any unit is stopped for it. */
+  public static boolean isShuttingDown() throws InterruptedException {
+    try {
+      return hasSystemd()
+          && Tools.HERE.run("systemctl", "show", "--property=SystemState").contains("SystemState=stopping");
+    } catch (ToolFailure failed) {
+      LOG.warn("Failed to query whether the machine is shutting down; pods keep running: {}", failed.getMessage());
+      return false;
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package dev.keelson.agent.linux.tool;
+
+import dev.keelson.agent.linux.NetworkNamespace;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Runs programs and blocks until they have finished; callers are virtual threads. */
+public final class Tools {
+  /** In the namespaces of this process. */
+  public static final Tools HERE = new Tools(List.of());
+
+  private static final int SHOWN_CHARACTERS = 600;
+  /** Long, because the rules of a large cluster can take minutes on a busy machine. */
+  private static final int TIMEOUT_MINUTES = 5;
+
+  private final List<String> prefix;
+  private final Duration timeout;
+  private final Optional<String> namespace;
+
+  /** @param prefix of every command line, such as one that enters another namespace */
+  Tools(List<String> prefix) {
+    this(prefix, Duration.ofMinutes(TIMEOUT_MINUTES));
+  }
+
+  Tools(List<String> prefix, Duration timeout) {
+    this(prefix, timeout, Optional.empty());
+  }
+
+  private Tools(List<String> prefix, Duration timeout, Optional<String> namespace) {
+    this.prefix = prefix;
+    this.timeout = timeout;
+    this.namespace = namespace;
+  }
+
+  /** In a network namespace that {@code ip netns} knows by this name. */
+  public static Tools inNamespace(String name) {
+    return new Tools(List.of("ip", "netns", "exec", name), Duration.ofMinutes(TIMEOUT_MINUTES), Optional.of(name));
+  }
+
+  /** The same, with each command line passed to the program {@code wrapper}. */
+  Tools behind(String... wrapper) {
+    return new Tools(Stream.concat(Stream.of(wrapper), prefix.stream()).toList(), timeout, namespace);
+  }
+
+  /** Runs Java code in the programs' network namespace, to which sockets and /proc/sys/net belong. */
+  public <T> T inside(NetworkNamespace.Work<T> work) throws IOException {
+    if (namespace.isEmpty()) {
+      return work.run();
+    }
+    try (var other = NetworkNamespace.open(Path.of("/run/netns", namespace.get()))) {
+      return other.inside(work);
+    }
+  }
+
+  /** The same with another time limit for each program. */
+  public Tools withTimeout(Duration limit) {
+    return new Tools(prefix, limit);
+  }
+
+  /** What the program printed. One that does not finish in time is killed, and counts as failed. */
+  public String run(String... command) throws ToolFailure, InterruptedException {
+    return feed("", command);
+  }
+
+  /** The same with {@code input} to read. */
+  public String feed(String input, String... command) throws ToolFailure, InterruptedException {
+    var process = start(command);
+    var overdue = new CompletableFuture<Boolean>().completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS);
+    var _ = overdue.thenAccept(late -> {
+      if (late) {
+        kill(process.toHandle());
+      }
+    });
+    try {
+      // A thread of its own: a program that complains before it has read everything would wait for us, and we for it.
+      Thread.ofVirtual().name("input of " + command[0]).start(() -> write(process.getOutputStream(), input));
+      var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      int code = process.waitFor();
+      if (code != 0) {
+        var end = overdue.isDone() ? " was killed after " + timeout.toSeconds() + " s" : " ended with " + code;
+        throw new ToolFailure(String.join(" ", command) + end + ": " + shown(output));
+      }
+      return output;
+    } catch (IOException broken) {
+      throw broken instanceof ToolFailure failure ? failure : new ToolFailure(String.join(" ", command), broken);
+    } finally {
+      overdue.complete(false);
+      process.destroy();
+    }
+  }
+
+  /** With its children, which would keep its output open. */
+  private static void kill(ProcessHandle process) {
+    var children = process.descendants().toList();
+    process.destroyForcibly();
+    children.forEach(ProcessHandle::destroyForcibly);
+  }
+
+  /** Starts a program and does not wait for it. Its errors are part of its output. */
+  public Process start(String... command) throws ToolFailure {
+    var words = new ArrayList<>(prefix);
+    words.addAll(List.of(command));
+    try {
+      return new ProcessBuilder(words).redirectErrorStream(true).start();
+    } catch (IOException missing) {
+      throw new ToolFailure("cannot run " + words.getFirst() + ", is it installed? " + missing.getMessage(), missing);
+    }
+  }
+
+  private static void write(OutputStream stream, String input) {
+    try (stream) {
+      stream.write(input.getBytes(StandardCharsets.UTF_8));
+    } catch (IOException _) {
+      // The program has ended without reading all of it; its exit code shows why.
+    }
+  }
+
+  private static String shown(String output) {
+    var text = output.strip();
+    return text.length() <= SHOWN_CHARACTERS ? text : text.substring(0, SHOWN_CHARACTERS) + " ...";
+  }
+}

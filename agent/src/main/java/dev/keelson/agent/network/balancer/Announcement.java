@@ -1,0 +1,41 @@
+package dev.keelson.agent.network.balancer;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+
+/** Tells who knows an address by the card of another node where it is now. */
+final class Announcement {
+  private static final byte[] EVERYBODY = HexFormat.of().parseHex("ffffffffffff");
+  private static final int BYTES = 42;
+  private static final short ARP = 0x0806;
+  private static final short ETHERNET = 1;
+  private static final short IPV4 = 0x0800;
+  private static final short REQUEST = 1;
+
+  private Announcement() {}
+
+  /** Puts frames on a wire. */
+  interface Wire {
+    void send(int device, byte[] frame) throws IOException;
+  }
+
+  /**
+   * The frame.
+   *
+   * @param card the sender's, such as {@code 02:42:ac:11:00:02}
+   */
+  static byte[] of(String card, String address) {
+    var sender = HexFormat.ofDelimiter(":").parseHex(card);
+    var ip = InetAddress.ofLiteral(address).getAddress();
+    return ip.length == Integer.BYTES ? request(sender, ip) : NeighbourAdvertisement.of(sender, ip);
+  }
+
+  /** Gratuitous ARP (RFC 5227 §3). */
+  private static byte[] request(byte[] sender, byte[] ip) {
+    return ByteBuffer.allocate(BYTES).put(EVERYBODY).put(sender).putShort(ARP)
+        .putShort(ETHERNET).putShort(IPV4).put((byte) sender.length).put((byte) ip.length).putShort(REQUEST)
+        .put(sender).put(ip).put(new byte[sender.length]).put(ip).array();
+  }
+}

@@ -1,0 +1,247 @@
+package dev.keelson.agent.network.balancer;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.linux.EtherSocket;
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.network.firewall.Container;
+import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.agent.network.firewall.RuleReporter;
+import dev.keelson.agent.network.firewall.RuleSet;
+import dev.keelson.agent.network.firewall.RuleSetBuilder;
+import dev.keelson.agent.network.firewall.RuleSync;
+import dev.keelson.agent.network.firewall.Tables;
+import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.informer.Informer;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Announces this node's share of the load balancers' addresses. They stay when the agent stops, so packets still
+ * arrive; another node takes them over when this one is no longer ready.
+ */
+public final class BalancerAddresses implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(BalancerAddresses.class);
+
+  /** Also announces the addresses again, for machines that missed it. */
+  private static final Duration HEALING = Duration.ofSeconds(30);
+  /** A new address is announced again after these times: its former node may still have answered for it at first. */
+  private static final List<Duration> REPEATS = List.of(Duration.ofSeconds(2), Duration.ofSeconds(8));
+
+  private final BalancerSettings settings;
+  private final ServiceBook services;
+  private final Informer nodes;
+  private final Device device;
+  private final Tables tables;
+  private final Announcement.Wire wire;
+  private final RuleSync rounds;
+  private final RuleReporter reporter;
+  /** Addresses that the kernel has refused and that were reported. They are retried in each round. */
+  private final Set<String> refused = new HashSet<>();
+  private final Set<ObjectKey> balanced = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean repeatIsDue = new AtomicBoolean();
+  private final List<Runnable> silences = new ArrayList<>();
+
+  /** The addresses that the device had last; empty if they are unknown, or after a failure. */
+  private Optional<Set<String>> held = Optional.empty();
+
+  private BalancerAddresses(BalancerSettings settings, ServiceBook services, Informer nodes, Announcement.Wire wire,
+      InstantSource clock, RuleReporter reporter) {
+    this.settings = settings;
+    this.services = services;
+    this.nodes = nodes;
+    this.wire = wire;
+    this.reporter = reporter;
+    this.device = new Device(settings.tools());
+    this.tables = new Tables(settings.tools());
+    this.rounds = new RuleSync("load balancers", new Writing(), HEALING, clock, reporter);
+  }
+
+  /**
+   * Starts.
+   *
+   * @param services closed by the caller, as are the nodes
+   */
+  public static BalancerAddresses start(BalancerSettings settings, ServiceBook services, Informer nodes,
+      InstantSource clock, RuleReporter reporter) {
+    return start(settings, services, nodes, EtherSocket::send, clock, reporter);
+  }
+
+  /** The same with another way to the wire. */
+  public static BalancerAddresses start(BalancerSettings settings, ServiceBook services, Informer nodes,
+      Announcement.Wire wire, InstantSource clock, RuleReporter reporter) {
+    var started = new BalancerAddresses(settings, services, nodes, wire, clock, reporter);
+    started.silences.add(services.listen(started::note));
+    started.silences.add(nodes.listen((before, after) -> {
+      if (!before.map(Shares::isReady).equals(after.map(Shares::isReady))) {
+        started.rounds.news();
+      }
+    }));
+    started.rounds.news();
+    started.rounds.begin(CompletableFuture.allOf(services.synced(), nodes.synced()));
+    return started;
+  }
+
+  /** Most services have no such address, and change all the time. */
+  private void note(ObjectKey key) {
+    boolean has = services.service(key).filter(service -> !Shares.addresses(service).isEmpty()).isPresent();
+    boolean had = has ? !balanced.add(key) : balanced.remove(key);
+    if (has || had) {
+      rounds.news();
+    }
+  }
+
+  /** The addresses that this node announces, each with its service. */
+  private Map<String, ObjectNode> wanted() {
+    var alive = nodes.indexer().all().stream().filter(Shares::isReady)
+        .map(node -> node.path("metadata").path("name").asText()).collect(Collectors.toSet());
+    var wanted = new TreeMap<String, ObjectNode>();
+    for (var key : balanced) {
+      services.service(key).ifPresent(service -> Shares.addresses(service).stream()
+          .filter(address -> Shares.owner(address, service, services.slices(key), alive)
+              .equals(Optional.of(settings.nodeName())))
+          .forEach(address -> wanted.put(address, service)));
+    }
+    return wanted;
+  }
+
+  private final class Writing implements RuleSync.Work {
+    @Override
+    public void apply() throws ToolFailure, InterruptedException {
+      move(repeatIsDue.getAndSet(false));
+    }
+
+    @Override
+    public void rewrite() throws ToolFailure, InterruptedException {
+      tables.rewrite();
+      move(true);
+    }
+
+    @Override
+    public boolean isIntact() {
+      return tables.isIntact();
+    }
+  }
+
+  private void move(boolean anew) throws ToolFailure, InterruptedException {
+    var owners = wanted();
+    var wanted = owners.keySet();
+    refused.retainAll(wanted);
+    if (!anew && held.equals(Optional.of(wanted))) {
+      return;
+    }
+    held = Optional.empty();
+    try {
+      var present = device.present();
+      if (!wanted.isEmpty() || !present.isEmpty()) {
+        guard(wanted); // before the address leads here
+        for (var address : present) {
+          if (!wanted.contains(address)) {
+            device.remove(address);
+            LOG.info("another node announces {}, or nobody", address);
+          }
+        }
+        var announced = new TreeMap<String, ObjectNode>();
+        for (var each : owners.entrySet()) {
+          if (present.contains(each.getKey()) ? anew : add(each.getKey(), each.getValue())) {
+            announced.put(each.getKey(), each.getValue());
+          }
+        }
+        announce(announced);
+      }
+      held = Optional.of(wanted);
+    } catch (ToolFailure failed) {
+      throw failed;
+    } catch (IOException failed) {
+      LOG.warn("neighbours have not heard of addresses of load balancers: {}", failed.getMessage());
+    }
+  }
+
+  /** Returns whether the kernel took the address. */
+  private boolean add(String address, ObjectNode service) throws InterruptedException {
+    try {
+      device.add(address);
+      refused.remove(address);
+      LOG.info("announcing {}", address);
+      REPEATS.forEach(delay -> CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS)
+          .execute(this::repeat));
+      return true;
+    } catch (ToolFailure failed) {
+      report(address, service, failed);
+      return false;
+    }
+  }
+
+  private void report(String address, ObjectNode service, ToolFailure failed) {
+    if (refused.add(address)) {
+      reporter.warn("v1", "Service", service, "FailedToAnnounce",
+          "Failed to announce load balancer IP " + address + ": " + failed.getMessage());
+    }
+  }
+
+  private void repeat() {
+    repeatIsDue.set(true);
+    rounds.news();
+  }
+
+  private void announce(Map<String, ObjectNode> addresses) throws IOException, InterruptedException {
+    if (addresses.isEmpty()) {
+      return;
+    }
+    var card = device.card(settings.nodeAddress());
+    if (card.isEmpty()) {
+      throw new IOException("no network card has the node's address " + settings.nodeAddress());
+    }
+    for (var each : addresses.entrySet()) {
+      var address = each.getKey();
+      try {
+        device.answer(card.get(), address);
+        wire.send(card.get().device(), Announcement.of(card.get().address(), address));
+        refused.remove(address);
+      } catch (ToolFailure failed) { // as with an IPv6 address on a card without IPv6; the node stays Ready
+        report(address, each.getValue(), failed);
+      }
+    }
+  }
+
+  /** Programs of the node itself that listen everywhere are not to answer at such an address. */
+  private void guard(Set<String> addresses) throws ToolFailure, InterruptedException {
+    for (var family : Family.values()) {
+      var own = addresses.stream().filter(address -> Family.of(address) == family).toList();
+      if (family == Family.IPV4 || tables.has(family) || !own.isEmpty()) { // a node may have no such addresses at all
+        tables.apply(guard(family, own));
+      }
+    }
+  }
+
+  private static RuleSet guard(Family family, Collection<String> addresses) {
+    var draft = new RuleSetBuilder("keelson-balancers", family);
+    draft.container("addresses", Container.set("ADDRESS"));
+    addresses.forEach(address -> draft.put("addresses", address));
+    draft.baseChain("input", "filter hook input priority 0", List.of(family.ip() + " daddr @addresses meta l4proto != "
+        + (family == Family.IPV4 ? "icmp" : "ipv6-icmp") + " ct status ! dnat " + draft.refusal()));
+    return draft.build();
+  }
+
+  @Override
+  public void close() {
+    silences.forEach(Runnable::run);
+    rounds.close();
+  }
+}

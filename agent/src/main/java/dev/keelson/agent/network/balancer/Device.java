@@ -1,0 +1,105 @@
+package dev.keelson.agent.network.balancer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Holds the addresses that this node announces. Linux answers for an IPv4 address on whichever wire it is asked, and
+ * for one of IPv6 where it was told to. All that the device has is ours, so what an earlier life left is found.
+ */
+final class Device {
+  /** A bridge without ports: every kernel that runs pods has bridges. */
+  private static final String NAME = "keelson-lb";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Tools tools;
+
+  Device(Tools tools) {
+    this.tools = tools;
+  }
+
+  /**
+   * The card by which others reach the node.
+   *
+   * @param address of the card itself, such as {@code 02:42:ac:11:00:02}
+   */
+  record Card(int device, String name, String address) {}
+
+  /** As {@link IpSyntax#text} writes them. */
+  Set<String> present() throws IOException, InterruptedException {
+    return stream(JSON.readTree(tools.run("ip", "-j", "addr", "show")))
+        .filter(link -> link.path("ifname").asText().equals(NAME))
+        .flatMap(link -> link.path("addr_info").valueStream())
+        .filter(each -> !each.path("scope").asText().equals("link")) // the kernel gives each device one of IPv6
+        .flatMap(each -> IpSyntax.parse(each.path("local").asText()).stream()).map(IpSyntax::text)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static Stream<JsonNode> stream(JsonNode links) {
+    return links.valueStream();
+  }
+
+  void add(String address) throws ToolFailure, InterruptedException {
+    try {
+      tools.run("ip", "link", "show", "dev", NAME);
+    } catch (ToolFailure missing) {
+      tools.run("ip", "link", "add", NAME, "type", "bridge");
+    }
+    tools.run("ip", "link", "set", NAME, "up");
+    if (Family.of(address) == Family.IPV4) {
+      tools.run("ip", "addr", "replace", address + "/32", "dev", NAME);
+    } else { // ready at once, and never where the node's own packets come from
+      tools.run("ip", "addr", "replace", address + "/128", "dev", NAME, "nodad", "preferred_lft", "0");
+    }
+  }
+
+  /** Lets the card answer who asks for an address of IPv6; told twice is told once. */
+  void answer(Card card, String address) throws ToolFailure, InterruptedException {
+    if (Family.of(address) == Family.IPV6) {
+      // Others might answer too, for whom one is to wait up to a second; but there are none.
+      tools.run("sysctl", "-q", "-w", "net/ipv6/conf/" + card.name() + "/proxy_ndp=1",
+          "net/ipv6/neigh/" + card.name() + "/proxy_delay=0");
+      tools.run("ip", "neigh", "replace", "proxy", address, "dev", card.name());
+    }
+  }
+
+  void remove(String address) throws IOException, InterruptedException {
+    if (Family.of(address) == Family.IPV4) {
+      tools.run("ip", "addr", "del", address + "/32", "dev", NAME);
+      return;
+    }
+    for (var each : JSON.readTree(tools.run("ip", "-j", "-6", "neigh", "show", "proxy"))) {
+      if (each.path("dst").asText().equals(address)) {
+        tools.run("ip", "neigh", "del", "proxy", address, "dev", each.path("dev").asText());
+      }
+    }
+    tools.run("ip", "addr", "del", address + "/128", "dev", NAME);
+  }
+
+  void delete() throws IOException, InterruptedException {
+    if (JSON.readTree(tools.run("ip", "-j", "link", "show")).findValuesAsText("ifname").contains(NAME)) {
+      tools.run("ip", "link", "del", NAME);
+    }
+  }
+
+  /** That with the node's own address. */
+  Optional<Card> card(String nodeAddress) throws IOException, InterruptedException {
+    return stream(JSON.readTree(tools.run("ip", "-j", "addr", "show")))
+        .filter(link -> link.path("addr_info").valueStream()
+            .anyMatch(each -> each.path("local").asText().equals(nodeAddress)))
+        .filter(link -> link.path("link_type").asText().equals("ether"))
+        .map(link -> new Card(link.path("ifindex").asInt(), link.path("ifname").asText(),
+            link.path("address").asText())).findFirst();
+  }
+}

@@ -1,0 +1,16 @@
+/**
+ * Addresses of load balancers on the nodes' own network. Each is announced by one node at a time.
+ *
+ * <p>Enter at {@link dev.keelson.agent.network.balancer.BalancerAddresses}. Which node announces an address is a
+ * function of services and nodes ({@link dev.keelson.agent.network.balancer.Shares}), which every node computes by
+ * itself. The state is in the kernel: the addresses of a device that is used for nothing else.
+ *
+ * <p>{@link dev.keelson.agent.network.balancer.ApiAddress} announces the API's virtual address in the same way, in the
+ * process of a server.
+ *
+ * <p>Must not know: who allocated the addresses, where the packets go.
+ */
+@NullMarked
+package dev.keelson.agent.network.balancer;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,183 @@
+package dev.keelson.agent.network.dns;
+
+import dev.keelson.serving.accept.Acceptor;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The DNS server for the pods of this node, over UDP and TCP. */
+public final class ClusterDns implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterDns.class);
+  private static final int DATAGRAM_MAX = 4_096;
+
+  /** The number of queries that may wait for other servers. Further ones are dropped, and clients repeat them. */
+  private static final int WAITING_MAX = 1_000;
+
+  /** Bounded by themselves: clients that keep theirs open and say nothing are not to keep others from an answer. */
+  private static final int CONNECTIONS_MAX = 1_000;
+
+  /** RFC 7766 wants connections kept for a few seconds. */
+  private static final Duration IDLE = Duration.ofSeconds(10);
+
+  /** However busy they are: clients connect again, and others may wait for the place. */
+  private static final Duration CONNECTION_MAX = Duration.ofMinutes(1);
+
+  /** How often a server that waits for its records checks that its predecessor still has the port. */
+  private static final Duration PREDECESSOR_PERIOD = Duration.ofSeconds(1);
+
+  private final Responder responder;
+  private final ServiceRecords records;
+  private final Ports ports;
+  private final DatagramSocket datagrams;
+  private final Semaphore freeQuestions = new Semaphore(WAITING_MAX);
+
+  private ClusterDns(Responder responder, Ports ports, ServiceRecords records) {
+    this.responder = responder;
+    this.ports = ports;
+    this.records = records;
+    this.datagrams = ports.datagrams();
+  }
+
+  /**
+   * Opens its ports at once, and answers SERVFAIL for services until it has read them all. If another server has the
+   * port, it reads them first, because that server has better answers. When the feed ends, it continues with the
+   * records that it has.
+   *
+   * @param upstreams the servers for all other names, in the order in which they are asked
+   * @param feed written by {@link RecordFeed#write}
+   * @throws IOException if the address is in use, or the feed ends while another server has the port
+   */
+  public static ClusterDns start(InetSocketAddress address, String domain, Supplier<List<InetSocketAddress>> upstreams,
+      InputStream feed, InstantSource clock, RandomGenerator random) throws IOException, InterruptedException {
+    var records = new ServiceRecords();
+    var responder = new Responder(new Zone(domain, address.getAddress(), records),
+        new Upstreams(upstreams, clock, random), random);
+    Thread.ofPlatform().daemon().name("dns records").start(() -> follow(feed, records));
+    while (!records.isComplete() && Ports.isTaken(address)) {
+      try {
+        records.complete().get(PREDECESSOR_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+      } catch (TimeoutException waiting) {
+        // The other server may have exited meanwhile.
+      } catch (ExecutionException ended) {
+        throw new IOException("the agent has exited before it sent all services", ended);
+      }
+    }
+    var dns = new ClusterDns(responder, Ports.open(address), records);
+    Thread.ofPlatform().daemon().name("dns").start(dns::answerDatagrams);
+    new Acceptor(dns.ports.connections(), CONNECTIONS_MAX, Acceptor.within(CONNECTION_MAX, dns::serve))
+        .start("dns connections");
+    return dns;
+  }
+
+  private static void follow(InputStream feed, ServiceRecords records) {
+    var changes = new DataInputStream(new BufferedInputStream(feed));
+    try {
+      while (true) {
+        if (!RecordFeed.read(changes, records)) {
+          records.complete().complete(null);
+        }
+      }
+    } catch (IOException ended) {
+      LOG.debug("The feed of DNS records has ended: {}", ended.toString());
+      records.complete().completeExceptionally(ended);
+    }
+  }
+
+  /** Completes when it knows all services. */
+  public CompletableFuture<Void> ready() {
+    return records.complete();
+  }
+
+  /** Where it answers. */
+  public InetSocketAddress address() {
+    return (InetSocketAddress) datagrams.getLocalSocketAddress();
+  }
+
+  private void answerDatagrams() {
+    var packet = new DatagramPacket(new byte[DATAGRAM_MAX], DATAGRAM_MAX);
+    while (!datagrams.isClosed()) {
+      try {
+        packet.setLength(DATAGRAM_MAX);
+        datagrams.receive(packet);
+        answer(Arrays.copyOf(packet.getData(), packet.getLength()), packet.getSocketAddress());
+      } catch (IOException | RuntimeException broken) {
+        // A client that has gone is reported here, too. Any pod can cause this, so it is no warning.
+        LOG.debug("a datagram failed: {}", broken.getMessage());
+      }
+    }
+  }
+
+  private void answer(byte[] wire, SocketAddress client) throws IOException {
+    switch (responder.read(wire)) {
+      case Responder.Read.Noise _ -> { }
+      case Responder.Read.Wrong(var answer) -> send(answer.toWire(), client);
+      case Responder.Read.Asked(var question) when !question.takesTime() ->
+          send(responder.answer(question, true), client);
+      case Responder.Read.Asked(var question) ->
+          inTheBackground(() -> send(responder.answer(question, true), client));
+    }
+  }
+
+  private void send(byte[] answer, SocketAddress client) throws IOException {
+    datagrams.send(new DatagramPacket(answer, answer.length, client));
+  }
+
+  /** Work that waits for others. */
+  private interface Waiting {
+    void run() throws IOException;
+  }
+
+  private void inTheBackground(Waiting work) {
+    if (!freeQuestions.tryAcquire()) {
+      return;
+    }
+    Thread.ofVirtual().name("dns question").start(() -> {
+      try {
+        work.run();
+      } catch (IOException | RuntimeException gone) {
+        LOG.debug("a client has gone: {}", gone.getMessage());
+      } finally {
+        freeQuestions.release();
+      }
+    });
+  }
+
+  private void serve(Socket connection) throws IOException {
+    connection.setSoTimeout((int) IDLE.toMillis());
+    var input = connection.getInputStream();
+    for (var wire = Framing.read(input); wire.isPresent(); wire = Framing.read(input)) {
+      switch (responder.read(wire.get())) {
+        case Responder.Read.Noise _ -> {
+          return;
+        }
+        case Responder.Read.Wrong(var answer) -> Framing.write(connection.getOutputStream(), answer.toWire());
+        case Responder.Read.Asked(var question) ->
+            Framing.write(connection.getOutputStream(), responder.answer(question, false));
+      }
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    ports.close();
+  }
+}

@@ -1,0 +1,154 @@
+package dev.keelson.agent.network.dns;
+
+import dev.keelson.agent.linux.systemd.Scopes;
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.network.address.Network;
+import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.node.readiness.PartHealth;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the node's DNS server as a process of its own, feeds it, and starts it again if it exits. The process stays when
+ * the agent stops, so pods resolve names while the agent restarts.
+ */
+public final class DnsProcess implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DnsProcess.class);
+  private static final Duration PAUSE_MIN = Duration.ofMillis(100);
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
+  /** A small JVM. Its heap may grow as far as the agent's, which holds the same services in a larger form. */
+  private static final List<String> JAVA_OPTIONS = List.of("-Xms4m", "-Xmx" + Runtime.getRuntime().maxMemory(),
+      "-Xmn2m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError");
+
+  private final DnsSettings settings;
+  private final Class<?> main;
+  private final Path handover;
+  private final ServiceBook services;
+  private final PartHealth health;
+  private final CompletableFuture<Void> listening = new CompletableFuture<>();
+  private final CompletableFuture<Void> ready = new CompletableFuture<>();
+  private final AtomicBoolean closed = new AtomicBoolean();
+  private final AtomicReference<Optional<Thread>> feeder = new AtomicReference<>(Optional.empty());
+  private Duration pause = PAUSE_MIN;
+
+  private DnsProcess(DnsSettings settings, Class<?> main, Path handover, ServiceBook services, PartHealth health) {
+    this.main = main;
+    this.settings = settings;
+    this.handover = handover;
+    this.services = services;
+    this.health = health;
+  }
+
+  /**
+   * Starts a server. It replaces the server of an earlier agent as soon as it has all services.
+   *
+   * @param main the class whose main method calls {@link DnsProgram#run}
+   * @param handover the Unix socket by which a server tells its predecessor to exit
+   * @param services closed by the caller
+   */
+  public static DnsProcess start(DnsSettings settings, Class<?> main, Path handover, ServiceBook services,
+      PartHealth health) {
+    var dns = new DnsProcess(settings, main, handover, services, health);
+    Thread.ofPlatform().daemon().name("dns process").start(dns::supervise);
+    return dns;
+  }
+
+  /** Completes when the first server of this agent answers. */
+  public CompletableFuture<Void> listening() {
+    return listening;
+  }
+
+  /** Completes when it also knows all services. */
+  public CompletableFuture<Void> ready() {
+    return ready;
+  }
+
+  private void supervise() {
+    try {
+      while (!closed.get()) {
+        try {
+          run();
+        } catch (IOException | RuntimeException failed) {
+          health.failing("cannot serve DNS at " + settings.address() + ": " + failed.getMessage());
+        }
+        Thread.sleep(pause);
+        pause = Collections.min(List.of(pause.multipliedBy(2), PAUSE_MAX));
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns when a server exits that has answered; throws if it never did. */
+  private void run() throws IOException, InterruptedException {
+    claimAddress();
+    Files.createDirectories(handover.getParent());
+    var process = settings.tools().start(command());
+    var writing = Thread.ofPlatform().daemon().name("dns feed")
+        .start(() -> RecordFeed.write(services, process.getOutputStream()));
+    feeder.set(Optional.of(writing));
+    if (closed.get()) {
+      writing.interrupt();
+    }
+    boolean answered = false;
+    var lastLine = "";
+    try (var output = process.inputReader()) {
+      for (var line = output.readLine(); line != null; line = output.readLine()) {
+        if (line.equals(DnsProgram.LISTENING)) {
+          answered = true;
+          pause = PAUSE_MIN;
+          health.working();
+          listening.complete(null);
+        } else if (line.equals(DnsProgram.READY)) {
+          ready.complete(null);
+        } else {
+          lastLine = line;
+        }
+      }
+    } finally {
+      writing.interrupt();
+    }
+    var exit = "the DNS server exited with code " + process.waitFor() + (lastLine.isEmpty() ? "" : ": " + lastLine);
+    if (closed.get()) {
+      return;
+    }
+    if (!answered) {
+      throw new IOException(exit);
+    }
+    LOG.warn("Restarting DNS because {}", exit);
+  }
+
+  /** On the loopback device, so that pods find the address on their own node and it is announced to no other. */
+  private void claimAddress() throws ToolFailure, InterruptedException {
+    var address = settings.address().getAddress();
+    if (!address.isLoopbackAddress()) {
+      settings.tools().run("ip", "addr", "replace", Network.of(address).toString(), "dev", "lo");
+    }
+  }
+
+  /** In a session and a scope of its own, so that a signal to the agent's process group or unit does not reach it. */
+  private String[] command() {
+    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    var words = Stream.of(List.of("env", "CLASSPATH=" + System.getProperty("java.class.path"), "setsid", java),
+        JAVA_OPTIONS, List.of(main.getName()), DnsProgram.arguments(settings, handover)).flatMap(List::stream).toList();
+    return Scopes.around("dns", words).toArray(String[]::new);
+  }
+
+  /** The server continues with the records that it has. */
+  @Override
+  public void close() {
+    closed.set(true);
+    feeder.get().ifPresent(Thread::interrupt);
+  }
+}

@@ -1,0 +1,35 @@
+package dev.keelson.agent.network.dns;
+
+import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.net.InetAddress;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+/** Whether DNS pods, such as CoreDNS, get the queries: a service has the DNS address, and endpoints. Any thread. */
+public final class DnsReplacement implements BooleanSupplier {
+  private final ServiceBook services;
+  private final Set<ObjectKey> owners = ConcurrentHashMap.newKeySet();
+
+  /** Follows the services until they are closed. */
+  public DnsReplacement(ServiceBook services, InetAddress address) {
+    this.services = services;
+    var text = IpSyntax.text(address);
+    var _ = services.listen(key -> {
+      if (services.service(key).stream().flatMap(service -> service.path("spec").path("clusterIPs").valueStream())
+          .anyMatch(ip -> text.equals(ip.asText()))) {
+        owners.add(key);
+      } else {
+        owners.remove(key);
+      }
+    });
+  }
+
+  @Override
+  public boolean getAsBoolean() {
+    return owners.stream().flatMap(key -> services.slices(key).stream())
+        .anyMatch(slice -> !slice.path("endpoints").isEmpty());
+  }
+}

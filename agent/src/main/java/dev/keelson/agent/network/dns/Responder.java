@@ -1,0 +1,203 @@
+package dev.keelson.agent.network.dns;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.OPTRecord;
+import org.xbill.DNS.Opcode;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+
+/** Answers a DNS query, both as bytes. */
+final class Responder {
+  private static final Logger LOG = LoggerFactory.getLogger(Responder.class);
+  /** What fits where a client says nothing (RFC 1035), and what travels in one piece anywhere (DNS flag day). */
+  private static final int DATAGRAM_USUAL = 512;
+  private static final int DATAGRAM_MAX = 1_232;
+
+  private static final int HEADER_BYTES = 12;
+
+  /** Two services that stand for each other have no end. */
+  private static final int ALIASES_MAX = 8;
+
+  private final Zone zone;
+  private final Upstreams upstreams;
+  private final RandomGenerator random;
+
+  Responder(Zone zone, Upstreams upstreams, RandomGenerator random) {
+    this.zone = zone;
+    this.upstreams = upstreams;
+    this.random = random;
+  }
+
+  /** A question that could be read. */
+  record Question(Message message, Record record, Answer answer) {
+    /** Whether another server has to be asked. */
+    boolean takesTime() {
+      return answer instanceof Answer.Foreign || answer instanceof Answer.Alias;
+    }
+
+    Upstreams.Dnssec dnssec() {
+      return Upstreams.Dnssec.of(message);
+    }
+  }
+
+  /** What is wrong with a question is its answer already; what is no question gets none. */
+  sealed interface Read {
+    /** It is to be answered. */
+    record Asked(Question question) implements Read {}
+
+    /** This is the answer. */
+    record Wrong(Message answer) implements Read {}
+
+    /** Must not be answered: two servers would send messages to each other forever. */
+    record Noise() implements Read {}
+  }
+
+  Read read(byte[] wire) {
+    if (wire.length < HEADER_BYTES || (wire[2] & 0x80) != 0) {
+      return new Read.Noise();
+    }
+    Message message;
+    try {
+      message = new Message(wire);
+    } catch (IOException | RuntimeException _) {
+      return new Read.Wrong(bare(wire, Rcode.FORMERR));
+    }
+    var question = Optional.ofNullable(message.getQuestion());
+    if (message.getHeader().getOpcode() != Opcode.QUERY) {
+      return new Read.Wrong(bare(wire, Rcode.NOTIMP));
+    }
+    if (message.getHeader().getCount(Section.QUESTION) != 1 || question.isEmpty()) {
+      return new Read.Wrong(bare(wire, Rcode.FORMERR));
+    }
+    if (question.get().getDClass() != DClass.IN) {
+      return new Read.Wrong(bare(wire, Rcode.REFUSED));
+    }
+    return new Read.Asked(new Question(message, question.get(),
+        zone.find(question.get().getName(), question.get().getType())));
+  }
+
+  /** The question's own id and nothing else. */
+  private static Message bare(byte[] wire, int code) {
+    var message = new Message(((wire[0] & 0xff) << 8) | (wire[1] & 0xff));
+    message.getHeader().setFlag(Flags.QR);
+    message.getHeader().setRcode(code);
+    return message;
+  }
+
+  /** Waits if {@link Question#takesTime}. */
+  byte[] answer(Question question, boolean datagram) {
+    int offered = Optional.ofNullable(question.message().getOPT()).map(OPTRecord::getPayloadSize).orElse(0);
+    int sizeMax = datagram ? Math.clamp(offered, DATAGRAM_USUAL, DATAGRAM_MAX) : Message.MAXLENGTH;
+    try {
+      return Truncation.toWire(reply(question, question.answer()), sizeMax);
+    } catch (RuntimeException failed) {
+      // Any pod can repeat such a query, so it is no warning.
+      LOG.debug("DNS query for {} failed", question.record().getName(), failed);
+      return reply(question, new Answer.Failed()).toWire();
+    }
+  }
+
+  private Message reply(Question question, Answer answer) {
+    var reply = new Message(question.message().getHeader().getID());
+    reply.getHeader().setFlag(Flags.QR);
+    reply.getHeader().setFlag(Flags.RA);
+    for (int flag : new int[] {Flags.RD, Flags.CD}) {
+      if (question.message().getHeader().getFlag(flag)) {
+        reply.getHeader().setFlag(flag);
+      }
+    }
+    reply.addRecord(question.record(), Section.QUESTION);
+    fill(reply, question, answer);
+    var options = Optional.ofNullable(question.message().getOPT());
+    options.ifPresent(_ -> reply.addRecord(question.dnssec().options(DATAGRAM_MAX), Section.ADDITIONAL));
+    return reply;
+  }
+
+  private void fill(Message reply, Question question, Answer answer) {
+    switch (answer) {
+      case Answer.Known known -> {
+        reply.getHeader().setFlag(Flags.AA);
+        shuffled(known.records()).forEach(record -> reply.addRecord(record, Section.ANSWER));
+        known.additional().forEach(record -> reply.addRecord(record, Section.ADDITIONAL));
+        if (known.records().isEmpty()) {
+          reply.addRecord(zone.authority(), Section.AUTHORITY);
+        }
+      }
+      case Answer.Missing _ -> {
+        reply.getHeader().setFlag(Flags.AA);
+        reply.getHeader().setRcode(Rcode.NXDOMAIN);
+        reply.addRecord(zone.authority(), Section.AUTHORITY);
+      }
+      case Answer.Alias alias -> {
+        reply.getHeader().setFlag(Flags.AA);
+        follow(reply, question, alias);
+      }
+      case Answer.Foreign _ -> forward(reply, question);
+      case Answer.Failed _ -> reply.getHeader().setRcode(Rcode.SERVFAIL);
+    }
+  }
+
+  /** Many clients take the first address. */
+  private List<Record> shuffled(List<Record> records) {
+    if (records.size() < 2) {
+      return records;
+    }
+    var shuffled = new ArrayList<>(records);
+    Collections.shuffle(shuffled, random);
+    return shuffled;
+  }
+
+  private void follow(Message reply, Question question, Answer.Alias first) {
+    int type = question.record().getType();
+    Answer answer = first;
+    for (int i = 0; i < ALIASES_MAX && answer instanceof Answer.Alias(var record, var target); i++) {
+      reply.addRecord(record, Section.ANSWER);
+      if (type == Type.CNAME) {
+        return;
+      }
+      answer = zone.find(target, type);
+      if (answer instanceof Answer.Foreign) {
+        pass(reply, upstreams.ask(Record.newRecord(target, type, DClass.IN), question.dnssec()));
+      }
+    }
+    if (answer instanceof Answer.Known known) {
+      known.records().forEach(record -> reply.addRecord(record, Section.ANSWER));
+    } else if (answer instanceof Answer.Failed) {
+      reply.getHeader().setRcode(Rcode.SERVFAIL);
+    }
+  }
+
+  private void forward(Message reply, Question question) {
+    var upstream = upstreams.ask(question.record(), question.dnssec());
+    pass(reply, upstream);
+    // Only clients that know the flag get it (RFC 6840).
+    if (upstream.isPresent() && upstream.get().getHeader().getFlag(Flags.AD)
+        && (question.dnssec().wanted() || question.message().getHeader().getFlag(Flags.AD))) {
+      reply.getHeader().setFlag(Flags.AD);
+    }
+  }
+
+  private static void pass(Message reply, Optional<Message> upstream) {
+    if (upstream.isEmpty()) {
+      reply.getHeader().setRcode(Rcode.SERVFAIL);
+      return;
+    }
+    reply.getHeader().setRcode(upstream.get().getRcode());
+    for (int section : List.of(Section.ANSWER, Section.AUTHORITY, Section.ADDITIONAL)) {
+      upstream.get().getSection(section).stream().filter(record -> !(record instanceof OPTRecord))
+          .forEach(record -> reply.addRecord(record, section));
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package dev.keelson.agent.network.dns;
+
+import dev.keelson.agent.pod.environment.DnsConfig;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The name servers that the node's {@code resolv.conf} has now. The file is read when a query needs it, at most once a
+ * second: unlike a watch, that follows any chain of symbolic links and costs nothing at rest. Any thread.
+ */
+final class UpstreamServers implements Supplier<List<InetSocketAddress>> {
+  private static final Logger LOG = LoggerFactory.getLogger(UpstreamServers.class);
+  private static final int PORT = 53;
+  private static final Duration VALIDITY = Duration.ofSeconds(1);
+
+  private final DnsSettings settings;
+  private final InstantSource clock;
+  private List<InetSocketAddress> servers = List.of();
+  private Instant readAt = Instant.MIN;
+
+  UpstreamServers(DnsSettings settings, InstantSource clock) {
+    this.settings = settings;
+    this.clock = clock;
+  }
+
+  @Override
+  public synchronized List<InetSocketAddress> get() {
+    var now = clock.instant();
+    if (now.isBefore(readAt) || !now.isBefore(readAt.plus(VALIDITY))) {
+      readAt = now;
+      try {
+        // A server that forwards queries to itself would never finish.
+        servers = settings.resolvers().read().map(DnsConfig::servers).orElse(List.of()).stream()
+            .flatMap(UpstreamServers::parse)
+            .filter(server -> !server.getAddress().equals(settings.address().getAddress())).toList();
+      } catch (IOException unreadable) {
+        LOG.debug("Keeping the previous name servers: {}", unreadable.getMessage());
+      }
+    }
+    return servers;
+  }
+
+  /** Resolvers skip what is not an address, or is one on a missing device. */
+  private static Stream<InetSocketAddress> parse(String server) {
+    try {
+      return Stream.of(new InetSocketAddress(InetAddress.ofLiteral(server), PORT));
+    } catch (IllegalArgumentException unreadable) {
+      return Stream.empty();
+    }
+  }
+}

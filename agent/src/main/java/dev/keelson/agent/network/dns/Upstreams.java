@@ -1,0 +1,144 @@
+package dev.keelson.agent.network.dns;
+
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.xbill.DNS.ExtendedFlags;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.OPTRecord;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+
+/** Forwards queries for other names to the node's DNS servers, and caches their responses briefly. Calls block. */
+final class Upstreams {
+  private static final Logger LOG = LoggerFactory.getLogger(Upstreams.class);
+
+  /** Resolvers of clients give up after 5 s. */
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+  /** Who gave no answer is asked after the others so long, or each question would wait for it. */
+  private static final Duration SILENCE = Duration.ofSeconds(10);
+
+  private static final int DATAGRAM_MAX = 4_096;
+
+  private final Supplier<List<InetSocketAddress>> servers;
+  private final InstantSource clock;
+  private final RandomGenerator random;
+  private final ResponseCache cache;
+  private final Map<InetSocketAddress, Instant> silentUntil = new ConcurrentHashMap<>();
+
+  /**
+   * The DNSSEC bits of a client's query.
+   *
+   * @param wanted DO: the response is to include signatures
+   * @param unchecked CD: the client validates them itself
+   */
+  record Dnssec(boolean wanted, boolean unchecked) {
+    static Dnssec of(Message query) {
+      return new Dnssec(Optional.ofNullable(query.getOPT())
+          .filter(options -> (options.getFlags() & ExtendedFlags.DO) != 0).isPresent(),
+          query.getHeader().getFlag(Flags.CD));
+    }
+
+    OPTRecord options(int datagramMax) {
+      return new OPTRecord(datagramMax, 0, 0, wanted ? ExtendedFlags.DO : 0);
+    }
+  }
+
+  Upstreams(Supplier<List<InetSocketAddress>> servers, InstantSource clock, RandomGenerator random) {
+    this.servers = servers;
+    this.clock = clock;
+    this.random = random;
+    this.cache = new ResponseCache(clock);
+  }
+
+  /** Empty if no server responds. The client must get an error soon, because it may have another server to ask. */
+  Optional<Message> ask(Record question, Dnssec dnssec) {
+    var current = servers.get();
+    // With the servers, because those of another network may know other names.
+    var key = question.getType() + " " + question.getName().canonicalize() + " " + dnssec.wanted() + " "
+        + dnssec.unchecked() + " " + current.hashCode();
+    var known = cache.find(key);
+    if (known.isPresent()) {
+      return known;
+    }
+    silentUntil.keySet().retainAll(current);
+    for (var server : order(current)) {
+      try {
+        var answer = ask(server, question, dnssec);
+        cache.put(key, answer);
+        return Optional.of(answer);
+      } catch (IOException silent) {
+        silentUntil.put(server, clock.instant().plus(SILENCE));
+        LOG.debug("{} does not answer for {}: {}", server, question.getName(), silent.getMessage());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Who was silent comes last. One alone gets a second chance: a datagram may be lost. */
+  private List<InetSocketAddress> order(List<InetSocketAddress> current) {
+    var now = clock.instant();
+    var order = current.stream().sorted(Comparator.comparing(server ->
+        Optional.ofNullable(silentUntil.get(server)).filter(now::isBefore).orElse(Instant.MIN))).toList();
+    return order.size() == 1 ? List.of(order.getFirst(), order.getFirst()) : order;
+  }
+
+  private Message ask(InetSocketAddress server, Record question, Dnssec dnssec) throws IOException {
+    var query = Message.newQuery(question);
+    query.getHeader().setID(random.nextInt(1 << 16));
+    query.getHeader().setFlag(Flags.AD); // asks whether the server has validated the response (RFC 6840)
+    if (dnssec.unchecked()) {
+      query.getHeader().setFlag(Flags.CD);
+    }
+    query.addRecord(dnssec.options(DATAGRAM_MAX), Section.ADDITIONAL);
+    var answer = byDatagram(server, query);
+    return answer.getHeader().getFlag(Flags.TC) ? byConnection(server, query) : answer;
+  }
+
+  /** A new socket for each query, so that an attacker would have to guess its port too. */
+  private static Message byDatagram(InetSocketAddress server, Message query) throws IOException {
+    try (var socket = new DatagramSocket()) {
+      socket.connect(server);
+      socket.setSoTimeout((int) PATIENCE.toMillis());
+      var wire = query.toWire();
+      socket.send(new DatagramPacket(wire, wire.length));
+      var packet = new DatagramPacket(new byte[DATAGRAM_MAX], DATAGRAM_MAX);
+      socket.receive(packet);
+      return checked(query, new Message(Arrays.copyOf(packet.getData(), packet.getLength())));
+    }
+  }
+
+  private static Message byConnection(InetSocketAddress server, Message query) throws IOException {
+    try (var socket = new Socket()) {
+      socket.connect(server, (int) PATIENCE.toMillis());
+      socket.setSoTimeout((int) PATIENCE.toMillis());
+      Framing.write(socket.getOutputStream(), query.toWire());
+      return checked(query, new Message(Framing.read(socket.getInputStream())
+          .orElseThrow(() -> new IOException("the connection ended"))));
+    }
+  }
+
+  private static Message checked(Message query, Message answer) throws IOException {
+    if (answer.getHeader().getID() != query.getHeader().getID() || !query.getQuestion().equals(answer.getQuestion())) {
+      throw new IOException("an answer to another question");
+    }
+    return answer;
+  }
+}

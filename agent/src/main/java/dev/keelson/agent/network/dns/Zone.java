@@ -1,0 +1,239 @@
+package dev.keelson.agent.network.dns;
+
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.xbill.DNS.AAAARecord;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.CNAMERecord;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.NSRecord;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.PTRRecord;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.ReverseMap;
+import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.SRVRecord;
+import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.TextParseException;
+import org.xbill.DNS.Type;
+
+/** Answers queries for names of the cluster from the current {@link ServiceRecords}. */
+final class Zone {
+  /** As CoreDNS: endpoints change, and clients that keep old ones longer meet nobody. */
+  private static final long TTL_SECONDS = 5;
+
+  /** Which ports of equal rank share. */
+  private static final int WEIGHTS = 100;
+
+  private static final String VERSION = "1.1.0";
+  private static final Pattern REVERSE = Pattern.compile("(?i).*\\.(in-addr|ip6)\\.arpa\\.");
+
+  private final Name domain;
+  private final Name server;
+  private final InetAddress address;
+  private final ServiceRecords serviceRecords;
+
+  /**
+   * For one cluster.
+   *
+   * @param address of this server
+   */
+  Zone(String domain, InetAddress address, ServiceRecords serviceRecords) {
+    this.domain = name(domain.endsWith(".") ? domain : domain + ".");
+    this.server = below("ns.dns");
+    this.address = address;
+    this.serviceRecords = serviceRecords;
+  }
+
+  private static Name name(String text) {
+    try {
+      return Name.fromString(text);
+    } catch (TextParseException wrong) {
+      throw new IllegalArgumentException("\"" + text + "\" is no domain name: " + wrong.getMessage(), wrong);
+    }
+  }
+
+  private Name below(String labels) {
+    return name(labels + "." + domain);
+  }
+
+  Answer find(Name name, int type) {
+    try {
+      return lookUp(name, type);
+    } catch (RuntimeException inexpressible) { // No query may end the server.
+      return new Answer.Failed();
+    }
+  }
+
+  private Answer lookUp(Name name, int type) {
+    if (name.subdomain(domain)) {
+      var labels = new ArrayList<String>();
+      for (int i = name.labels() - domain.labels() - 1; i >= 0; i--) {
+        labels.add(name.getLabelString(i).toLowerCase(Locale.ROOT));
+      }
+      return find(name, type, labels);
+    }
+    return REVERSE.matcher(name.toString()).matches() ? reverse(name, type) : new Answer.Foreign();
+  }
+
+  /** The SOA record of a negative answer, with the time for which it may be cached. */
+  Record authority() {
+    return new SOARecord(
+        domain, DClass.IN, TTL_SECONDS, server, below("hostmaster"), 1, 7200, 1800, 86400, TTL_SECONDS);
+  }
+
+  /** The labels come from the right. */
+  private Answer find(Name name, int type, List<String> labels) {
+    return switch (labels.isEmpty() ? "" : labels.getFirst()) {
+      case "" -> apex(type);
+      // Clients cache a denial, and repeat a query that has failed.
+      case "svc" -> serviceRecords.isComplete() ? service(name, type, labels) : new Answer.Failed();
+      case "pod" -> pod(name, type, labels);
+      case "dns-version" -> labels.size() > 1 ? new Answer.Missing()
+          : only(type, Type.TXT, new TXTRecord(name, DClass.IN, TTL_SECONDS, VERSION));
+      case "dns" -> labels.equals(List.of("dns")) ? Answer.Known.of(List.of())
+          : labels.equals(List.of("dns", "ns")) ? addresses(name, type, Stream.of(address)) : new Answer.Missing();
+      default -> new Answer.Missing();
+    };
+  }
+
+  private Answer apex(int type) {
+    return switch (type) {
+      case Type.SOA -> Answer.Known.of(List.of(authority()));
+      case Type.NS -> Answer.Known.of(List.of(new NSRecord(domain, DClass.IN, TTL_SECONDS, server)));
+      default -> Answer.Known.of(List.of());
+    };
+  }
+
+  private static Answer only(int type, int wanted, Record record) {
+    return Answer.Known.of(type == wanted || type == Type.ANY ? List.of(record) : List.of());
+  }
+
+  private Answer service(Name name, int type, List<String> labels) {
+    if (labels.size() < 3) {
+      return labels.size() == 1 || serviceRecords.knows(labels.get(1)) ? Answer.Known.of(List.of())
+          : new Answer.Missing();
+    }
+    var found = serviceRecords.find(labels.get(1), labels.get(2));
+    if (found.isEmpty()) {
+      return new Answer.Missing();
+    }
+    var service = found.get();
+    return switch (labels.size()) {
+      case 3 -> service.alias().isEmpty() ? itself(name, type, service, labels) : alias(name, service);
+      case 4 -> host(name, type, service, labels);
+      case 5 -> port(name, type, service, labels);
+      default -> new Answer.Missing();
+    };
+  }
+
+  /**
+   * A headless service has no name while no endpoint is ready: so Kubernetes' specification wants it (§ 2.4.1). As with
+   * CoreDNS, its own name leads to all ports; by this, members of a StatefulSet find each other.
+   */
+  private Answer itself(Name name, int type, ServiceNames service, List<String> labels) {
+    var destinations = service.destinations();
+    if (destinations.isEmpty()) {
+      return new Answer.Missing();
+    }
+    return type == Type.SRV ? ports(name, service, labels, _ -> true) : addresses(name, type, destinations.stream());
+  }
+
+  private static Answer alias(Name name, ServiceNames service) {
+    var target = name(service.alias().endsWith(".") ? service.alias() : service.alias() + ".");
+    return new Answer.Alias(new CNAMERecord(name, DClass.IN, TTL_SECONDS, target), target);
+  }
+
+  private Answer host(Name name, int type, ServiceNames service, List<String> labels) {
+    var label = labels.get(3);
+    if (label.equals("_tcp") || label.equals("_udp") || label.equals("_sctp")) {
+      return Answer.Known.of(List.of()); // Names below it may be there.
+    }
+    var hosts = service.hosts().stream().filter(host -> host.name().equals(label)).toList();
+    if (hosts.isEmpty()) {
+      return new Answer.Missing();
+    }
+    return type == Type.SRV ? ports(name, service.of(hosts), labels, _ -> true)
+        : addresses(name, type, hosts.stream().map(Host::address).distinct());
+  }
+
+  private Answer port(Name name, int type, ServiceNames service, List<String> labels) {
+    var port = labels.get(4);
+    var protocol = labels.get(3);
+    if (!port.startsWith("_") || !protocol.startsWith("_")) {
+      return new Answer.Missing();
+    }
+    var found = ports(name, service, labels, each -> each.is(port.substring(1), protocol.substring(1)));
+    if (found.records().isEmpty()) {
+      return new Answer.Missing();
+    }
+    return type == Type.SRV || type == Type.ANY ? found : Answer.Known.of(List.of());
+  }
+
+  /** Where ports of a service are: at each host of a headless one, else at its own name. */
+  private Answer.Known ports(Name name, ServiceNames service, List<String> labels, Predicate<Host.Port> wanted) {
+    var base = labels.get(2) + "." + labels.get(1) + ".svc";
+    var all = service.isHeadless()
+        ? service.hosts().stream()
+            .map(host -> new Place(below(host.name() + "." + base), host.ports(), List.of(host.address())))
+        : Stream.of(new Place(below(base), service.ports(), service.addresses()));
+    var places = all.filter(place -> place.ports().stream().anyMatch(wanted)).toList();
+    var targets = places.stream().flatMap(place -> place.ports().stream().filter(wanted)
+        .map(port -> new Target(place.name(), port.number()))).distinct().toList();
+    int weight = Math.max(1, WEIGHTS / Math.max(1, targets.size()));
+    return new Answer.Known(
+        targets.stream().<Record>map(target ->
+            new SRVRecord(name, DClass.IN, TTL_SECONDS, 0, weight, target.port(), target.name())).toList(),
+        places.stream().flatMap(place -> place.addresses().stream().map(each -> address(place.name(), each)))
+            .distinct().toList());
+  }
+
+  private record Place(Name name, List<Host.Port> ports, List<InetAddress> addresses) {}
+
+  private record Target(Name name, int port) {}
+
+  /** {@code 10-244-1-2.NAMESPACE.pod}: whoever knows the address knows the name, so it is not looked up. */
+  private static Answer pod(Name name, int type, List<String> labels) {
+    if (labels.size() < 3) {
+      return Answer.Known.of(List.of());
+    }
+    var text = labels.get(2);
+    var address = IpSyntax.parse(text.replace('-', text.matches("\\d+-\\d+-\\d+-\\d+") ? '.' : ':'));
+    return address.isPresent() && labels.size() == 3
+        ? addresses(name, type, address.stream()) : new Answer.Missing();
+  }
+
+  private Answer reverse(Name name, int type) {
+    try {
+      var owners = serviceRecords.owners(ReverseMap.fromName(name));
+      return owners.isEmpty() ? new Answer.Foreign() : Answer.Known.of(type == Type.PTR || type == Type.ANY
+          ? owners.stream().map(this::owner).<Record>map(owner ->
+              new PTRRecord(name, DClass.IN, TTL_SECONDS, owner)).toList()
+          : List.of());
+    } catch (UnknownHostException _) {
+      return new Answer.Foreign();
+    }
+  }
+
+  private Name owner(String name) {
+    return below(name + ".svc");
+  }
+
+  private static Answer addresses(Name name, int type, Stream<InetAddress> addresses) {
+    return Answer.Known.of(addresses.filter(address -> type == Type.ANY
+        || type == (address instanceof Inet4Address ? Type.A : Type.AAAA)).map(each -> address(name, each)).toList());
+  }
+
+  private static Record address(Name name, InetAddress address) {
+    return address instanceof Inet4Address
+        ? new ARecord(name, DClass.IN, TTL_SECONDS, address) : new AAAARecord(name, DClass.IN, TTL_SECONDS, address);
+  }
+}

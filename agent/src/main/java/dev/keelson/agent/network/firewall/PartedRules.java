@@ -1,0 +1,114 @@
+package dev.keelson.agent.network.firewall;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The rules of a table that many owners need, each a part of them. So a change costs as much as the parts that change,
+ * however many others there are. If two owners put a key into the same map, the first one's value counts, in the order
+ * of the owners. One thread.
+ */
+public final class PartedRules<K extends Comparable<K>> {
+  private final RuleSet frame;
+  private final Shared<Container> containers = new Shared<>();
+  private final Shared<List<String>> chains = new Shared<>();
+  private final Map<String, Map<String, List<Claim<K>>>> elements = new HashMap<>();
+
+  private record Claim<K>(K owner, String value) {}
+
+  /** What all who need it need alike. */
+  private static final class Shared<V> {
+    private record Counted<V>(V value, int owners) {}
+
+    private final Map<String, Counted<V>> values = new HashMap<>();
+
+    void add(String name, V value) {
+      values.merge(name, new Counted<>(value, 1), (known, _) -> new Counted<>(known.value, known.owners + 1));
+    }
+
+    void remove(String name) {
+      values.computeIfPresent(name, (_, known) ->
+          known.owners == 1 ? null : new Counted<>(known.value, known.owners - 1));
+    }
+
+    Optional<V> get(String name) {
+      return Optional.ofNullable(values.get(name)).map(Counted::value);
+    }
+  }
+
+  /** Nobody's part yet. The frame is always there; no part has a chain or set of the same name. */
+  public PartedRules(RuleSet frame) {
+    this.frame = frame;
+  }
+
+  /** Adds a part; its owner has none. */
+  public void add(K owner, RuleSet part) {
+    part.containers().forEach(containers::add);
+    part.chains().forEach(chains::add);
+    part.elements().forEach((container, entries) -> {
+      var claims = elements.computeIfAbsent(container, _ -> new HashMap<>());
+      entries.forEach((key, value) ->
+          claims.merge(key, List.of(new Claim<>(owner, value)), PartedRules::inOrder));
+    });
+  }
+
+  private static <K extends Comparable<K>> List<Claim<K>> inOrder(List<Claim<K>> some, List<Claim<K>> more) {
+    return Stream.concat(some.stream(), more.stream()).sorted(Comparator.comparing(Claim::owner)).toList();
+  }
+
+  private void remove(K owner, RuleSet part) {
+    part.containers().keySet().forEach(containers::remove);
+    part.chains().keySet().forEach(chains::remove);
+    part.elements().forEach((container, entries) -> {
+      var claims = elements.computeIfAbsent(container, _ -> new HashMap<>());
+      entries.keySet().forEach(key -> claims.computeIfPresent(key, (_, known) -> {
+        var rest = known.stream().filter(claim -> !claim.owner.equals(owner)).toList();
+        return rest.isEmpty() ? null : rest;
+      }));
+    });
+  }
+
+  /**
+   * Replaces parts, and returns the transaction that does the same in the kernel.
+   *
+   * @param before the parts that some owners have, exactly as they were added
+   * @param after their next ones
+   */
+  public String replace(Map<K, RuleSet> before, Map<K, RuleSet> after) {
+    var concerned = Stream.concat(before.values().stream(), after.values().stream()).toList();
+    var present = present(concerned);
+    before.forEach(this::remove);
+    after.forEach(this::add);
+    return Transaction.between(present, present(concerned));
+  }
+
+  /** What there is of all that the parts name. */
+  private RuleSet present(Collection<RuleSet> parts) {
+    var present = new RuleSetBuilder(frame.table(), frame.family());
+    for (var part : parts) {
+      part.containers().keySet().forEach(name ->
+          containers.get(name).ifPresent(container -> present.container(name, container)));
+      part.chains().keySet().forEach(name -> chains.get(name).ifPresent(rules -> present.chain(name, () -> rules)));
+      part.elements().forEach((container, entries) -> entries.keySet().forEach(key -> {
+        var claims = elements.getOrDefault(container, Map.of()).getOrDefault(key, List.of());
+        claims.stream().findFirst().ifPresent(claim -> present.put(container, key, claim.value));
+      }));
+    }
+    return present.build();
+  }
+
+  /** All of it, with the frame. */
+  public RuleSet whole() {
+    var whole = new RuleSetBuilder(frame);
+    containers.values.forEach((name, container) -> whole.container(name, container.value));
+    chains.values.forEach((name, chain) -> whole.chain(name, () -> chain.value));
+    elements.forEach((container, claims) ->
+        claims.forEach((key, owners) -> whole.put(container, key, owners.getFirst().value)));
+    return whole.build();
+  }
+}

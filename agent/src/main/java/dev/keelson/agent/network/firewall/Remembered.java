@@ -1,0 +1,30 @@
+package dev.keelson.agent.network.firewall;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What packets have added to a table. It outlives whoever wrote the rules: by it, clients stay where they were led. */
+final class Remembered {
+  private Remembered() {}
+
+  /**
+   * The elements of each set, as {@code nft} takes them.
+   *
+   * @param listing that of {@code nft -j list table}
+   */
+  static Map<String, List<String>> of(JsonNode listing) {
+    var remembered = new HashMap<String, List<String>>();
+    for (var each : listing.path("nftables")) {
+      var elements = each.path("set").path("elem").valueStream().map(element -> element.path("elem"))
+          .filter(element -> element.path("expires").asLong() > 0)
+          .map(element -> "%s timeout %ds expires %ds".formatted(element.path("val").asText(),
+              element.path("timeout").asLong(), element.path("expires").asLong())).toList();
+      if (!elements.isEmpty()) {
+        remembered.put(each.path("set").path("name").asText(), elements);
+      }
+    }
+    return remembered;
+  }
+}

@@ -1,0 +1,33 @@
+package dev.keelson.agent.network.firewall;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.agent.node.readiness.PartHealth;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.event.EventRecorder;
+import dev.keelson.orchestrator.client.event.EventType;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Where a part that writes rules reports its failures.
+ *
+ * @param events for a failure of one object, which does not affect the others
+ * @param health for a failure of all rules, which makes the node NotReady
+ * @param fault for a broken invariant, which terminates the agent
+ */
+public record RuleReporter(EventRecorder events, PartHealth health, Consumer<Throwable> fault) {
+  private static final Logger LOG = LoggerFactory.getLogger(RuleReporter.class);
+  /** The limit of an event's note. */
+  private static final int MESSAGE_LENGTH_MAX = 1_000;
+
+  /** Records a Warning event on the object, which may lack its type, as the items of a list do. */
+  public void warn(String apiVersion, String kind, JsonNode object, String reason, String message) {
+    var about = JsonNodeFactory.instance.objectNode().put("apiVersion", apiVersion).put("kind", kind);
+    about.set("metadata", object.path("metadata").deepCopy());
+    var shortened = message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX));
+    LOG.warn("{} {}: {}", kind, ObjectKey.of(about), shortened);
+    events.record(about, EventType.WARNING, reason, shortened);
+  }
+}

@@ -1,0 +1,80 @@
+package dev.keelson.agent.network.firewall;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** Builds a {@link RuleSet}. If a key of a map is added twice, the first value counts. */
+public final class RuleSetBuilder {
+  private final String table;
+  private final Family family;
+  private final SortedMap<String, Container> containers = new TreeMap<>();
+  private final SortedMap<String, Map<String, String>> elements = new TreeMap<>();
+  private final SortedMap<String, List<String>> chains = new TreeMap<>();
+  private final Map<String, String> hooks = new HashMap<>();
+
+  /** For a table that only this program writes. */
+  public RuleSetBuilder(String table, Family family) {
+    this.table = table;
+    this.family = family;
+  }
+
+  /** Begins with what there is. */
+  RuleSetBuilder(RuleSet rules) {
+    this(rules.table(), rules.family());
+    containers.putAll(rules.containers());
+    rules.elements().forEach((container, entries) -> elements.put(container, new HashMap<>(entries)));
+    chains.putAll(rules.chains());
+    hooks.putAll(rules.hooks());
+  }
+
+  public Family family() {
+    return family;
+  }
+
+  public void container(String name, Container container) {
+    containers.putIfAbsent(name, container);
+  }
+
+  /** Says whether the key was free. */
+  public boolean put(String container, String key, String value) {
+    return elements.computeIfAbsent(container, _ -> new HashMap<>()).putIfAbsent(key, value) == null;
+  }
+
+  public void put(String container, String key) {
+    put(container, key, "");
+  }
+
+  /** Adds a chain unless it exists; returns the verdict that jumps to it. */
+  public String chain(String name, Supplier<List<String>> rules) {
+    if (!chains.containsKey(name)) {
+      chains.put(name, rules.get());
+    }
+    return "goto " + name;
+  }
+
+  /**
+   * The verdict by which a client learns at once that nobody is there. The kernel sends no more than one ICMP error a
+   * second to each client, but any number of resets.
+   */
+  public String refusal() {
+    return chain("refusal", () -> List.of("meta l4proto tcp reject with tcp reset", "reject"));
+  }
+
+  /**
+   * Adds a chain that the kernel calls.
+   *
+   * @param hook such as {@code filter hook forward priority 0}
+   */
+  public void baseChain(String name, String hook, List<String> rules) {
+    hooks.put(name, hook);
+    chains.put(name, rules);
+  }
+
+  public RuleSet build() {
+    return new RuleSet(table, family, containers, elements, chains, hooks);
+  }
+}

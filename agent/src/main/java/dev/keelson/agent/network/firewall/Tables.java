@@ -1,0 +1,98 @@
+package dev.keelson.agent.network.firewall;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.linux.tool.Tools;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A table in each family of addresses, kept as desired: each change is one transaction of {@code nft}. One thread. */
+public final class Tables {
+  private static final Logger LOG = LoggerFactory.getLogger(Tables.class);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Tools tools;
+  private final TableWatch watch;
+  private final Map<Family, Supplier<RuleSet>> applied = new EnumMap<>(Family.class);
+
+  public Tables(Tools tools) {
+    this.tools = tools;
+    this.watch = new TableWatch(tools);
+  }
+
+  /** Whether there is a table for such addresses; a node may have none of them. */
+  public boolean has(Family family) {
+    return applied.containsKey(family);
+  }
+
+  /** Writes what has changed since the last time. After a failure everything is written anew. */
+  public void apply(RuleSet desired) throws ToolFailure, InterruptedException {
+    apply(desired.family(), () -> desired);
+  }
+
+  /** The same for rules that change, and say so by {@link #change}: they are asked again when all are needed. */
+  public void apply(Family family, Supplier<RuleSet> rules) throws ToolFailure, InterruptedException {
+    var desired = rules.get();
+    var before = applied.remove(family);
+    write(desired, before == null
+        ? Transaction.first(desired, remembered(desired)) : Transaction.between(before.get(), desired));
+    applied.put(family, rules);
+  }
+
+  /** Writes how such rules have changed. */
+  public void change(Family family, String transaction) throws ToolFailure, InterruptedException {
+    var rules = Objects.requireNonNull(applied.remove(family), "nothing was applied, or that has failed");
+    write(transaction);
+    applied.put(family, rules);
+  }
+
+  /** Lets the kernel check the rules, without applying them. */
+  public void check(RuleSet rules) throws ToolFailure, InterruptedException {
+    tools.feed(Transaction.first(rules, Map.of()), "nft", "--check", "-f", "-");
+  }
+
+  private Map<String, List<String>> remembered(RuleSet desired) throws InterruptedException {
+    if (desired.containers().values().stream().noneMatch(Container::filledByPackets)) {
+      return Map.of();
+    }
+    try {
+      return Remembered.of(
+          JSON.readTree(tools.run("nft", "-j", "list", "table", desired.family().ip(), desired.table())));
+    } catch (IOException none) {
+      LOG.debug("no rules of an earlier life: {}", none.getMessage());
+      return Map.of();
+    }
+  }
+
+  /** Writes everything over what is there: others may have changed it. */
+  public void rewrite() throws ToolFailure, InterruptedException {
+    for (var rules : applied.values()) {
+      var desired = rules.get();
+      write(desired, Transaction.again(desired));
+    }
+  }
+
+  /** Whether no other program has deleted, emptied or replaced a table. Starts no program. */
+  public boolean isIntact() {
+    return watch.isIntact();
+  }
+
+  private void write(RuleSet rules, String transaction) throws ToolFailure, InterruptedException {
+    if (!transaction.isEmpty()) {
+      write(transaction);
+      watch.written(rules.family(), rules.table(), rules.hooks().keySet());
+    }
+  }
+
+  private void write(String transaction) throws ToolFailure, InterruptedException {
+    if (!transaction.isEmpty()) {
+      tools.feed(transaction, "nft", "-f", "-");
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package dev.keelson.agent.network.podnetwork;
+
+import dev.keelson.agent.network.address.Network;
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.net.InetAddress;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Replaces the source address of packets from pods by the node's address when they leave the cluster, and only then.
+ */
+final class Masquerade {
+  static final String TABLE = "keelson-network";
+
+  private Masquerade() {}
+
+  /**
+   * For {@code nft -f -}: replaces what was there, in one step.
+   *
+   * @param near whether packets with a pod's address get to a node's address, and back
+   */
+  static String rules(Collection<Peer> peers, String self, Predicate<String> near) {
+    var own = peers.stream().filter(peer -> peer.name().equals(self)).flatMap(peer -> peer.podNetworks().stream());
+    var all = new TreeSet<Network>();
+    for (var peer : peers) {
+      peer.podNetworks().forEach(network -> Network.parse(network).ifPresent(all::add));
+      peer.addresses().stream().filter(near).forEach(address -> all.add(Network.of(InetAddress.ofLiteral(address))));
+    }
+    var inside = Network.withoutOverlaps(all).stream()
+        .map(network -> network.equals(Network.of(network.address())) ? IpSyntax.text(network.address())
+            : network.toString()).sorted().toList();
+    var text = new StringBuilder();
+    for (var network : own.toList()) {
+      boolean six = Peer.isSix(network);
+      text.append(table(six ? "ip6" : "ip", network, six ? "ff00::/8" : "224.0.0.0/4",
+          inside.stream().filter(address -> Peer.isSix(address) == six).toList()));
+    }
+    return text.toString();
+  }
+
+  private static String table(String ip, String own, String multicast, List<String> inside) {
+    return """
+        add table %1$s %2$s
+        delete table %1$s %2$s
+        table %1$s %2$s {
+          comment "written by Keelson's node agent, which replaces what others write here"
+          chain postrouting {
+            type nat hook postrouting priority 100
+            %1$s saddr %3$s %1$s daddr != { %4$s, %5$s } masquerade fully-random
+          }
+        }
+        """.formatted(ip, TABLE, own, multicast, String.join(", ", inside));
+  }
+}

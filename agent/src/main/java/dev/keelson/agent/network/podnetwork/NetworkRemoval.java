@@ -1,0 +1,77 @@
+package dev.keelson.agent.network.podnetwork;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.agent.linux.tool.Tools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Removes the devices, routes and files of the pod network. */
+public final class NetworkRemoval {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Path ADDRESSES = Path.of("/var/lib/cni/networks");
+  private static final Path RESULTS = Path.of("/var/lib/cni/results");
+  /** The cached result of a CNI call: network, sandbox, device. */
+  private static final Pattern RESULT = Pattern.compile("(.+)-([0-9a-f]{64})-[^-]+");
+  /** What the CNI plugins create and share with other networks, children first. */
+  public static final List<Path> SHARED_DIRECTORIES =
+      List.of(ADDRESSES, RESULTS, Path.of("/var/lib/cni"), Path.of("/run/cni"));
+
+  private NetworkRemoval() {}
+
+  /** Neighbours and addresses disappear with their devices. */
+  public static void removeDevices(Tools tools) throws IOException, InterruptedException {
+    var errors = new HostFirewall(tools, NetworkSettings.STATE).apply(Openings.NONE);
+    if (!errors.isEmpty()) {
+      throw new IOException("failed to remove the pod network from the firewall: " + String.join("; ", errors));
+    }
+    ProbeRoutes.remove(tools);
+    for (var family : List.of("-4", "-6")) {
+      if (!JSON.readTree(tools.run("ip", "-j", family, "route", "show", "proto", Routes.PROTOCOL)).isEmpty()) {
+        tools.run("ip", family, "route", "flush", "proto", Routes.PROTOCOL);
+      }
+    }
+    var script = new StringBuilder();
+    for (var link : JSON.readTree(tools.run("ip", "-j", "link", "show"))) {
+      var name = link.path("ifname").asText();
+      // The kernel deletes the devices of a pod or the self-test some time after its namespace.
+      if (link.path("master").asText().equals(CniConfiguration.BRIDGE)
+          && (name.startsWith("veth") || name.startsWith("keelson-test"))) {
+        script.insert(0, "link del " + name + "\n");
+      } else if (name.equals(CniConfiguration.BRIDGE) || Tunnel.is(name) || name.equals(WireGuard.DEVICE)) {
+        script.append("link del ").append(name).append('\n');
+      }
+    }
+    try {
+      tools.feed(script.toString(), "ip", "-force", "-batch", "-");
+    } catch (IOException failed) {
+      if (JSON.readTree(tools.run("ip", "-j", "link", "show")).findValuesAsText("ifname").stream()
+          .anyMatch(name -> script.indexOf("link del " + name + "\n") >= 0)) {
+        throw failed;
+      }
+    }
+  }
+
+  /** Also removes the results of {@code sandboxes}, which may never have been attached to the network. */
+  public static void removeFiles(OwnedFiles files, Path configurations, Set<String> sandboxes) throws IOException {
+    var results = OwnedFiles.entries(RESULTS).stream().map(file -> RESULT.matcher(file.getFileName().toString()))
+        .filter(name -> name.matches()).toList();
+    var own = new HashSet<>(sandboxes);
+    results.stream().filter(name -> name.group(1).equals(CniConfiguration.NETWORK))
+        .forEach(name -> own.add(name.group(2)));
+    for (var name : results) {
+      if (own.contains(name.group(2))) {
+        Files.deleteIfExists(RESULTS.resolve(name.group()));
+      }
+    }
+    files.delete(NetworkSettings.STATE);
+    files.delete(ADDRESSES.resolve(CniConfiguration.NETWORK));
+    files.delete(configurations.resolve(CniConfiguration.FILE + ".new"));
+    files.delete(configurations.resolve(CniConfiguration.FILE));
+  }
+}

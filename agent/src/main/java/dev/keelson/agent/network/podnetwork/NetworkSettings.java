@@ -1,0 +1,28 @@
+package dev.keelson.agent.network.podnetwork;
+
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.orchestrator.client.ApiClient;
+import java.nio.file.Path;
+
+/**
+ * Settings of a node's pod network.
+ *
+ * @param nodeName as the API has it
+ * @param configurations where container runtimes look for their networks, usually {@code /etc/cni/net.d}
+ * @param state the directory for what is valid until the next boot
+ * @param tools run where the node's network is
+ * @param client may annotate the node
+ */
+public record NetworkSettings(String nodeName, Path configurations, Path state, Tools tools, ApiClient client) {
+  static final Path STATE = Path.of("/run/keelson/network");
+  private static final Path FOREIGN_PLUGINS = Path.of("/opt/cni/bin");
+
+  /** For the machine on which this process runs. */
+  public static NetworkSettings of(String nodeName, Path configurations, ApiClient client) {
+    return new NetworkSettings(nodeName, configurations, STATE, Tools.HERE, client);
+  }
+
+  public CniDirectories directories() {
+    return new CniDirectories(configurations, FOREIGN_PLUGINS, state);
+  }
+}

@@ -1,0 +1,73 @@
+package dev.keelson.agent.network.podnetwork;
+
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.agent.network.firewall.TableWatch;
+import dev.keelson.orchestrator.value.ClusterNetwork.Mode;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The nftables table of the pod network: {@link Masquerade}, and the rules that guard tunnels. One thread. */
+final class NetworkTable {
+  private final Tools tools;
+  private final TableWatch watch;
+
+  NetworkTable(Tools tools) {
+    this.tools = tools;
+    this.watch = new TableWatch(tools);
+  }
+
+  /** @param direct whether packets with the address of a pod get to that address of a node */
+  void write(Topology topology, Predicate<String> direct) throws ToolFailure, InterruptedException {
+    var families = topology.self().podNetworks().stream().map(Family::of).toList();
+    if (families.isEmpty()) {
+      return;
+    }
+    var text = new StringBuilder(Masquerade.rules(topology.peers(), topology.self().name(), direct));
+    families.forEach(family -> text.append(guard(topology, family)));
+    tools.feed(text.toString(), "nft", "-f", "-");
+    families.forEach(family -> watch.written(family, Masquerade.TABLE, List.of("postrouting")));
+  }
+
+  private static String guard(Topology topology, Family family) {
+    var pods = topology.others().stream().flatMap(peer -> peer.podNetworks().stream())
+        .filter(network -> Family.of(network) == family).toList();
+    var nodes = topology.others().stream().flatMap(peer -> peer.addresses().stream())
+        .filter(address -> Family.of(address) == family).distinct().toList();
+    if (topology.mode() == Mode.WIREGUARD && !pods.isEmpty()) {
+      // Without a route, a packet would leave in clear text by the default route.
+      var set = " { " + String.join(", ", pods) + " } ";
+      return chain(family, "encrypted-in", "prerouting", "saddr" + set + "iifname != " + WireGuard.DEVICE)
+          + chain(family, "encrypted-out", "postrouting", "daddr" + set + "oifname != " + WireGuard.DEVICE);
+    }
+    // VXLAN has no authentication, and its device outlives the last peer. A router may translate the source address.
+    var allowed = nodes.isEmpty()
+        ? topology.self().addresses().stream().filter(address -> Family.of(address) == family).toList() : nodes;
+    boolean tunnels = topology.mode() == Mode.AUTO || topology.mode() == Mode.VXLAN;
+    return tunnels && !allowed.isEmpty() && nodes.stream().allMatch(topology::isNear)
+        ? chain(family, "tunnel", "input", "saddr != { " + String.join(", ", allowed) + " } udp dport " + Tunnel.PORT)
+        : "";
+  }
+
+  private static String chain(Family family, String name, String hook, String match) {
+    return """
+        add chain %1$s %2$s %3$s { type filter hook %4$s priority 0; }
+        add rule %1$s %2$s %3$s %1$s %5$s drop
+        """.formatted(family.ip(), Masquerade.TABLE, name, hook, match);
+  }
+
+  void remove() throws ToolFailure, InterruptedException {
+    var tables = tools.run("nft", "list", "tables").lines().toList();
+    for (var family : Family.values()) {
+      if (tables.contains("table " + family.ip() + " " + Masquerade.TABLE)) {
+        tools.run("nft", "delete", "table", family.ip(), Masquerade.TABLE);
+      }
+      watch.written(family, Masquerade.TABLE, List.of());
+    }
+  }
+
+  boolean isIntact() {
+    return watch.isIntact();
+  }
+}

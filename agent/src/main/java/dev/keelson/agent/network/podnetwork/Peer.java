@@ -1,0 +1,46 @@
+package dev.keelson.agent.network.podnetwork;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.network.address.Network;
+import dev.keelson.agent.network.address.PodRanges;
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Another node, with its address and its pod networks.
+ *
+ * @param podNetworks empty until it has been given some
+ */
+record Peer(String name, List<String> addresses, List<String> podNetworks) {
+  Peer {
+    addresses = List.copyOf(addresses);
+    podNetworks = List.copyOf(podNetworks);
+  }
+
+  /** Nodes write their addresses themselves, and they are not validated, so invalid ones are ignored. */
+  static Peer of(JsonNode node, PodRanges ranges) {
+    var name = node.path("metadata").path("name").asText();
+    return new Peer(name,
+        node.path("status").path("addresses").valueStream()
+            .filter(address -> address.path("type").asText().equals("InternalIP"))
+            .flatMap(address -> IpSyntax.parse(address.path("address").asText()).stream())
+            .filter(address -> !address.isAnyLocalAddress() && !address.isMulticastAddress())
+            .map(IpSyntax::text).toList(),
+        ranges.ownedBy(name).stream().map(Network::toString).toList());
+  }
+
+  /** The node's own address of the same kind as that network. */
+  Optional<String> gateway(String network) {
+    return addresses.stream().filter(address -> areAlike(address, network)).findFirst();
+  }
+
+  /** Whether both are IPv4, or both IPv6. */
+  static boolean areAlike(String one, String other) {
+    return isSix(one) == isSix(other);
+  }
+
+  static boolean isSix(String address) {
+    return address.indexOf(':') >= 0;
+  }
+}

@@ -1,0 +1,257 @@
+package dev.keelson.agent.network.podnetwork;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.agent.network.address.Network;
+import dev.keelson.agent.network.address.PodRanges;
+import dev.keelson.agent.network.firewall.RuleReporter;
+import dev.keelson.agent.network.firewall.RuleSync;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.value.ClusterNetwork.Mode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Maintains the network of the node's pods. It remains when the agent stops, because the pods keep running. */
+public final class PodNetwork implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PodNetwork.class);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** Routes are deleted with an interface that was down for a moment, and there is no notification of that. */
+  private static final Duration ROUND = Duration.ofSeconds(30);
+  private static final int USUAL_AGENT_PORT = 10_250;
+
+  private final NetworkSettings settings;
+  private final Tools tools;
+  private final Informer nodes;
+  private final RuleReporter reporter;
+  private final RuleSync rounds;
+  private final CompletableFuture<Void> guarded;
+  private final Runnable silence;
+  private final CompletableFuture<Void> ready = new CompletableFuture<>();
+  /** Why the pods of a node had no route in the last round, so that each cause is reported once. */
+  private Map<String, String> unrouted = Map.of();
+  private final Routing routing;
+  private final WireGuard wireGuard;
+  private final NetworkTable table;
+  private final HostFirewall firewall;
+  private List<String> firewallErrors = List.of();
+  private Optional<KernelSettings> kernel = Optional.empty();
+  /** Whether the last round has left the pod network to another plugin. */
+  private boolean foreign;
+
+  private PodNetwork(NetworkSettings settings, Informer nodes, CompletableFuture<Void> guarded, InstantSource clock,
+      RuleReporter reporter) {
+    this.settings = settings;
+    this.tools = settings.tools();
+    this.nodes = nodes;
+    this.reporter = reporter;
+    this.rounds = new RuleSync("the pod network", new Writing(), ROUND, clock, reporter);
+    this.routing = new Routing(tools, clock, rounds::news);
+    this.wireGuard = new WireGuard(tools, settings.client());
+    this.table = new NetworkTable(tools);
+    this.firewall = new HostFirewall(tools, settings.state());
+    this.guarded = guarded;
+    var _ = guarded.thenRun(rounds::news);
+    this.silence = nodes.listen((before, after) -> {
+      if (!before.map(PodNetwork::inputs).equals(after.map(PodNetwork::inputs))) {
+        rounds.news();
+      }
+    });
+  }
+
+  /** The fields of a node that a round depends on. */
+  private static List<Object> inputs(ObjectNode node) {
+    return List.of(PodRanges.Claim.of(node), ClusterNetwork.of(node), ClusterNetwork.unknownMode(node),
+        WireGuard.publicKey(node), agentPort(node));
+  }
+
+  private static int agentPort(ObjectNode node) {
+    return node.at("/status/daemonEndpoints/kubeletEndpoint/Port").asInt(USUAL_AGENT_PORT);
+  }
+
+  /**
+   * Starts; pods can be connected once the node has its pod network.
+   *
+   * @param nodes of the whole cluster; closed by the caller
+   * @param guarded completes when network policies are in force, and pods may be connected
+   */
+  public static PodNetwork start(NetworkSettings settings, Informer nodes, CompletableFuture<Void> guarded,
+      InstantSource clock, RuleReporter reporter) {
+    var network = new PodNetwork(settings, nodes, guarded, clock, reporter);
+    network.rounds.news();
+    network.rounds.begin(nodes.synced());
+    return network;
+  }
+
+  /** Whether an earlier run has configured the container runtime, which can then connect pods from its start on. */
+  public static boolean isConfigured(Path configurations) {
+    return Files.exists(configuration(configurations));
+  }
+
+  /** The file by which the container runtime attaches pods. */
+  public static Path configuration(Path configurations) {
+    return configurations.resolve(CniConfiguration.FILE);
+  }
+
+  /** Completes when pods can be connected: the runtime is configured, or another plugin has to do that. */
+  public CompletableFuture<Void> ready() {
+    return ready;
+  }
+
+  private final class Writing implements RuleSync.Work {
+    @Override
+    public void apply() throws IOException, InterruptedException {
+      write();
+    }
+
+    @Override
+    public void rewrite() throws IOException, InterruptedException {
+      write();
+    }
+
+    @Override
+    public boolean isIntact() throws IOException {
+      if (foreign) {
+        settings.directories().useForeign(); // its installer may write its files at any time
+      }
+      return kernel.isEmpty() || (kernel.get().off(tools).isEmpty() && table.isIntact() && firewall.isUnchanged());
+    }
+  }
+
+  private void write() throws IOException, InterruptedException {
+    var all = nodes.indexer().all();
+    var found = all.stream().filter(node -> ObjectKey.of(node).name().equals(settings.nodeName())).findFirst();
+    if (found.isEmpty()) {
+      kernel = Optional.empty();
+      return; // The cluster's mode is unknown, and the default one would end encryption.
+    }
+    var node = found.get();
+    if (ClusterNetwork.unknownMode(node).isPresent()) {
+      throw new ToolFailure("this version does not have the cluster's --pod-network="
+          + ClusterNetwork.unknownMode(node).get() + "; upgrade the node");
+    }
+    var ranges = PodRanges.of(all, settings.nodeName());
+    var topology = topology(node, all.stream().map(each -> Peer.of(each, ranges)).toList());
+    if (topology.mode() == Mode.NONE) {
+      leave(topology, node);
+      return;
+    }
+    foreign = false;
+    var plan = routing.plan(topology);
+    table.write(topology, plan.direct());
+    openFirewall(openings(topology, node), node);
+    var causes = new TreeMap<>(ranges.refusals());
+    if (topology.mode() == Mode.WIREGUARD && !topology.self().podNetworks().isEmpty()) {
+      wireGuard.apply(topology, all).forEach(causes::putIfAbsent);
+    }
+    var failures = routing.apply(plan);
+    topology.peers().forEach(peer -> peer.podNetworks().stream().filter(failures::containsKey)
+        .forEach(network -> causes.putIfAbsent(peer.name(), String.valueOf(failures.get(network)))));
+    report(causes);
+    setKernel(topology, node);
+    if (ranges.refusals().containsKey(settings.nodeName())) {
+      throw new IOException(ranges.refusals().get(settings.nodeName()) + "; delete the node and let it join again");
+    }
+    routing.probe(plan, failures.keySet());
+    configure(topology.self(), plan.mtu());
+  }
+
+  /** Removes what would conflict with another pod network. The bridge stays for the pods that are still on it. */
+  private void leave(Topology topology, ObjectNode node) throws IOException, InterruptedException {
+    settings.directories().useForeign();
+    if (!foreign) {
+      var plan = routing.plan(topology);
+      routing.probe(plan, routing.apply(plan).keySet());
+      table.remove();
+      foreign = true;
+    }
+    openFirewall(Openings.NONE, node);
+    setKernel(topology, node);
+    ready.complete(null);
+  }
+
+  private void setKernel(Topology topology, ObjectNode node) throws IOException, InterruptedException {
+    var wanted = new KernelSettings(KernelSettings.NET, topology.mode() != Mode.NONE,
+        topology.self().podNetworks().stream().anyMatch(Peer::isSix), ClusterNetwork.of(node).serviceProxy());
+    kernel = Optional.of(wanted);
+    wanted.apply(tools);
+    if (wanted.proxy()) {
+      tools.inside(() -> ConntrackLimits.apply(KernelSettings.NET, Runtime.getRuntime().availableProcessors()))
+          .forEach(name -> LOG.info("Changed the kernel setting net/{}", name));
+    }
+  }
+
+  private static Openings openings(Topology topology, ObjectNode node) {
+    var cluster = PodRanges.Claim.of(node).cluster().stream().map(Network::toString).toList();
+    return new Openings(
+        cluster.isEmpty() ? topology.peers().stream().flatMap(peer -> peer.podNetworks().stream()).toList() : cluster,
+        topology.others().stream().flatMap(peer -> peer.addresses().stream()).distinct().sorted().toList(),
+        switch (topology.mode()) {
+          case AUTO, VXLAN -> List.of(Tunnel.PORT);
+          case WIREGUARD -> List.of(WireGuard.PORT);
+          case DIRECT, NONE -> List.of();
+        }, agentPort(node));
+  }
+
+  /** A failure is only an event: the firewall may let pods through anyway, and the self-test finds out. */
+  private void openFirewall(Openings openings, ObjectNode node) throws InterruptedException {
+    var errors = firewall.apply(openings);
+    if (!errors.isEmpty() && !errors.equals(firewallErrors)) {
+      reporter.warn("v1", "Node", node, "FailedToOpenFirewall", "Failed to update the machine's firewall; allow"
+          + " forwarding from and to the pod ranges, and input from them: " + String.join("; ", errors));
+    }
+    firewallErrors = errors;
+  }
+
+  private void report(Map<String, String> causes) {
+    causes.forEach((name, cause) -> {
+      if (!cause.equals(unrouted.get(name))) {
+        nodes.indexer().get(ObjectKey.of(name)).ifPresent(node -> reporter.warn("v1", "Node", node,
+            "FailedToCreateRoute", "Node " + settings.nodeName() + " has no route to the pods of this node: " + cause));
+      }
+    });
+    unrouted = causes;
+  }
+
+  private Topology topology(ObjectNode node, List<Peer> peers) throws IOException, InterruptedException {
+    var self = peers.stream().filter(peer -> peer.name().equals(settings.nodeName())).findFirst().orElseThrow();
+    var routes = self.addresses().stream().anyMatch(Peer::isSix) ? tools.run("ip", "-j", "-6", "route", "show") : "[]";
+    var links = JSON.readTree(tools.run("ip", "-d", "-j", "addr", "show"));
+    return new Topology(ClusterNetwork.of(node).mode(), self, peers,
+        Underlay.of(links, JSON.readTree(routes), self.addresses()), links);
+  }
+
+  /** Last, as the runtime counts the network as ready from then on. */
+  private void configure(Peer self, Optional<Integer> mtu) throws IOException, InterruptedException {
+    var own = self.podNetworks();
+    if (own.isEmpty() || !guarded.isDone()) {
+      return;
+    }
+    var text = CniConfiguration.of(own, mtu).toPrettyString() + "\n";
+    settings.directories().write(text.getBytes(StandardCharsets.UTF_8));
+    FormerNetworks.removeAddresses(tools, own);
+    ready.complete(null);
+  }
+
+  @Override
+  public void close() {
+    silence.run();
+    rounds.close();
+    routing.close();
+  }
+}

@@ -1,0 +1,88 @@
+package dev.keelson.agent.network.podnetwork;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.network.address.Network;
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The routes to the pods of other nodes: computes the desired ones, and the changes that lead there from the kernel's
+ * current ones.
+ */
+final class Routes {
+  /** Marks a route as ours in the kernel's table, like those of routing daemons. Not in rt_protos, so free. */
+  static final String PROTOCOL = "75";
+
+  private Routes() {}
+
+  /**
+   * The way to each network.
+   *
+   * @param near whether an address is on this node's own network
+   */
+  static SortedMap<String, NextHop> wanted(Collection<Peer> peers, String self, Predicate<String> near) {
+    var routes = new TreeMap<String, NextHop>();
+    for (var peer : peers) {
+      if (!peer.name().equals(self)) {
+        peer.podNetworks().forEach(network -> peer.gateway(network).ifPresent(gateway ->
+            routes.put(network, new NextHop(gateway, !near.test(gateway)))));
+      }
+    }
+    return routes;
+  }
+
+  /** Parses the output of {@code ip -j route show}. */
+  static SortedMap<String, NextHop> present(JsonNode listing) {
+    var routes = new TreeMap<String, NextHop>();
+    listing.forEach(route -> routes.put(network(route.path("dst").asText()),
+        new NextHop(route.path("gateway").asText(""), Tunnel.is(route.path("dev").asText("")))));
+    return routes;
+  }
+
+  /** {@code ip} prints a network of one address without its prefix length. */
+  private static String network(String destination) {
+    return IpSyntax.parse(destination).map(address -> Network.of(address).toString()).orElse(destination);
+  }
+
+  /** The network whose route a step changes, if it changes one. */
+  static Optional<String> network(List<List<String>> step) {
+    return Optional.of(step.getLast()).filter(command -> command.get(1).equals("route")).map(command -> command.get(3));
+  }
+
+  /** The commands of each change; those of one belong together. */
+  static List<List<List<String>>> steps(Map<String, NextHop> present, Map<String, NextHop> wanted) {
+    var steps = new ArrayList<List<List<String>>>();
+    var hops = wanted.values().stream().map(NextHop::listed).collect(Collectors.toSet());
+    present.forEach((network, hop) -> {
+      if (!wanted.containsKey(network)) {
+        steps.add(List.of(List.of("ip", "route", "del", network, "proto", PROTOCOL)));
+      }
+      if (hop.tunnelled() && !hops.contains(hop)) {
+        steps.add(Tunnel.forget(hop.gateway()));
+      }
+    });
+    wanted.forEach((network, hop) -> {
+      if (hop.listed().equals(present.get(network))) {
+        return;
+      }
+      var gateway = hop.listed().gateway();
+      var route = hop.equals(NextHop.ENCRYPTED)
+          ? List.of("ip", "route", "replace", network, "dev", WireGuard.DEVICE, "proto", PROTOCOL)
+          : List.of("ip", "route", "replace", network, "via", gateway, "proto", PROTOCOL);
+      steps.add(hop.tunnelled()
+          ? Stream.concat(Tunnel.meet(hop.gateway()).stream(), Stream.of(Stream.concat(
+              route.stream(), Stream.of("dev", Tunnel.device(hop.gateway()), "onlink")).toList())).toList()
+          : List.of(route));
+    });
+    return steps;
+  }
+}

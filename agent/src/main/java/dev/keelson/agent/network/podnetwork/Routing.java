@@ -1,0 +1,197 @@
+package dev.keelson.agent.network.podnetwork;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.orchestrator.value.ClusterNetwork.Mode;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Chooses the path to the pods of each other node, and writes its route and VXLAN device. One thread. */
+final class Routing implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Routing.class);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Tools tools;
+  private final PathProbe probe;
+  private final ProbeRoutes probeRoutes;
+  /** Whether a device or route was written since the probe's routes, which may have been lost along with it. */
+  private boolean repaired;
+  private String probeFailure = "";
+
+  /** The kernel's routes and the desired ones, by pod network. */
+  record Plan(Topology topology, Map<String, NextHop> present, Map<String, NextHop> wanted) {
+    /** The addresses of nodes to which packets with the address of a pod may be sent as they are. */
+    Predicate<String> direct() {
+      var hops = Set.copyOf(wanted.values());
+      return address -> topology.self().addresses().contains(address)
+          || (topology.isNear(address) && switch (topology.mode()) {
+            case AUTO -> !hops.contains(new NextHop(address, true));
+            case DIRECT -> true;
+            case VXLAN, WIREGUARD, NONE -> false;
+          });
+    }
+
+    boolean tunnels(Underlay underlay) {
+      return topology.mode() == Mode.VXLAN || wanted.values().stream()
+          .anyMatch(hop -> hop.tunnelled() && Peer.areAlike(hop.gateway(), underlay.address()));
+    }
+
+    /** Of the path to any other pod; empty if it is unknown. */
+    Optional<Integer> mtu() {
+      return topology.mode() == Mode.WIREGUARD ? Optional.of(WireGuard.mtu(topology)) : topology.underlays().stream()
+          .map(underlay -> tunnels(underlay) ? Tunnel.mtu(underlay) : underlay.mtu()).min(Comparator.naturalOrder());
+    }
+  }
+
+  /** @param changed runs when the probe has a new result; it must not block */
+  Routing(Tools tools, InstantSource clock, Runnable changed) {
+    this.tools = tools;
+    this.probe = new PathProbe(tools, clock, changed);
+    this.probeRoutes = new ProbeRoutes(tools);
+  }
+
+  Plan plan(Topology topology) throws IOException, InterruptedException {
+    var present = new TreeMap<>(routes("-4"));
+    present.putAll(routes("-6"));
+    var mode = topology.mode();
+    var wanted = Routes.wanted(topology.peers(), topology.self().name(),
+        address -> mode == Mode.DIRECT || (mode == Mode.AUTO && topology.isNear(address)));
+    if (mode == Mode.AUTO) {
+      wanted.replaceAll((network, hop) -> hop.tunnelled() ? hop : probed(network, hop.gateway(), present));
+    } else if (mode == Mode.WIREGUARD) {
+      wanted.clear();
+      topology.others().forEach(peer -> peer.podNetworks().forEach(network -> wanted.put(network, NextHop.ENCRYPTED)));
+    } else if (mode == Mode.NONE) {
+      wanted.clear();
+    }
+    return new Plan(topology, present, wanted);
+  }
+
+  /** Until the probe has a result, a tunnel stays and a new route is direct, so traffic never waits for the probe. */
+  private NextHop probed(String network, String gateway, Map<String, NextHop> present) {
+    var tunnel = new NextHop(gateway, true);
+    boolean was = tunnel.listed().equals(present.get(network));
+    boolean is = probe.pathTo(network).map(path -> path == PathProbe.Path.TUNNEL).orElse(was);
+    if (is != was) {
+      LOG.info(is ? "Direct routes to the pods {} do not work; using VXLAN" : "Using a direct route to the pods {}",
+          network);
+    }
+    return new NextHop(gateway, is);
+  }
+
+  private Map<String, NextHop> routes(String family) throws IOException, InterruptedException {
+    return Routes.present(JSON.readTree(tools.run("ip", "-j", family, "route", "show", "proto", Routes.PROTOCOL)));
+  }
+
+  /** Returns the error for each network that has no route. The other networks are not affected by it. */
+  Map<String, String> apply(Plan plan) throws IOException, InterruptedException {
+    var failures = new HashMap<String, String>();
+    var present = new TreeMap<>(plan.present());
+    for (var underlay : plan.topology().underlays()) {
+      try {
+        if ((plan.tunnels(underlay) || isProbed(plan, underlay)) && dig(plan.topology(), underlay)) {
+          present.values().removeIf(hop -> hop.tunnelled() && Peer.areAlike(hop.gateway(), underlay.address()));
+        }
+      } catch (ToolFailure failed) {
+        plan.wanted().forEach((network, hop) -> {
+          if (hop.tunnelled() && Peer.areAlike(hop.gateway(), underlay.address())) {
+            failures.put(network, String.valueOf(failed.getMessage()));
+          }
+        });
+      }
+    }
+    for (var step : Routes.steps(present, plan.wanted())) {
+      repaired = true;
+      try {
+        for (var command : step) {
+          tools.run(command.toArray(String[]::new));
+        }
+      } catch (ToolFailure failed) {
+        var hint = plan.topology().mode() == Mode.DIRECT ? " (--pod-network=direct needs all nodes in one subnet)" : "";
+        Routes.network(step).filter(plan.wanted()::containsKey).ifPresentOrElse(
+            network -> failures.putIfAbsent(network, failed.getMessage() + hint),
+            () -> LOG.warn("Failed to remove a route: {}", failed.getMessage()));
+      }
+    }
+    removeUnusedDevices(plan.topology());
+    return failures;
+  }
+
+  private static boolean isProbed(Plan plan, Underlay underlay) {
+    return probedGateways(plan).values().stream().anyMatch(gateway -> Peer.areAlike(gateway, underlay.address()));
+  }
+
+  /** The nodes in this node's subnet, by pod network. */
+  private static Map<String, String> probedGateways(Plan plan) {
+    var topology = plan.topology();
+    var gateways = new TreeMap<String, String>();
+    plan.wanted().forEach((network, hop) -> {
+      if (topology.mode() == Mode.AUTO && topology.ownNetwork(network).isPresent()
+          && topology.underlays().stream().anyMatch(underlay ->
+              Peer.areAlike(underlay.address(), network) && underlay.reaches(hop.gateway()))) {
+        gateways.put(network, hop.gateway());
+      }
+    });
+    return gateways;
+  }
+
+  /** Creates this node's end of the tunnel unless it is correct, and returns whether it did. Old routes are lost. */
+  private boolean dig(Topology topology, Underlay underlay) throws ToolFailure, InterruptedException {
+    var own = topology.ownNetwork(underlay.address());
+    if (own.isEmpty() || Tunnel.fits(topology.links(), underlay)) {
+      return false;
+    }
+    repaired = true;
+    var device = Tunnel.device(underlay.address());
+    if (topology.link(device).isPresent()) {
+      tools.run("ip", "link", "del", device);
+    }
+    for (var command : Tunnel.open(underlay, own.get())) {
+      tools.run(command.toArray(String[]::new));
+    }
+    return true;
+  }
+
+  private void removeUnusedDevices(Topology topology) throws ToolFailure, InterruptedException {
+    for (var device : topology.links().findValuesAsText("ifname")) {
+      if (Tunnel.is(device) ? topology.mode() != Mode.AUTO && topology.mode() != Mode.VXLAN
+          : device.equals(WireGuard.DEVICE) && topology.mode() != Mode.WIREGUARD) {
+        tools.run("ip", "link", "del", device);
+      }
+    }
+  }
+
+  /** Starts or stops probing. Where the probe cannot run, as on a kernel without VXLAN, routes stay as they are. */
+  void probe(Plan plan, Set<String> unrouted) throws InterruptedException {
+    var gateways = probedGateways(plan);
+    gateways.keySet().removeAll(unrouted);
+    var ownByPeer = new HashMap<String, String>();
+    gateways.keySet().forEach(peer -> plan.topology().ownNetwork(peer).ifPresent(own -> ownByPeer.put(peer, own)));
+    try {
+      probeRoutes.apply(gateways, repaired);
+      repaired = false;
+      probe.follow(ownByPeer);
+      probeFailure = "";
+    } catch (IOException failed) {
+      if (!failed.toString().equals(probeFailure)) {
+        LOG.warn("Failed to probe whether direct routes to other nodes work: {}", failed.getMessage());
+      }
+      probeFailure = failed.toString();
+    }
+  }
+
+  @Override
+  public void close() {
+    probe.close();
+  }
+}

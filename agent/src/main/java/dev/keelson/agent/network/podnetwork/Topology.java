@@ -1,0 +1,38 @@
+package dev.keelson.agent.network.podnetwork;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.value.ClusterNetwork.Mode;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The nodes and this machine's devices, as one round sees them.
+ *
+ * @param peers all nodes, including this one
+ * @param links the output of {@code ip -d -j addr show}
+ */
+record Topology(Mode mode, Peer self, List<Peer> peers, List<Underlay> underlays, JsonNode links) {
+  Topology {
+    peers = List.copyOf(peers);
+    underlays = List.copyOf(underlays);
+  }
+
+  List<Peer> others() {
+    return peers.stream().filter(peer -> !peer.name().equals(self.name())).toList();
+  }
+
+  /** Whether no router is between this node and the address. */
+  boolean isNear(String address) {
+    return underlays.stream().filter(underlay -> Peer.areAlike(underlay.address(), address))
+        .allMatch(underlay -> underlay.reaches(address));
+  }
+
+  /** This node's pod network in the family of the address. */
+  Optional<String> ownNetwork(String address) {
+    return self.podNetworks().stream().filter(network -> Peer.areAlike(network, address)).findFirst();
+  }
+
+  Optional<JsonNode> link(String device) {
+    return links.valueStream().filter(link -> link.path("ifname").asText().equals(device)).findFirst();
+  }
+}

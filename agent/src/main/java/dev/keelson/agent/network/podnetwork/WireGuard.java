@@ -1,0 +1,148 @@
+package dev.keelson.agent.network.podnetwork;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
+import java.security.interfaces.XECPrivateKey;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The encrypted tunnel to all other nodes. The private key is stored only in the device, so it survives a restart of
+ * the agent, and each boot has a new one. The public key is an annotation of the node. One thread.
+ */
+final class WireGuard {
+  static final String DEVICE = "keelson-wg";
+  /** Not WireGuard's usual port, which a VPN of the machine may have. */
+  static final int PORT = 8473;
+  static final String PUBLIC_KEY = "keelson.dev/wireguard-public-key";
+
+  private static final Logger LOG = LoggerFactory.getLogger(WireGuard.class);
+  /** 32 bytes in Base64. Nodes write their annotations themselves, and one invalid key would fail all peers. */
+  private static final Pattern KEY = Pattern.compile("(?!A{43})[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=");
+  /** Headers of WireGuard, UDP and IPv4, or IPv6. */
+  private static final int HEADER_BYTES = 60;
+  private static final int HEADER_BYTES_OF_SIX = 80;
+  private static final int ETHERNET_MTU = 1_500;
+
+  private final Tools tools;
+  private final ApiClient client;
+
+  WireGuard(Tools tools, ApiClient client) {
+    this.tools = tools;
+    this.client = client;
+  }
+
+  static String publicKey(JsonNode node) {
+    return node.path("metadata").path("annotations").path(PUBLIC_KEY).asText("");
+  }
+
+  static int mtu(Topology topology) {
+    return topology.underlays().stream()
+        .mapToInt(each -> each.mtu() - (Peer.isSix(each.address()) ? HEADER_BYTES_OF_SIX : HEADER_BYTES))
+        .min().orElse(ETHERNET_MTU - HEADER_BYTES_OF_SIX);
+  }
+
+  /** Creates and configures the device. Returns, by node name, why a node is not a peer. */
+  Map<String, String> apply(Topology topology, Collection<ObjectNode> nodes) throws ToolFailure, InterruptedException {
+    try {
+      boolean fits = topology.link(DEVICE).filter(link -> link.path("mtu").asInt() == mtu(topology)
+          && link.path("flags").valueStream().anyMatch(flag -> flag.asText().equals("UP"))).isPresent();
+      if (topology.link(DEVICE).isEmpty()) {
+        create();
+      }
+      var stored = tools.run("wg", "show", DEVICE, "private-key").strip();
+      var causes = new HashMap<String, String>();
+      var configuration = "[Interface]\nPrivateKey = " + (KEY.matcher(stored).matches() ? stored : newKey())
+          + "\nListenPort = " + PORT + "\n" + peers(topology, nodes, causes);
+      tools.feed(configuration, "wg", "syncconf", DEVICE, "/dev/stdin");
+      if (!fits) {
+        tools.feed(topology.self().podNetworks().stream()
+            .map(network -> "addr replace " + Tunnel.ownAddress(network) + (Peer.isSix(network) ? "/128 nodad" : "/32")
+                + " dev " + DEVICE + "\n").collect(Collectors.joining())
+            + "link set " + DEVICE + " mtu " + mtu(topology) + " up\n", "ip", "-batch", "-");
+      }
+      publish(topology.self().name(), nodes);
+      return causes;
+    } catch (ToolFailure failed) {
+      throw new ToolFailure("--pod-network=wireguard needs the package wireguard-tools, the kernel module wireguard or"
+          + " the program wireguard-go, and UDP port " + PORT + ": " + failed.getMessage(), failed);
+    }
+  }
+
+  private void create() throws ToolFailure, InterruptedException {
+    tools.run("wg", "--version");
+    try {
+      tools.run("ip", "link", "add", DEVICE, "type", "wireguard");
+    } catch (ToolFailure unsupported) {
+      // With LOG_LEVEL, the daemon would keep the output open. It exits when its device is deleted.
+      tools.run("env", "-u", "LOG_LEVEL", "wireguard-go", DEVICE);
+      LOG.warn("Using wireguard-go, which is slower than the kernel's WireGuard: {}", unsupported.getMessage());
+    }
+  }
+
+  private static String newKey() {
+    try {
+      var key = (XECPrivateKey) KeyPairGenerator.getInstance("X25519").generateKeyPair().getPrivate();
+      return Base64.getEncoder().encodeToString(key.getScalar().orElseThrow());
+    } catch (NoSuchAlgorithmException missing) {
+      throw new IllegalStateException("every JDK has X25519", missing);
+    }
+  }
+
+  /** If two nodes name the same key, the older one keeps it. */
+  static String peers(Topology topology, Collection<ObjectNode> nodes, Map<String, String> causes) {
+    var others = topology.others().stream().collect(Collectors.toMap(Peer::name, peer -> peer));
+    var keys = new HashSet<String>();
+    var text = new StringBuilder();
+    for (var node : nodes.stream().sorted(Comparator.comparing(
+        (ObjectNode each) -> each.path("metadata").path("creationTimestamp").asText(""))).toList()) {
+      var key = publicKey(node);
+      boolean unique = keys.add(key);
+      var peer = others.get(ObjectKey.of(node).name());
+      if (peer == null || peer.podNetworks().isEmpty()) {
+        continue;
+      }
+      if (!KEY.matcher(key).matches() || !unique) {
+        causes.put(peer.name(), key.isEmpty() ? "it has not published a WireGuard key yet"
+            : "its annotation " + PUBLIC_KEY + " is invalid or equals that of an older node");
+        continue;
+      }
+      text.append("[Peer]\nPublicKey = ").append(key).append("\nAllowedIPs = ")
+          .append(String.join(", ", peer.podNetworks())).append('\n');
+      endpoint(topology.self(), peer).ifPresent(endpoint -> text.append("Endpoint = ").append(endpoint).append('\n'));
+    }
+    return text.toString();
+  }
+
+  private static Optional<String> endpoint(Peer self, Peer peer) {
+    return self.addresses().stream().flatMap(own -> peer.gateway(own).stream()).findFirst()
+        .map(address -> (Peer.isSix(address) ? "[" + address + "]" : address) + ":" + PORT);
+  }
+
+  private void publish(String self, Collection<ObjectNode> nodes) throws ToolFailure, InterruptedException {
+    var key = tools.run("wg", "show", DEVICE, "public-key").strip();
+    if (nodes.stream().anyMatch(node -> ObjectKey.of(node).name().equals(self) && !publicKey(node).equals(key))) {
+      var body = JsonNodeFactory.instance.objectNode();
+      body.putObject("metadata").putObject("annotations").put(PUBLIC_KEY, key);
+      client.patch(ResourceTypes.NODES, ObjectKey.of(self), Patch.merge(body));
+    }
+  }
+}

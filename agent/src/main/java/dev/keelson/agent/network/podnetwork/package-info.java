@@ -1,0 +1,14 @@
+/**
+ * The pod network: every pod can reach every other pod at its own address, on any node.
+ *
+ * <p>Enter at {@link dev.keelson.agent.network.podnetwork.PodNetwork}. It writes the CNI configuration for the
+ * container runtime, sets routes and tunnels to the pods of other nodes, masquerades packets that leave the cluster,
+ * and opens the machine's firewall for pods. The state is in the kernel and is read from there; the desired state is a
+ * function of the nodes and of the results of {@link dev.keelson.agent.network.podnetwork.PathProbe}.
+ *
+ * <p>Must not know: services, pods.
+ */
+@NullMarked
+package dev.keelson.agent.network.podnetwork;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,27 @@
+package dev.keelson.agent.network.policy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.keelson.orchestrator.client.ObjectKey;
+import java.util.UUID;
+
+/**
+ * Names chains after their policy, so that people can find them. The kernel allows 255 characters, and a policy's name
+ * may use all of them.
+ */
+final class ChainName {
+  private static final int POLICY_CHARACTERS_MAX = 120;
+
+  private ChainName() {}
+
+  static String of(Direction direction, ObjectKey policy) {
+    var name = policy.name();
+    return direction.word() + "/" + policy.namespace() + "/" + (name.length() <= POLICY_CHARACTERS_MAX ? name
+        : name.substring(0, POLICY_CHARACTERS_MAX) + "/" + UUID.nameUUIDFromBytes(name.getBytes(UTF_8)));
+  }
+
+  /** Of the chain of a pod: a colon may not stand in names. */
+  static String of(Direction direction, String address) {
+    return direction.word() + "-pod/" + address.replace(':', '.');
+  }
+}

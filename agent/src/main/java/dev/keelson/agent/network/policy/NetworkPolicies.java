@@ -1,0 +1,178 @@
+package dev.keelson.agent.network.policy;
+
+import static dev.keelson.orchestrator.client.ResourceTypes.NETWORK_POLICIES;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.agent.network.firewall.RuleReporter;
+import dev.keelson.agent.network.firewall.RuleSet;
+import dev.keelson.agent.network.firewall.RuleSync;
+import dev.keelson.agent.network.firewall.Tables;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.value.ClusterNetwork;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * Enforces network policies for the pods of a node. The rules stay when the agent stops; pods that start while it is
+ * down cannot be reached until it runs again.
+ */
+public final class NetworkPolicies implements AutoCloseable {
+  /** Loading another firewall may have deleted the rules. */
+  private static final Duration HEALING = Duration.ofSeconds(30);
+  /** Refused policies are retried every five minutes, because finding them again is costly. */
+  private static final int HEALINGS_PER_RETRY = 10;
+
+  /** Missing where the kernel was started without IPv6. */
+  private static final Path IPV6 = Path.of("/proc/net/if_inet6");
+
+  private final PolicySettings settings;
+  private final ApiClient client;
+  private final RandomGenerator random;
+  private final Informer policies;
+  private final Informer nodes;
+  private final Tables tables;
+  private final RefusedPolicies refused;
+  private final RuleSync rounds;
+  private final CompletableFuture<Void> ready = new CompletableFuture<>();
+
+  /** Pods are only watched if there are network policies. */
+  private final AtomicReference<Optional<PolicyPods>> pods = new AtomicReference<>(Optional.empty());
+
+  private NetworkPolicies(PolicySettings settings, ApiClient client, Informer nodes, InstantSource clock,
+      RandomGenerator random, RuleReporter reporter) {
+    this.settings = settings;
+    this.client = client;
+    this.random = random;
+    this.nodes = nodes;
+    this.tables = new Tables(settings.tools());
+    this.refused = new RefusedPolicies(reporter);
+    this.policies = Informer.start(client, NETWORK_POLICIES, Selection.ALL, random);
+    this.rounds = new RuleSync("network policies", new Writing(), HEALING, clock, reporter);
+  }
+
+  /**
+   * Starts.
+   *
+   * @param client with the right to watch policies, pods and namespaces
+   * @param nodes of the whole cluster; closed by the caller
+   */
+  public static NetworkPolicies start(PolicySettings settings, ApiClient client, Informer nodes, InstantSource clock,
+      RandomGenerator random, RuleReporter reporter) {
+    var started = new NetworkPolicies(settings, client, nodes, clock, random, reporter);
+    started.policies.listen((before, after) -> {
+      if (!before.map(each -> each.path("spec")).equals(after.map(each -> each.path("spec")))) {
+        started.rounds.news();
+      }
+    });
+    nodes.listen((before, after) -> {
+      if (!before.map(ProtectedNode::of).equals(after.map(ProtectedNode::of))
+          || !before.map(ClusterNetwork::of).equals(after.map(ClusterNetwork::of))) {
+        started.rounds.news();
+      }
+    });
+    started.rounds.news();
+    started.rounds.begin(CompletableFuture.allOf(started.policies.synced(), nodes.synced()));
+    return started;
+  }
+
+  /** Completes when the node has addresses for pods, and the policies that there were then hold for these. */
+  public CompletableFuture<Void> ready() {
+    return ready;
+  }
+
+  private final class Writing implements RuleSync.Work {
+    private int healings;
+
+    @Override
+    public void apply() throws ToolFailure, InterruptedException {
+      var protectedNode = nodes.indexer().get(ObjectKey.of(settings.nodeName())).map(ProtectedNode::of);
+      var all = enforced();
+      if (protectedNode.isEmpty()) {
+        return;
+      }
+      var podsByNamespace = all.isEmpty() ? PodsByNamespace.NOBODY : known().podsByNamespace();
+      Function<List<ObjectNode>, List<RuleSet>> rules = some -> Stream.of(Family.values())
+          .filter(family -> family == Family.IPV4 || Files.exists(IPV6))
+          .map(family -> PolicyRules.of(some, podsByNamespace, protectedNode.get(), family)).toList();
+      try {
+        write(rules.apply(refused.effective(all)));
+      } catch (ToolFailure | RuntimeException failed) {
+        refused.find(all, some -> check(rules.apply(some)));
+        write(rules.apply(refused.effective(all)));
+      }
+      if (!protectedNode.get().podNetworks().isEmpty()) {
+        ready.complete(null);
+      }
+    }
+
+    @Override
+    public void rewrite() throws ToolFailure, InterruptedException {
+      if (++healings % HEALINGS_PER_RETRY == 0 && refused.retry()) {
+        apply();
+      }
+      if (!enforced().isEmpty()) {
+        tables.rewrite();
+      }
+    }
+
+    @Override
+    public boolean isIntact() {
+      return tables.isIntact();
+    }
+  }
+
+  /** None if the cluster has switched enforcement off. */
+  private Collection<ObjectNode> enforced() {
+    boolean on = nodes.indexer().get(ObjectKey.of(settings.nodeName())).map(ClusterNetwork::of)
+        .map(ClusterNetwork::networkPolicy).orElse(true);
+    return on ? policies.indexer().all() : List.of();
+  }
+
+  private void write(List<RuleSet> rules) throws ToolFailure, InterruptedException {
+    for (var table : rules) {
+      tables.apply(table);
+    }
+  }
+
+  private void check(List<RuleSet> rules) throws ToolFailure, InterruptedException {
+    for (var table : rules) {
+      tables.check(table);
+    }
+  }
+
+  private PolicyPods known() throws InterruptedException {
+    if (pods.get().isEmpty()) {
+      pods.set(Optional.of(PolicyPods.start(client, random, rounds::news)));
+    }
+    var book = pods.get().get();
+    try {
+      book.synced().get();
+      return book;
+    } catch (ExecutionException impossible) {
+      throw new IllegalStateException(impossible); // Informers retry without limit.
+    }
+  }
+
+  @Override
+  public void close() {
+    rounds.close();
+    policies.close();
+    pods.get().ifPresent(PolicyPods::close);
+  }
+}

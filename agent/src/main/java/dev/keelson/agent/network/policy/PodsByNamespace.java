@@ -1,0 +1,58 @@
+package dev.keelson.agent.network.policy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.selector.LabelSelector;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** All pods that policies can select, by namespace. */
+final class PodsByNamespace {
+  private static final Comparator<PolicyPod> YOUNGEST_FIRST =
+      Comparator.comparing(PolicyPod::born).reversed().thenComparing(PolicyPod::key);
+
+  static final PodsByNamespace NOBODY = new PodsByNamespace(Map.of(), List.of());
+
+  private final Map<String, JsonNode> namespaces;
+  private final Map<String, List<PolicyPod>> members;
+
+  /**
+   * As one moment had it.
+   *
+   * @param namespaces the labels of each
+   */
+  PodsByNamespace(Map<String, JsonNode> namespaces, Collection<PolicyPod> members) {
+    this.namespaces = namespaces;
+    this.members = members.stream()
+        .collect(Collectors.groupingBy(member -> member.key().namespace(), TreeMap::new, Collectors.toList()));
+  }
+
+  /** The youngest first. */
+  Stream<PolicyPod> onNode(String node) {
+    return all().filter(member -> member.node().equals(node)).sorted(YOUNGEST_FIRST);
+  }
+
+  Stream<PolicyPod> all() {
+    return members.values().stream().flatMap(List::stream);
+  }
+
+  /** Those of one namespace. */
+  Stream<PolicyPod> selected(String namespace, JsonNode selector) {
+    var condition = LabelSelector.of(selector);
+    return members.getOrDefault(namespace, List.of()).stream().filter(member -> condition.matches(member.labels()));
+  }
+
+  /** Those that a peer of a policy means: without selector of namespaces, it speaks of its own. */
+  Stream<PolicyPod> selected(String namespace, JsonNode podSelector, JsonNode namespaceSelector) {
+    if (namespaceSelector.isMissingNode() || namespaceSelector.isNull()) {
+      return selected(namespace, podSelector);
+    }
+    var condition = LabelSelector.of(namespaceSelector);
+    return namespaces.entrySet().stream().filter(each -> condition.matches(each.getValue()))
+        .flatMap(each -> selected(each.getKey(), podSelector));
+  }
+}

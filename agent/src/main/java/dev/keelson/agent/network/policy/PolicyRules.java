@@ -1,0 +1,102 @@
+package dev.keelson.agent.network.policy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.network.firewall.Container;
+import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.agent.network.firewall.RuleSet;
+import dev.keelson.agent.network.firewall.RuleSetBuilder;
+import dev.keelson.agent.network.firewall.SelfTestMark;
+import dev.keelson.orchestrator.client.ObjectKey;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Writes the rules of all policies for the pods of a node. They only apply to forwarded packets, so traffic between the
+ * node itself and its pods, such as probes, is always allowed.
+ */
+final class PolicyRules {
+  private static final String TABLE = "keelson-policies";
+  private static final Container VERDICTS = Container.map("ADDRESS : verdict");
+
+  private final RuleSetBuilder draft;
+  private final PodsByNamespace podsByNamespace;
+  private final Map<Direction, Map<ObjectKey, List<ObjectNode>>> isolating = new HashMap<>();
+
+  private PolicyRules(RuleSetBuilder draft, PodsByNamespace podsByNamespace) {
+    this.draft = draft;
+    this.podsByNamespace = podsByNamespace;
+  }
+
+  /** The same for the same input; nothing while there are no policies at all. */
+  static RuleSet of(Collection<ObjectNode> policies, PodsByNamespace podsByNamespace, ProtectedNode protectedNode,
+      Family family) {
+    var rules = new PolicyRules(new RuleSetBuilder(TABLE, family), podsByNamespace);
+    if (!policies.isEmpty()) {
+      var sorted = policies.stream().sorted(Comparator.comparing(ObjectKey::of)).toList();
+      var here = podsByNamespace.onNode(protectedNode.node()).toList();
+      for (var direction : Direction.values()) {
+        rules.find(direction, sorted);
+        rules.frame(direction, protectedNode, here);
+        here.forEach(member -> rules.guard(direction, member));
+      }
+    }
+    return rules.draft.build();
+  }
+
+  /**
+   * Answers pass, and what belongs to a connection that is allowed. What is asked is looked at packet by packet, so
+   * that a new policy ends connections that it does not allow.
+   */
+  private void frame(Direction direction, ProtectedNode protectedNode, List<PolicyPod> here) {
+    var pods = direction.word() + "-pods";
+    draft.container(pods, VERDICTS);
+    var side = draft.family().ip() + " " + direction.own() + " ";
+    var rules = new ArrayList<>(List.of("ct direction reply accept", "ct state related accept"));
+    if (draft.family() == Family.IPV6) { // as IPv4 has ARP, which does not come here
+      rules.add("icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept");
+    }
+    rules.add(side + "vmap @" + pods);
+    rules.add("meta mark " + SelfTestMark.VALUE + " accept");
+    // A pod that has just got its address is closed until its policies are known here.
+    protectedNode.podNetworks(draft.family()).forEach(network -> rules.add(side + network + " drop"));
+    // Addresses by which pods on one bridge reach each other and that no policy can name.
+    if (here.stream().anyMatch(member -> isIsolated(direction, member))) {
+      direction.nameless(draft.family()).forEach(network -> rules.add(side + network + " drop"));
+    }
+    // What one chain accepts, the next one still looks at.
+    draft.baseChain(direction.word(), "filter hook forward priority 0", rules);
+  }
+
+  private void find(Direction direction, List<ObjectNode> policies) {
+    var found = new HashMap<ObjectKey, List<ObjectNode>>();
+    policies.stream().filter(direction::isMeant).forEach(policy -> podsByNamespace
+        .selected(ObjectKey.of(policy).namespace(), policy.path("spec").path("podSelector"))
+        .forEach(member -> found.computeIfAbsent(member.key(), _ -> new ArrayList<>()).add(policy)));
+    isolating.put(direction, found);
+  }
+
+  private boolean isIsolated(Direction direction, PolicyPod member) {
+    return isolating.getOrDefault(direction, Map.of()).containsKey(member.key());
+  }
+
+  private void guard(Direction direction, PolicyPod member) {
+    var policies = isolating.getOrDefault(direction, Map.of()).getOrDefault(member.key(), List.of());
+    for (var address : member.addresses(draft.family())) {
+      draft.put(direction.word() + "-pods", address, policies.isEmpty() ? "accept"
+          : draft.chain(ChainName.of(direction, address), () -> chain(direction, address, policies)));
+    }
+  }
+
+  /** A pod can always reach itself, possibly through a service. */
+  private List<String> chain(Direction direction, String address, List<ObjectNode> policies) {
+    var rules = new ArrayList<String>();
+    rules.add(draft.family().ip() + " " + direction.other() + " " + address + " accept");
+    policies.forEach(policy -> rules.add(new PolicyChain(draft, direction, policy, podsByNamespace).write()));
+    rules.add("drop");
+    return rules;
+  }
+}

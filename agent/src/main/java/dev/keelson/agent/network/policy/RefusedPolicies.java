@@ -1,0 +1,79 @@
+package dev.keelson.agent.network.policy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.network.firewall.Culprits;
+import dev.keelson.agent.network.firewall.RuleReporter;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.selector.LabelSelector;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The policies whose rules cannot be written. Such a policy still isolates its pods, but allows nothing: leaving it out
+ * would open them to everybody. One thread.
+ */
+final class RefusedPolicies {
+  private final RuleReporter reporter;
+  /** The spec of each as it was refused. A policy with another spec gets a new try. */
+  private final Map<ObjectKey, JsonNode> specs = new HashMap<>();
+
+  RefusedPolicies(RuleReporter reporter) {
+    this.reporter = reporter;
+  }
+
+  /** The policies to enforce, with the refused ones closed. */
+  List<ObjectNode> effective(Collection<ObjectNode> policies) {
+    var still = policies.stream().filter(policy -> policy.path("spec").equals(specs.get(ObjectKey.of(policy))))
+        .map(ObjectKey::of).collect(Collectors.toSet());
+    specs.keySet().retainAll(still);
+    return policies.stream().map(policy -> still.contains(ObjectKey.of(policy)) ? closed(policy) : policy).toList();
+  }
+
+  /** Finds the policies that fail the trial, after the rules of all have failed. */
+  void find(Collection<ObjectNode> policies, Culprits.Trial<ObjectNode> trial)
+      throws ToolFailure, InterruptedException {
+    var open = policies.stream().filter(policy -> !specs.containsKey(ObjectKey.of(policy)))
+        .sorted(Comparator.comparing(policy -> policy.at("/metadata/creationTimestamp").asText(""))).toList();
+    Culprits.find(open, trial).forEach((policy, cause) -> {
+      specs.put(ObjectKey.of(policy), policy.path("spec"));
+      reporter.warn("networking.k8s.io/v1", "NetworkPolicy", policy, "FailedToWriteRules",
+          "The policy isolates its pods on this node, but allows no traffic: " + cause);
+    });
+  }
+
+  /** Gives all of them another try, and returns whether there were any. The kernel or their pods may have changed. */
+  boolean retry() {
+    boolean any = !specs.isEmpty();
+    specs.clear();
+    return any;
+  }
+
+  private static ObjectNode closed(ObjectNode policy) {
+    var closed = policy.objectNode();
+    closed.set("metadata", policy.path("metadata"));
+    var spec = closed.putObject("spec");
+    var selector = policy.path("spec").path("podSelector");
+    spec.set("podSelector", isReadable(selector) ? selector : policy.objectNode());
+    var types = spec.putArray("policyTypes");
+    Stream.of(Direction.values()).filter(direction -> direction.isMeant(policy)).map(Direction::type)
+        .forEach(types::add);
+    return closed;
+  }
+
+  /** If it is not, the policy may mean any pod of its namespace. */
+  private static boolean isReadable(JsonNode selector) {
+    try {
+      var _ = LabelSelector.of(selector);
+      return true;
+    } catch (RuntimeException unreadable) {
+      return false;
+    }
+  }
+}

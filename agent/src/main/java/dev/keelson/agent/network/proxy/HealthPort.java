@@ -1,0 +1,140 @@
+package dev.keelson.agent.network.proxy;
+
+import dev.keelson.serving.accept.Acceptor;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers whatever is asked by HTTP from what it is told, and ends the connection. If another program has the port, it
+ * waits until that program ends.
+ */
+public final class HealthPort implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(HealthPort.class);
+
+  /** Requests of health checks are small and quick; all others are rejected. */
+  private static final int HEAD_CHARACTERS_MAX = 8_192;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final int CLIENTS_MAX = 100;
+
+  /** Until a port that was taken is tried again. */
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+
+  private final InetSocketAddress address;
+  private final Function<String, Answer> answers;
+  private final Thread opener;
+  private Optional<ServerSocket> connections = Optional.empty();
+  private boolean closed;
+
+  /**
+   * As kube-proxy says it.
+   *
+   * @param status such as {@code 200 OK}
+   * @param headers each with its end of line
+   */
+  public record Answer(String status, String headers, String body) {
+    static Answer json(boolean well, String headers, String body) {
+      return new Answer(well ? "200 OK" : "503 Service Unavailable",
+          "Content-Type: application/json\r\nX-Content-Type-Options: nosniff\r\n" + headers, body);
+    }
+
+    public static Answer text(String status, String body) {
+      return new Answer(status, "Content-Type: text/plain; charset=utf-8\r\nX-Content-Type-Options: nosniff\r\n", body);
+    }
+
+    byte[] bytes() {
+      return "HTTP/1.1 %s\r\n%sContent-Length: %d\r\nConnection: close\r\n\r\n%s".formatted(
+          status, headers, body.getBytes(StandardCharsets.UTF_8).length, body).getBytes(StandardCharsets.UTF_8);
+    }
+  }
+
+  private HealthPort(InetSocketAddress address, Function<String, Answer> answers) {
+    this.address = address;
+    this.answers = answers;
+    this.opener = Thread.ofVirtual().name("opener of health port " + address.getPort()).unstarted(this::openLater);
+  }
+
+  /**
+   * Begins.
+   *
+   * @param answers for each path
+   */
+  public static HealthPort open(InetSocketAddress address, Function<String, Answer> answers) {
+    var port = new HealthPort(address, answers);
+    try {
+      port.listen();
+    } catch (IOException taken) {
+      LOG.warn("no health checks at {} until it is free: {}", address, taken.getMessage());
+      port.opener.start();
+    }
+    return port;
+  }
+
+  private synchronized void listen() throws IOException {
+    if (!closed) {
+      var opened = new ServerSocket(address.getPort(), 0, address.getAddress());
+      connections = Optional.of(opened);
+      new Acceptor(opened, CLIENTS_MAX, Acceptor.within(PATIENCE, this::serve))
+          .start("health port " + address.getPort());
+    }
+  }
+
+  private void openLater() {
+    boolean taken = true;
+    while (taken) {
+      try {
+        Thread.sleep(PAUSE);
+        listen();
+        taken = false;
+      } catch (IOException still) {
+        LOG.debug("{} is still taken: {}", address, still.getMessage());
+      } catch (InterruptedException ending) {
+        Thread.currentThread().interrupt();
+        return;
+      }
+    }
+  }
+
+  synchronized int port() {
+    return connections.map(ServerSocket::getLocalPort).orElse(address.getPort());
+  }
+
+  private void serve(Socket client) throws IOException {
+    var input = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII), 1_024);
+    var head = new StringBuilder();
+    for (int next = input.read(); next >= 0 && head.length() < HEAD_CHARACTERS_MAX; next = input.read()) {
+      if (next != '\r') {
+        head.append((char) next);
+      }
+      if (next == '\n' && head.toString().endsWith("\n\n")) {
+        var request = head.toString().split("[ ?\n]", 3);
+        client.getOutputStream().write(answers.apply(request[1]).bytes());
+        return;
+      }
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    opener.interrupt();
+    try {
+      if (connections.isPresent()) {
+        connections.get().close();
+      }
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package dev.keelson.agent.network.proxy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.orchestrator.client.ObjectKey;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Tells load balancers whether this node has endpoints of a service with {@code externalTrafficPolicy: Local}, on the
+ * service's {@code healthCheckNodePort}.
+ */
+public final class HealthPorts implements AutoCloseable {
+  private final String node;
+  private final ServiceBook services;
+  private final BooleanSupplier healthy;
+  private final Map<ObjectKey, HealthPort> open = new HashMap<>();
+  private Runnable silence = () -> { };
+
+  private HealthPorts(String node, ServiceBook services, BooleanSupplier healthy) {
+    this.node = node;
+    this.services = services;
+    this.healthy = healthy;
+  }
+
+  /**
+   * Begins.
+   *
+   * @param healthy whether packets are led as services say
+   */
+  public static HealthPorts start(String node, ServiceBook services, BooleanSupplier healthy) {
+    var ports = new HealthPorts(node, services, healthy);
+    ports.silence = services.listen(ports::renew);
+    return ports;
+  }
+
+  private synchronized void renew(ObjectKey key) {
+    int wanted = services.service(key).map(HealthPorts::port).orElse(0);
+    var present = open.get(key);
+    if (present != null && present.port() != wanted) {
+      open.remove(key);
+      present.close();
+    }
+    if (wanted != 0 && !open.containsKey(key)) {
+      open.put(key, HealthPort.open(new InetSocketAddress(wanted), _ -> answer(key)));
+    }
+  }
+
+  private static int port(JsonNode service) {
+    var spec = service.path("spec");
+    return spec.path("type").asText("").equals("LoadBalancer")
+        && spec.path("externalTrafficPolicy").asText("").equals("Local")
+        ? spec.path("healthCheckNodePort").asInt(0) : 0;
+  }
+
+  private HealthPort.Answer answer(ObjectKey key) {
+    long here = services.slices(key).stream().flatMap(slice -> slice.path("endpoints").valueStream())
+        .filter(endpoint -> endpoint.path("nodeName").asText("").equals(node)
+            && endpoint.path("conditions").path("ready").asBoolean(true))
+        .map(endpoint -> endpoint.path("addresses").path(0).asText()).distinct().count();
+    boolean works = healthy.getAsBoolean();
+    return HealthPort.Answer.json(here > 0 && works, "X-Load-Balancing-Endpoint-Weight: " + here + "\r\n", """
+        {
+        \t"service": {
+        \t\t"namespace": "%s",
+        \t\t"name": "%s"
+        \t},
+        \t"localEndpoints": %d,
+        \t"serviceProxyHealthy": %b
+        }""".formatted(key.namespace(), key.name(), here, works));
+  }
+
+  @Override
+  public synchronized void close() {
+    silence.run();
+    open.values().forEach(HealthPort::close);
+    open.clear();
+  }
+}

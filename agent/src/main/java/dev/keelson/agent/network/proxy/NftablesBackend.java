@@ -1,0 +1,100 @@
+package dev.keelson.agent.network.proxy;
+
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.agent.network.firewall.PartedRules;
+import dev.keelson.agent.network.firewall.RuleSet;
+import dev.keelson.agent.network.firewall.Tables;
+import dev.keelson.agent.network.firewall.Transaction;
+import dev.keelson.agent.network.proxy.nftables.Rules;
+import dev.keelson.agent.network.proxy.plan.NodeLocation;
+import dev.keelson.agent.network.proxy.plan.PortPlan;
+import dev.keelson.orchestrator.client.ObjectKey;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Writes nftables rules: each change is one transaction of {@code nft} for each address family. */
+public final class NftablesBackend implements Backend {
+  private final Tools tools;
+  private final Tables tables;
+  private final Map<Family, PartedRules<ObjectKey>> rules = new EnumMap<>(Family.class);
+
+  /** Whether an earlier life, or a change that failed, may have left rules that no service needs. */
+  private boolean unsure = true;
+
+  public NftablesBackend(Tools tools) {
+    this.tools = tools;
+    tables = new Tables(tools);
+  }
+
+  @Override
+  public void apply(PlanChange change) throws ToolFailure, InterruptedException {
+    for (var family : Family.values()) {
+      if (tables.has(family) || change.concerns(family)) {
+        unsure |= family == Family.IPV6;
+        write(change, family);
+      } else if (unsure) {
+        remove(family);
+        unsure = false;
+      }
+    }
+  }
+
+  private void write(PlanChange change, Family family) throws ToolFailure, InterruptedException {
+    var known = rules.get(family);
+    if (known != null && tables.has(family) && change.restIsWritten()) {
+      tables.change(family, known.replace(
+          parts(change.former(), change.place(), family), parts(change.next(), change.place(), family)));
+    } else {
+      var all = Rules.all(change.services(), change.place(), family);
+      rules.put(family, all);
+      tables.apply(family, all::whole);
+    }
+  }
+
+  private static Map<ObjectKey, RuleSet> parts(
+      Map<ObjectKey, List<PortPlan>> plans, NodeLocation place, Family family) {
+    var parts = new TreeMap<ObjectKey, RuleSet>();
+    plans.forEach((service, each) -> parts.put(service, Rules.of(each, place, family)));
+    return parts;
+  }
+
+  @Override
+  public void check(NodeLocation place, Map<ObjectKey, List<PortPlan>> services)
+      throws ToolFailure, InterruptedException {
+    var plans = PlanChange.flat(services);
+    for (var family : Family.values()) {
+      if (PlanChange.concerns(plans, family)) {
+        tables.check(Rules.all(services, place, family).whole());
+      }
+    }
+  }
+
+  @Override
+  public void rewrite() throws ToolFailure, InterruptedException {
+    tables.rewrite();
+  }
+
+  @Override
+  public boolean isIntact() {
+    return tables.isIntact();
+  }
+
+  @Override
+  public void remove() throws InterruptedException {
+    for (var family : Family.values()) {
+      remove(family);
+    }
+  }
+
+  private void remove(Family family) throws InterruptedException {
+    try {
+      tools.feed(Transaction.none(Rules.none(family)), "nft", "-f", "-");
+    } catch (ToolFailure absent) {
+      // A machine without the program, or without such addresses, has no such rules.
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package dev.keelson.agent.network.proxy;
+
+import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.value.ClusterNetwork;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Keeps the ports of the proxy open while the cluster uses it; otherwise another proxy needs them. Any thread. */
+public final class ProxyListeners implements AutoCloseable {
+  private final Supplier<Ports> opener;
+  private Runnable silence = () -> { };
+  private Optional<Ports> open = Optional.empty();
+  private boolean closed;
+
+  private record Ports(HealthPorts ofServices, ProxyPorts own) {}
+
+  private ProxyListeners(Supplier<Ports> opener) {
+    this.opener = opener;
+  }
+
+  /** Opens the ports as soon as the node is known. */
+  public static ProxyListeners start(String nodeName, ProxySettings.Mode mode, ServiceProxy proxy,
+      ServiceBook services, Informer nodes, InstantSource clock) {
+    var key = ObjectKey.of(nodeName);
+    var listeners = new ProxyListeners(() -> new Ports(HealthPorts.start(nodeName, services, proxy::isHealthy),
+        ProxyPorts.open(mode, proxy::isHealthy, () -> nodes.indexer().get(key), clock)));
+    listeners.silence = nodes.listen((_, after) -> after.filter(node -> ObjectKey.of(node).equals(key))
+        .ifPresent(node -> listeners.set(ClusterNetwork.of(node).serviceProxy())));
+    return listeners;
+  }
+
+  private synchronized void set(boolean on) {
+    if (!on) {
+      open.ifPresent(ports -> {
+        ports.ofServices().close();
+        ports.own().close();
+      });
+      open = Optional.empty();
+    } else if (open.isEmpty() && !closed) {
+      open = Optional.of(opener.get());
+    }
+  }
+
+  @Override
+  public void close() {
+    silence.run();
+    synchronized (this) {
+      closed = true;
+      set(false);
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package dev.keelson.agent.network.proxy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * kube-proxy's own ports: load balancers of clouds ask at one whether the node leads packets on, and people on the node
+ * at the other how it does so.
+ */
+public final class ProxyPorts implements AutoCloseable {
+  private static final InetSocketAddress HEALTH = new InetSocketAddress(10_256);
+  private static final InetSocketAddress STATUS = new InetSocketAddress(InetAddress.getLoopbackAddress(), 10_249);
+
+  /** As Go prints a time. */
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSSSSSSSS '+0000 UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  /** The cluster's autoscaler takes such a node away. */
+  private static final String LEAVING = "ToBeDeletedByClusterAutoscaler";
+
+  private final ProxySettings.Mode mode;
+  private final BooleanSupplier healthy;
+  private final Supplier<Optional<? extends JsonNode>> node;
+  private final InstantSource clock;
+  private final List<HealthPort> open = new ArrayList<>();
+
+  ProxyPorts(ProxySettings.Mode mode, BooleanSupplier healthy, Supplier<Optional<? extends JsonNode>> node,
+      InstantSource clock) {
+    this.mode = mode;
+    this.healthy = healthy;
+    this.node = node;
+    this.clock = clock;
+  }
+
+  /**
+   * Begins. A port that somebody else has, such as a kube-proxy, is left to him until he ends.
+   *
+   * @param healthy whether packets are led as services say
+   * @param node as the API has it
+   */
+  public static ProxyPorts open(ProxySettings.Mode mode, BooleanSupplier healthy,
+      Supplier<Optional<? extends JsonNode>> node, InstantSource clock) {
+    var ports = new ProxyPorts(mode, healthy, node, clock);
+    ports.open.add(HealthPort.open(HEALTH, ports::health));
+    ports.open.add(HealthPort.open(STATUS, ports::status));
+    return ports;
+  }
+
+  HealthPort.Answer health(String path) {
+    return switch (path) {
+      case "/healthz" -> {
+        boolean stays = node.get().filter(ProxyPorts::stays).isPresent();
+        yield health(healthy.getAsBoolean() && stays, ", \"nodeEligible\": " + stays);
+      }
+      case "/livez" -> health(healthy.getAsBoolean(), "");
+      default -> HealthPort.Answer.text("404 Not Found", "404 page not found\n");
+    };
+  }
+
+  private HealthPort.Answer health(boolean well, String more) {
+    var now = TIME.format(clock.instant());
+    return HealthPort.Answer.json(
+        well, "", "{\"lastUpdated\": \"%s\",\"currentTime\": \"%s\"%s}".formatted(now, now, more));
+  }
+
+  private static boolean stays(JsonNode node) {
+    return !node.path("metadata").has("deletionTimestamp")
+        && node.path("spec").path("taints").valueStream()
+            .noneMatch(taint -> taint.path("key").asText().equals(LEAVING));
+  }
+
+  HealthPort.Answer status(String path) {
+    return switch (path) {
+      case "/proxyMode" -> HealthPort.Answer.text("200 OK", mode.name().toLowerCase(Locale.ROOT));
+      case "/healthz" -> HealthPort.Answer.text("200 OK", "ok");
+      default -> HealthPort.Answer.text("404 Not Found", "404 page not found\n");
+    };
+  }
+
+  @Override
+  public void close() {
+    open.forEach(HealthPort::close);
+  }
+}

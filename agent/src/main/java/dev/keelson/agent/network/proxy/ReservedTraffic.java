@@ -1,0 +1,167 @@
+package dev.keelson.agent.network.proxy;
+
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.network.firewall.Container;
+import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.agent.network.firewall.RuleSet;
+import dev.keelson.agent.network.firewall.RuleSetBuilder;
+import dev.keelson.agent.network.firewall.Tables;
+import dev.keelson.agent.network.proxy.nftables.Frame;
+import dev.keelson.agent.network.proxy.plan.Endpoint;
+import dev.keelson.agent.network.proxy.plan.NodeAddresses;
+import dev.keelson.agent.network.proxy.plan.NodeLocation;
+import dev.keelson.agent.network.proxy.plan.PortPlan;
+import dev.keelson.agent.network.proxy.plan.SystemPorts;
+import dev.keelson.orchestrator.client.ObjectKey;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Protects the traffic of the cluster from host ports, which match every local address, and sends DNS queries to the
+ * node's DNS server. The kernel translates a connection only once, so a connection that is first "translated" to its
+ * own destination is out of the reach of later rules. That also holds for the host ports of pods that already run. The
+ * table is the same in both proxy modes. One thread, unless a method says otherwise.
+ */
+final class ReservedTraffic {
+  private static final String TABLE = "keelson-reserved";
+  private static final int DNS_PORT = 53;
+  /** A line of {@code ss -Hltn}, with the local port. */
+  private static final Pattern LISTENER = Pattern.compile("LISTEN\\s+\\d+\\s+\\d+\\s+\\S+:(\\d+)\\s");
+
+  private final ProxySettings settings;
+  private final Tables tables;
+  /** The few services that have a load balancer address or the DNS address. */
+  private final Map<ObjectKey, List<PortPlan>> services = new HashMap<>();
+  /** Only grows, so that a server which restarts keeps its ports. */
+  private final Set<Integer> tcpPorts = ConcurrentHashMap.newKeySet();
+  private Optional<RuleInputs> written = Optional.empty();
+
+  private record RuleInputs(NodeLocation place, NodeAddresses nodes, boolean proxying) {}
+
+  ReservedTraffic(ProxySettings settings) {
+    this.settings = settings;
+    this.tables = new Tables(settings.tools());
+    tcpPorts.addAll(SystemPorts.AGENT);
+    tcpPorts.add(settings.agentPort());
+  }
+
+  /** Whether a host port cannot have this port. Any thread. */
+  boolean isReserved(String protocol, int port) {
+    return protocol.equals("TCP") ? tcpPorts.contains(port)
+        : protocol.equals("UDP") && SystemPorts.TUNNELS.contains(port);
+  }
+
+  /** Reserves the ports of those servers that run on this node. On other nodes, pods may have them as host ports. */
+  void findServers(Set<Integer> apiPorts) throws ToolFailure, InterruptedException {
+    var listening = LISTENER.matcher(settings.tools().run("ss", "-Hltn")).results()
+        .map(line -> Integer.valueOf(line.group(1)))
+        .filter(port -> SystemPorts.SERVER.contains(port) || apiPorts.contains(port)).toList();
+    if (tcpPorts.addAll(listening)) {
+      written = Optional.empty();
+    }
+  }
+
+  void apply(PlanChange change, NodeAddresses nodes, boolean proxying) throws ToolFailure, InterruptedException {
+    boolean changed = false;
+    for (var service : change.next().entrySet()) {
+      var plans = service.getValue().stream().filter(plan -> !addresses(plan).isEmpty()).toList();
+      changed |= services.remove(service.getKey()) != null || !plans.isEmpty();
+      if (!plans.isEmpty()) {
+        services.put(service.getKey(), plans);
+      }
+    }
+    var inputs = Optional.of(new RuleInputs(change.place(), nodes, proxying));
+    if (!changed && written.equals(inputs)) {
+      return;
+    }
+    written = Optional.empty();
+    var plans = PlanChange.flat(services);
+    for (var family : Family.values()) {
+      if (tables.has(family) || PlanChange.concerns(plans, family) || dns(family).isPresent()
+          || !change.place().podNetworks(family).isEmpty()) {
+        tables.apply(rules(plans, nodes, family, proxying));
+      }
+    }
+    written = inputs;
+  }
+
+  void rewrite() throws ToolFailure, InterruptedException {
+    tables.rewrite();
+  }
+
+  boolean isIntact() {
+    return tables.isIntact();
+  }
+
+  /** The arguments of {@code conntrack} for DNS flows that began without the redirection, and would never get it. */
+  List<List<String>> unredirectedFlows() {
+    return settings.dns().stream().map(InetSocketAddress::getAddress).map(address -> List.of(
+        "-D", "-f", Family.of(address) == Family.IPV4 ? "ipv4" : "ipv6", "-p", "udp",
+        "--orig-dst", address.getHostAddress(), "--reply-src", address.getHostAddress(),
+        "--reply-port-src", Integer.toString(DNS_PORT))).toList();
+  }
+
+  private Optional<InetSocketAddress> dns(Family family) {
+    return settings.dns().filter(server -> Family.of(server.getAddress()) == family);
+  }
+
+  /** The addresses of a port that may be local addresses of this node. */
+  private List<String> addresses(PortPlan plan) {
+    var dns = dns(plan.family()).map(server -> server.getAddress().getHostAddress());
+    return Stream.concat(plan.addresses().balancer().stream(),
+        dns.filter(plan.addresses().cluster()::contains).stream()).toList();
+  }
+
+  private RuleSet rules(List<PortPlan> plans, NodeAddresses nodes, Family family, boolean proxying) {
+    var table = new RuleSetBuilder(TABLE, family);
+    table.container("served", Container.set("ADDRESS . inet_proto . inet_service"));
+    table.container("addresses", Container.set("ADDRESS"));
+    table.container("ports", Container.set("inet_proto . inet_service"));
+    var addresses = new HashSet<InetAddress>();
+    dns(family).ifPresent(server -> addresses.add(server.getAddress()));
+    plans.stream().filter(plan -> plan.family() == family).forEach(plan -> addresses(plan).forEach(address -> {
+      addresses.add(InetAddress.ofLiteral(address));
+      if (!plan.everywhere().isEmpty()) {
+        table.put("served", address + " . " + plan.name().protocol() + " . " + plan.addresses().port());
+      }
+    }));
+    // An address of the node itself keeps its host ports and node ports.
+    addresses.stream().filter(address -> !nodes.isNode(address) && !address.isLoopbackAddress())
+        .forEach(address -> table.put("addresses", address.getHostAddress()));
+    tcpPorts.forEach(port -> table.put("ports", "tcp . " + port));
+    SystemPorts.TUNNELS.forEach(port -> table.put("ports", "udp . " + port));
+    // Before the services, at -110 or -100, and the host ports, at -100.
+    table.baseChain("prerouting", "nat hook prerouting priority -120", List.of("fib daddr type local jump reserve"));
+    table.baseChain("output", "nat hook output priority -120", List.of("fib daddr type local jump reserve"));
+    table.chain("reserve", () -> chain(family));
+    if (!proxying) { // route_localnet stays on when the proxy is switched off, and the proxy's guard is gone
+      Frame.guardLoopback(table);
+    }
+    return table.build();
+  }
+
+  private List<String> chain(Family family) {
+    var destination = family.ip() + " daddr";
+    var rules = new ArrayList<String>();
+    // This includes DNS pods behind a service that has the DNS address.
+    rules.add(destination + " . meta l4proto . th dport @served return");
+    dns(family).ifPresent(server -> {
+      var address = server.getAddress().getHostAddress();
+      rules.add("%s %s meta l4proto { tcp, udp } th dport %d dnat to %s".formatted(
+          destination, address, DNS_PORT, new Endpoint(address, server.getPort(), true)));
+    });
+    rules.add(destination + " @addresses dnat to " + destination);
+    rules.add("meta l4proto . th dport @ports dnat to " + destination);
+    return rules;
+  }
+}

@@ -1,0 +1,274 @@
+package dev.keelson.agent.network.proxy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.agent.network.firewall.Culprits;
+import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.agent.network.firewall.RuleReporter;
+import dev.keelson.agent.network.firewall.RuleSync;
+import dev.keelson.agent.network.proxy.plan.ClusterAddresses;
+import dev.keelson.agent.network.proxy.plan.NodeAddresses;
+import dev.keelson.agent.network.proxy.plan.NodeLocation;
+import dev.keelson.agent.network.proxy.plan.PortPlan;
+import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.value.ClusterNetwork;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Routes packets for services to their endpoints. The rules stay when the agent stops, so connections continue, and the
+ * next start takes them over.
+ */
+public final class ServiceProxy implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ServiceProxy.class);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** How long rules may remain damaged by others. Writing ten thousand services takes half a second. */
+  private static final Duration HEALING = Duration.ofMinutes(5);
+
+  private final ProxySettings settings;
+  private Backend backend;
+  /** Whether the backend has been given rules; empty before the first round. */
+  private Optional<Boolean> proxying = Optional.empty();
+  private final AtomicBoolean enabled = new AtomicBoolean(true);
+  private final ClusterAddresses addresses;
+  private final ServicePlans plans;
+  private final ReservedTraffic reserved;
+  private final String nodeName;
+  private final Informer nodes;
+  private final RuleReporter reporter;
+  private final AtomicBoolean nodesChanged = new AtomicBoolean(true);
+  private final RuleSync rounds;
+  private final AtomicReference<Optional<NodeLocation>> place = new AtomicReference<>(Optional.empty());
+  private final CompletableFuture<Void> ready = new CompletableFuture<>();
+  private final Tools tools;
+  private final List<Runnable> silences = new ArrayList<>();
+  private NodeAddresses nodeAddresses = NodeAddresses.NONE;
+
+  private ServiceProxy(ProxySettings settings, ServiceBook services, Informer nodes, InstantSource clock,
+      RuleReporter reporter) {
+    this.nodeName = settings.nodeName();
+    this.nodes = nodes;
+    this.reporter = reporter;
+    this.tools = settings.tools();
+    this.settings = settings;
+    this.backend = backend(settings.mode() == ProxySettings.Mode.IPTABLES);
+    addresses = new ClusterAddresses(settings.dns().map(InetSocketAddress::getAddress));
+    plans = new ServicePlans(services, addresses, reporter);
+    reserved = new ReservedTraffic(settings);
+    rounds = new RuleSync("services", new Writing(), HEALING, clock, reporter);
+  }
+
+  private Backend backend(boolean iptables) {
+    return iptables ? new IptablesBackend(tools, settings.layout()) : new NftablesBackend(tools);
+  }
+
+  /**
+   * Starts. The first rules are written when all services and the node are known.
+   *
+   * @param services closed by the caller, as are the nodes
+   */
+  public static ServiceProxy start(ProxySettings settings, ServiceBook services, Informer nodes, InstantSource clock,
+      RuleReporter reporter) {
+    var proxy = new ServiceProxy(settings, services, nodes, clock, reporter);
+    proxy.silences.add(services.listen(proxy::note));
+    proxy.silences.add(nodes.listen((_, after) -> after
+        .filter(node -> ObjectKey.of(node).name().equals(settings.nodeName())).ifPresent(proxy::follow)));
+    proxy.silences.add(nodes.listen((before, after) -> {
+      if (!before.map(NodeAddresses::inputs).equals(after.map(NodeAddresses::inputs))) {
+        proxy.nodesChanged.set(true);
+        proxy.rounds.news();
+      }
+    }));
+    proxy.rounds.begin(CompletableFuture.allOf(services.synced(), nodes.synced()));
+    return proxy;
+  }
+
+  private void note(ObjectKey service) {
+    plans.note(service);
+    rounds.news();
+  }
+
+  /** Nodes change every few seconds, and hardly ever where they are. */
+  private void follow(ObjectNode node) {
+    boolean on = ClusterNetwork.of(node).serviceProxy();
+    boolean switched = enabled.getAndSet(on) != on;
+    var now = Optional.of(NodeLocation.of(node));
+    if (!place.getAndSet(now).equals(now) || switched) {
+      rounds.news();
+    }
+  }
+
+  private final class Writing implements RuleSync.Work {
+    @Override
+    public void apply() throws ToolFailure, InterruptedException {
+      var here = place.get();
+      if (here.isEmpty()) {
+        return;
+      }
+      if (nodesChanged.getAndSet(false)) {
+        nodeAddresses = NodeAddresses.of(nodes.indexer().all(), nodeName);
+        addresses.put(nodeAddresses).forEach(plans::note);
+      }
+      boolean on = enabled.get();
+      if (!proxying.equals(Optional.of(on))) {
+        switchTo(on);
+      }
+      var change = plans.renew(here.get());
+      finish(on ? write(change) : change, on);
+    }
+
+    @Override
+    public void rewrite() throws ToolFailure, InterruptedException {
+      plans.retryRefused();
+      reserved.findServers(addresses.serverPorts());
+      apply();
+      backend.rewrite();
+      reserved.rewrite();
+      for (var flow : reserved.unredirectedFlows()) {
+        forget(flow);
+      }
+    }
+
+    @Override
+    public boolean isIntact() throws InterruptedException {
+      return backend.isIntact() && reserved.isIntact();
+    }
+  }
+
+  /**
+   * With {@code --disable-kube-proxy}, only the table of {@link ReservedTraffic} stays, for DNS. Chains of iptables may
+   * then be those of a real kube-proxy, so they are removed only in the mode that writes them.
+   */
+  private void switchTo(boolean on) throws InterruptedException {
+    boolean iptables = settings.mode() == ProxySettings.Mode.IPTABLES;
+    if (!on) {
+      backend(false).remove();
+      if (iptables) {
+        backend.remove();
+      }
+    }
+    backend = backend(iptables);
+    plans.removed();
+    proxying = Optional.of(on);
+  }
+
+  /** Returns what was written: the change without the services whose rules the kernel refuses. */
+  private PlanChange write(PlanChange change) throws ToolFailure, InterruptedException {
+    try {
+      backend.apply(change);
+      return change;
+    } catch (ToolFailure | RuntimeException failed) {
+      var all = Map.copyOf(change.services());
+      var changedLast = change.services().keySet().stream()
+          .sorted(Comparator.comparing(key -> change.former().containsKey(key))).toList();
+      Culprits.find(changedLast, some ->
+          backend.check(change.place(), some.stream().collect(Collectors.toMap(key -> key, all::get))))
+          .forEach(plans::refuse);
+      // Without a culprit, another program has changed the rules, and writing all of them repairs that.
+      var rest = plans.renew(change.place());
+      backend.apply(rest);
+      return rest;
+    }
+  }
+
+  private void finish(PlanChange change, boolean on) throws ToolFailure, InterruptedException {
+    if (!ready.isDone() || change.former().containsKey(ClusterAddresses.SERVERS)) {
+      reserved.findServers(addresses.serverPorts());
+    }
+    reserved.apply(change, nodeAddresses, on);
+    if (on && !ready.isDone()) {
+      // An earlier agent may have used the other mode, whose endpoints would stay what they were.
+      backend(settings.mode() != ProxySettings.Mode.IPTABLES).remove();
+    }
+    for (var flow : !on ? List.<List<String>>of() : ready.isDone()
+        ? StaleFlows.between(PlanChange.flat(change.former()), PlanChange.flat(change.next()))
+        : left(PlanChange.flat(change.services()))) {
+      forget(flow);
+    }
+    plans.written();
+    ready.complete(null);
+  }
+
+  private Collection<List<String>> left(List<PortPlan> wanted) throws InterruptedException {
+    var stale = new ArrayList<>(reserved.unredirectedFlows());
+    for (var family : Family.values()) {
+      if (wanted.stream().anyMatch(plan -> plan.family() == family && StaleFlows.isDatagrams(plan))) {
+        try {
+          var name = family == Family.IPV4 ? "ipv4" : "ipv6";
+          stale.addAll(LeftFlows.between(tools.run("conntrack", "-L", "-f", name, "-p", "udp"), wanted, own()));
+        } catch (IOException failed) {
+          LOG.warn("datagrams may still go to endpoints that are gone: {}", failed.getMessage());
+        }
+      }
+    }
+    return stale;
+  }
+
+  /** The node's addresses, where its node ports are. */
+  private Set<String> own() throws IOException, InterruptedException {
+    return JSON.readTree(tools.run("ip", "-j", "addr", "show")).valueStream()
+        .flatMap(link -> link.path("addr_info").valueStream()).map(each -> each.path("local").asText())
+        .collect(Collectors.toSet());
+  }
+
+  private void forget(List<String> flow) throws InterruptedException {
+    try {
+      tools.run(Stream.concat(Stream.of("conntrack"), flow.stream()).toArray(String[]::new));
+    } catch (ToolFailure failed) {
+      // That there was none is a failure to the program.
+      if (!failed.toString().contains(" 0 flow entries")) {
+        LOG.warn("datagrams may still go to endpoints that are gone: {}", failed.getMessage());
+      }
+    }
+  }
+
+  /** Completes when services that there were at the start can be reached. */
+  public CompletableFuture<Void> ready() {
+    return ready;
+  }
+
+  /** Whether the rules have been written, and changes can be written too. Any thread. */
+  public boolean isHealthy() {
+    return ready.isDone() && rounds.isWorking();
+  }
+
+  /** Records an event if a host port of this pod gets no traffic because the node needs the port. Any thread. */
+  public void checkHostPorts(ObjectNode pod) {
+    var spec = pod.path("spec");
+    var ports = Stream.of("initContainers", "containers").flatMap(kind -> spec.path(kind).valueStream())
+        .flatMap(container -> container.path("ports").valueStream()).filter(port -> port.has("hostPort")).toList();
+    if (!ports.isEmpty() && !spec.path("hostNetwork").asBoolean(false)) {
+      var _ = ready.thenRun(() -> ports.stream()
+          .filter(port -> reserved.isReserved(port.path("protocol").asText("TCP"), port.path("hostPort").asInt()))
+          .forEach(port -> reporter.warn("v1", "Pod", pod, "HostPortReserved", "Host port " + port.path("hostPort")
+              + " is not forwarded to the pod, because the node needs it; choose another port")));
+    }
+  }
+
+  @Override
+  public void close() {
+    silences.forEach(Runnable::run);
+    rounds.close();
+  }
+}

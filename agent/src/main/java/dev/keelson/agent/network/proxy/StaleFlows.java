@@ -1,0 +1,97 @@
+package dev.keelson.agent.network.proxy;
+
+import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.agent.network.proxy.plan.Endpoint;
+import dev.keelson.agent.network.proxy.plan.PortPlan;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Finds UDP flows that the kernel's connection tracking must forget after a change. It sends all packets of a flow to
+ * the same endpoint as long as the flow does not pause for half a minute, so a busy client would keep sending to a
+ * deleted endpoint.
+ */
+final class StaleFlows {
+  private record Key(Object name, Family family) {
+    static Key of(PortPlan plan) {
+      return new Key(plan.name(), plan.family());
+    }
+  }
+
+  private StaleFlows() {}
+
+  /** The arguments of {@code conntrack} for each kind of flow. Of TCP, only connections to API servers are touched. */
+  static List<List<String>> between(Collection<PortPlan> before, Collection<PortPlan> after) {
+    Map<Key, PortPlan> now = new HashMap<>();
+    after.stream().filter(StaleFlows::isMoved).forEach(plan -> now.put(Key.of(plan), plan));
+    Map<Key, PortPlan> then = new HashMap<>();
+    before.stream().filter(StaleFlows::isMoved).forEach(plan -> then.put(Key.of(plan), plan));
+    var stale = new ArrayList<List<String>>();
+    then.forEach((key, plan) -> {
+      var left = now.containsKey(key) ? endpoints(now.get(key)) : Set.<Endpoint>of();
+      endpoints(plan).stream().filter(endpoint -> !left.contains(endpoint))
+          .forEach(endpoint -> stale.addAll(flows(plan, List.of("--dst-nat", endpoint.address()))));
+    });
+    // A flow that started before there was an endpoint, or at a port that did not exist yet, has no destination and
+    // keeps that.
+    now.forEach((key, plan) -> {
+      if (isDatagrams(plan) && !Objects.equals(plan, then.get(key))) {
+        var known = then.containsKey(key) ? led(then.get(key)) : Set.<List<String>>of();
+        led(plan).stream().filter(flow -> !known.contains(flow)).forEach(stale::add);
+      }
+    });
+    return stale;
+  }
+
+  /** All flows that come to some endpoint. */
+  private static Set<List<String>> led(PortPlan plan) {
+    return endpoints(plan).isEmpty() ? Set.of() : new LinkedHashSet<>(flows(plan, List.of()));
+  }
+
+  /**
+   * A machine without power does not close its connections. Without its conntrack entry, the next packet of such a
+   * connection reaches a live API server, which resets it, and the client connects again.
+   */
+  private static boolean isMoved(PortPlan plan) {
+    return isDatagrams(plan)
+        || (plan.name().namespace().equals("default") && plan.name().service().equals("kubernetes"));
+  }
+
+  static boolean isDatagrams(PortPlan plan) {
+    return plan.name().protocol().equals("udp");
+  }
+
+  /** Hints and terminating endpoints affect new connections only, so existing UDP flows keep their endpoint as well. */
+  private static Set<Endpoint> endpoints(PortPlan plan) {
+    return new HashSet<>(plan.answering());
+  }
+
+  /** For each address of the port. */
+  private static List<List<String>> flows(PortPlan plan, List<String> further) {
+    var flows = new ArrayList<List<String>>();
+    var portAddresses = plan.addresses();
+    for (var addresses : List.of(portAddresses.cluster(), portAddresses.external(), portAddresses.balancer())) {
+      addresses.forEach(address ->
+          flows.add(flow(plan, portAddresses.port(), List.of("--orig-dst", address), further)));
+    }
+    if (portAddresses.nodePort() != 0) {
+      flows.add(flow(plan, portAddresses.nodePort(), List.of(), further));
+    }
+    return flows;
+  }
+
+  private static List<String> flow(PortPlan plan, int port, List<String> destination, List<String> further) {
+    var words = new ArrayList<>(List.of("-D", "-f", plan.family() == Family.IPV4 ? "ipv4" : "ipv6",
+        "-p", plan.name().protocol(), "--orig-port-dst", Integer.toString(port)));
+    words.addAll(destination);
+    words.addAll(further);
+    return words;
+  }
+}

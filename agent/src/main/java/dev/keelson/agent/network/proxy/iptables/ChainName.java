@@ -1,0 +1,42 @@
+package dev.keelson.agent.network.proxy.iptables;
+
+import dev.keelson.agent.network.proxy.plan.Endpoint;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/** Names chains as kube-proxy does: with a hash, because a name may have at most 28 characters. */
+final class ChainName {
+  private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+  private static final int DIGITS = 16;
+
+  private ChainName() {}
+
+  /**
+   * Of a chain for a port of a service.
+   *
+   * @param kind {@code SVC}, {@code FW} or {@code XLB}
+   * @param port as comments call it
+   */
+  static String of(String kind, String port, String protocol) {
+    return "KUBE-" + kind + "-" + digest(port + protocol);
+  }
+
+  static String of(String port, String protocol, Endpoint endpoint) {
+    return "KUBE-SEP-" + digest(port + protocol + endpoint);
+  }
+
+  private static String digest(String text) {
+    try {
+      var bytes = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+      var name = new StringBuilder();
+      for (int bit = 0; name.length() < DIGITS; bit += 5) {
+        int pair = ((bytes[bit / 8] & 0xff) << 8) | (bytes[bit / 8 + 1] & 0xff);
+        name.append(BASE_32.charAt((pair >> (11 - bit % 8)) & 31));
+      }
+      return name.toString();
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException(impossible); // Every Java has it.
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package dev.keelson.agent.network.proxy.nftables;
+
+import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.agent.network.firewall.RuleSetBuilder;
+import dev.keelson.agent.network.proxy.plan.NodeLocation;
+import java.util.List;
+
+/** The chains that exist independently of the services. */
+public final class Frame {
+  /** The bit that kube-proxy sets on packets that get the node's address; other programs know it. */
+  private static final String MARK = "0x4000";
+
+  private Frame() {}
+
+  static void write(RuleSetBuilder ruleSetBuilder, NodeLocation nodeLocation) {
+    ruleSetBuilder.container("services", Contents.SERVICES);
+    ruleSetBuilder.container("node-ports", Contents.NODE_PORTS);
+    ruleSetBuilder.container("addresses", Contents.ADDRESSES);
+    ruleSetBuilder.container("refused", Contents.REFUSED);
+    ruleSetBuilder.container("hairpins", Contents.HAIRPINS);
+    var ip = ruleSetBuilder.family().ip();
+    // Before the host ports, which the CNI plugin writes at -100.
+    ruleSetBuilder.baseChain("prerouting", "nat hook prerouting priority -110", List.of("jump find"));
+    ruleSetBuilder.baseChain("output", "nat hook output priority -110", List.of("jump find"));
+    ruleSetBuilder.chain("find", () -> List.of(
+        ip + " daddr . meta l4proto . th dport vmap @services",
+        "fib daddr type local meta l4proto . th dport vmap @node-ports"));
+    ruleSetBuilder.chain("strangers", () -> List.of(masqueradeRule(ruleSetBuilder.family(), nodeLocation)));
+    ruleSetBuilder.baseChain("postrouting", "nat hook postrouting priority 100", List.of(
+        "meta mark & " + MARK + " == " + MARK + " meta mark set meta mark ^ " + MARK + " masquerade fully-random",
+        "ct status dnat " + ip + " saddr . " + ip + " daddr @hairpins masquerade fully-random"));
+    ruleSetBuilder.baseChain("forward", "filter hook forward priority 0", List.of("ct state new jump refuse"));
+    ruleSetBuilder.baseChain("sending", "filter hook output priority 0", List.of("ct state new jump refuse"));
+    ruleSetBuilder.chain("refuse", () -> List.of(
+        ip + " daddr @addresses " + ruleSetBuilder.refusal(),
+        ip + " daddr . meta l4proto . th dport @refused " + ruleSetBuilder.refusal()));
+    guardLoopback(ruleSetBuilder);
+  }
+
+  /** Node ports answer at loopback addresses too, for which the kernel lets such packets in from outside. */
+  public static void guardLoopback(RuleSetBuilder ruleSetBuilder) {
+    var ip = ruleSetBuilder.family().ip();
+    var loopback = ruleSetBuilder.family() == Family.IPV4 ? "127.0.0.0/8" : "::1";
+    ruleSetBuilder.baseChain("input", "filter hook input priority 0", List.of(
+        ip + " daddr " + loopback + " " + ip + " saddr != " + loopback
+            + " ct state != { established, related } ct status ! dnat drop"));
+  }
+
+  /**
+   * Packets that do not come from pods of this node get the node's source address, so that responses return here. Pods
+   * of other nodes do not use this path, because their own node has chosen the endpoint.
+   */
+  private static String masqueradeRule(Family family, NodeLocation nodeLocation) {
+    var pods = nodeLocation.podNetworks(family);
+    var others = pods.isEmpty() ? "" : family.ip() + " saddr != { " + String.join(", ", pods) + " } ";
+    return others + "meta mark set meta mark | " + MARK;
+  }
+}

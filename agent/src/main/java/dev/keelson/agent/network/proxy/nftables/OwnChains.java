@@ -1,0 +1,107 @@
+package dev.keelson.agent.network.proxy.nftables;
+
+import dev.keelson.agent.network.address.Network;
+import dev.keelson.agent.network.firewall.RuleSetBuilder;
+import dev.keelson.agent.network.proxy.plan.Endpoint;
+import dev.keelson.agent.network.proxy.plan.NodeLocation;
+import dev.keelson.agent.network.proxy.plan.PortPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Chains for a single port that needs more than an equal distribution over its endpoints. Each method returns the
+ * verdict that leads to its chain.
+ */
+final class OwnChains {
+  private final RuleSetBuilder ruleSetBuilder;
+  private final NodeLocation nodeLocation;
+  private final PortPlan plan;
+  private final String name;
+  private final String ip;
+
+  OwnChains(RuleSetBuilder ruleSetBuilder, NodeLocation nodeLocation, PortPlan plan) {
+    this.ruleSetBuilder = ruleSetBuilder;
+    this.nodeLocation = nodeLocation;
+    this.plan = plan;
+    this.ip = ruleSetBuilder.family().ip();
+    this.name = "/" + plan.name().namespace() + "/" + plan.name().service() + "/" + plan.name().protocol() + "/"
+        + plan.addresses().port();
+  }
+
+  /** To any endpoint. */
+  String everywhere() {
+    return ruleSetBuilder.chain("everywhere" + name, () -> {
+      var rules = new ArrayList<>(List.of("jump strangers"));
+      rules.addAll(choice(plan.everywhere()));
+      return rules;
+    });
+  }
+
+  /** To endpoints of this node. The source address is kept, as responses pass here anyway. */
+  String here() {
+    return ruleSetBuilder.chain("here" + name, () -> choice(plan.here()));
+  }
+
+  /** From outside: to this node alone if the service says so, but pods and the node itself reach all endpoints. */
+  String outer() {
+    if (!plan.policy().outerLocal()) {
+      return everywhere();
+    }
+    return ruleSetBuilder.chain("outer" + name, () -> {
+      var rules = new ArrayList<String>();
+      var pods = nodeLocation.podNetworks(ruleSetBuilder.family());
+      if (!pods.isEmpty()) {
+        rules.add(ip + " saddr { " + String.join(", ", pods) + " } " + everywhere());
+      }
+      rules.add("fib saddr type local " + everywhere());
+      rules.add(plan.here().isEmpty() ? "drop" : here());
+      return rules;
+    });
+  }
+
+  /** Only for allowed source addresses. A node that has the load balancer's address itself uses it as the source. */
+  String guarded(List<Network> sourceRanges) {
+    var sources = sourceRanges.stream().map(Network::toString).toList();
+    return ruleSetBuilder.chain("guarded" + name, () -> List.of(
+        ip + " saddr != { " + String.join(", ", plan.addresses().balancer()) + " } "
+            + (sources.isEmpty() ? "" : ip + " saddr != { " + String.join(", ", sources) + " } ") + "drop", outer()));
+  }
+
+  private List<String> choice(List<Endpoint> endpoints) {
+    return plan.policy().affinitySeconds() > 0 ? withAffinity(endpoints) : List.of(randomChoice(endpoints));
+  }
+
+  private String randomChoice(List<Endpoint> endpoints) {
+    var protocol = "meta l4proto " + plan.name().protocol() + " dnat " + ip + " to ";
+    return endpoints.size() == 1 ? protocol + endpoints.getFirst()
+        : protocol + "numgen random mod " + endpoints.size() + " map { "
+            + IntStream.range(0, endpoints.size()).mapToObj(i -> i + " : " + endpoints.get(i).address() + " . "
+                + endpoints.get(i).port()).collect(Collectors.joining(", ")) + " }";
+  }
+
+  /** A known client returns to its endpoint; for others it is chosen randomly. */
+  private List<String> withAffinity(List<Endpoint> endpoints) {
+    var rules = new ArrayList<String>();
+    for (var endpoint : endpoints) {
+      ruleSetBuilder.container(clients(endpoint), Contents.CLIENTS);
+      rules.add(ip + " saddr @" + clients(endpoint) + " " + remembering(endpoint));
+    }
+    for (int i = 0; i < endpoints.size(); i++) {
+      int left = endpoints.size() - i;
+      rules.add((left > 1 ? "numgen random mod " + left + " 0 " : "") + remembering(endpoints.get(i)));
+    }
+    return rules;
+  }
+
+  private String remembering(Endpoint endpoint) {
+    return "meta l4proto " + plan.name().protocol() + " update @" + clients(endpoint) + " { " + ip + " saddr timeout "
+        + plan.policy().affinitySeconds() + "s } dnat to " + endpoint;
+  }
+
+  /** A colon may not stand in names. */
+  private String clients(Endpoint endpoint) {
+    return "clients" + name + "/" + endpoint.address().replace(':', '.') + "/" + endpoint.port();
+  }
+}

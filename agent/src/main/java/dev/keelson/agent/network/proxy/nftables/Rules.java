@@ -1,0 +1,119 @@
+package dev.keelson.agent.network.proxy.nftables;
+
+import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.agent.network.firewall.PartedRules;
+import dev.keelson.agent.network.firewall.RuleSet;
+import dev.keelson.agent.network.firewall.RuleSetBuilder;
+import dev.keelson.agent.network.proxy.plan.Endpoint;
+import dev.keelson.agent.network.proxy.plan.NodeLocation;
+import dev.keelson.agent.network.proxy.plan.PortPlan;
+import dev.keelson.orchestrator.client.ObjectKey;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Writes the rule set of all services of a node. */
+public final class Rules {
+  private static final String TABLE = "keelson-services";
+
+  private final RuleSetBuilder ruleSetBuilder;
+  private final NodeLocation nodeLocation;
+  private final Shares addresses;
+  private final Shares nodePorts;
+
+  private Rules(RuleSetBuilder ruleSetBuilder, NodeLocation nodeLocation) {
+    this.ruleSetBuilder = ruleSetBuilder;
+    this.nodeLocation = nodeLocation;
+    this.addresses = Shares.ofAddresses(ruleSetBuilder);
+    this.nodePorts = Shares.ofNodePorts(ruleSetBuilder);
+  }
+
+  /** The rules of all services, each of which has a part. */
+  public static PartedRules<ObjectKey> all(
+      Map<ObjectKey, List<PortPlan>> services, NodeLocation nodeLocation, Family family) {
+    var frame = new RuleSetBuilder(TABLE, family);
+    Frame.write(frame, nodeLocation);
+    var all = new PartedRules<ObjectKey>(frame.build());
+    services.forEach((service, plans) -> all.add(service, of(plans, nodeLocation, family)));
+    return all;
+  }
+
+  /**
+   * The part of one or more services: the same for the same input.
+   *
+   * @param plans of any family, in a stable order: the first one gets an address that two services claim
+   */
+  public static RuleSet of(Collection<PortPlan> plans, NodeLocation nodeLocation, Family family) {
+    var rules = new Rules(new RuleSetBuilder(TABLE, family), nodeLocation);
+    plans.stream().filter(plan -> plan.family() == family).forEach(rules::write);
+    return rules.ruleSetBuilder.build();
+  }
+
+  /** An empty one. */
+  public static RuleSet none(Family family) {
+    return new RuleSetBuilder(TABLE, family).build();
+  }
+
+  private void write(PortPlan plan) {
+    Stream.concat(plan.everywhere().stream(), plan.here().stream()).filter(Endpoint::local)
+        .forEach(endpoint -> ruleSetBuilder.put("hairpins", endpoint.address() + " . " + endpoint.address()));
+    for (var address : plan.addresses().cluster()) {
+      ruleSetBuilder.put("addresses", address);
+      if (!plan.everywhere().isEmpty()) {
+        inner(plan, destination(plan, address));
+      }
+    }
+    Stream.concat(plan.addresses().external().stream(), plan.addresses().balancer().stream()).distinct()
+        .forEach(address -> outer(plan, address));
+    // Without endpoints, no process listens on the node's port either, and the kernel rejects the connection by itself.
+    if (plan.addresses().nodePort() != 0 && !plan.everywhere().isEmpty()) {
+      nodePort(plan, plan.name().protocol() + " . " + plan.addresses().nodePort());
+    }
+  }
+
+  private void inner(PortPlan plan, String destination) {
+    boolean local = plan.policy().innerLocal();
+    var endpoints = local ? plan.here() : plan.everywhere();
+    if (endpoints.isEmpty()) {
+      ruleSetBuilder.put("services", destination, "drop");
+    } else if (wantsEqualShares(plan, endpoints)) {
+      addresses.give(destination, endpoints);
+    } else {
+      ruleSetBuilder.put("services", destination, local ? chains(plan).here() : chains(plan).everywhere());
+    }
+  }
+
+  private void outer(PortPlan plan, String address) {
+    var destination = destination(plan, address);
+    if (plan.everywhere().isEmpty()) {
+      ruleSetBuilder.put("refused", destination);
+    } else if (plan.addresses().balancer().contains(address) && plan.policy().sourceRanges().isPresent()) {
+      ruleSetBuilder.put("services", destination, chains(plan).guarded(plan.policy().sourceRanges().get()));
+    } else if (!plan.policy().outerLocal() && wantsEqualShares(plan, plan.everywhere())) {
+      addresses.give(destination, plan.everywhere());
+    } else {
+      ruleSetBuilder.put("services", destination, chains(plan).outer());
+    }
+  }
+
+  private void nodePort(PortPlan plan, String destination) {
+    if (!plan.policy().outerLocal() && wantsEqualShares(plan, plan.everywhere())) {
+      nodePorts.give(destination, plan.everywhere());
+    } else {
+      ruleSetBuilder.put("node-ports", destination, chains(plan).outer());
+    }
+  }
+
+  private static boolean wantsEqualShares(PortPlan plan, List<Endpoint> endpoints) {
+    return plan.policy().affinitySeconds() == 0 && endpoints.size() <= Shares.ENDPOINTS_MAX;
+  }
+
+  private OwnChains chains(PortPlan plan) {
+    return new OwnChains(ruleSetBuilder, nodeLocation, plan);
+  }
+
+  private static String destination(PortPlan plan, String address) {
+    return address + " . " + plan.name().protocol() + " . " + plan.addresses().port();
+  }
+}

@@ -1,0 +1,55 @@
+package dev.keelson.agent.network.proxy.plan;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Chooses the endpoints of a service by kube-proxy's rules for readiness, termination and topology hints. */
+final class Choice {
+  private Choice() {}
+
+  /** Of the whole cluster, or as near as the hints say. */
+  static List<Endpoint> everywhere(Collection<Candidate> all, NodeLocation nodeLocation) {
+    return usable(all, near(all.stream().filter(Candidate::ready).toList(), nodeLocation));
+  }
+
+  /** Of this node alone; hints do not matter. */
+  static List<Endpoint> here(Collection<Candidate> all) {
+    return usable(all.stream().filter(candidate -> candidate.endpoint().local()).toList(), _ -> true);
+  }
+
+  /** Existing connections to one of these may continue. */
+  static List<Endpoint> answering(Collection<Candidate> all) {
+    return all.stream().filter(candidate -> candidate.ready() || candidate.ending()).map(Candidate::endpoint)
+        .distinct().sorted().toList();
+  }
+
+  /** The ready endpoints, or if there are none, those that still respond while they terminate. */
+  private static List<Endpoint> usable(Collection<Candidate> all, Predicate<Candidate> near) {
+    var ready = all.stream().filter(Candidate::ready).filter(near);
+    var chosen = ready.map(Candidate::endpoint).distinct().sorted().toList();
+    return chosen.isEmpty()
+        ? all.stream().filter(Candidate::ending).map(Candidate::endpoint).distinct().sorted().toList()
+        : chosen;
+  }
+
+  /**
+   * Hints are used if every endpoint has them and one of them is for this node or zone. Otherwise some clients would
+   * get no endpoint.
+   */
+  private static Predicate<Candidate> near(List<Candidate> ready, NodeLocation nodeLocation) {
+    if (hinted(ready, Candidate::nodes, nodeLocation.node())) {
+      return candidate -> candidate.nodes().contains(nodeLocation.node());
+    }
+    if (!nodeLocation.zone().isEmpty() && hinted(ready, Candidate::zones, nodeLocation.zone())) {
+      return candidate -> candidate.zones().contains(nodeLocation.zone());
+    }
+    return _ -> true;
+  }
+
+  private static boolean hinted(List<Candidate> ready, Function<Candidate, List<String>> hints, String name) {
+    return ready.stream().noneMatch(candidate -> hints.apply(candidate).isEmpty())
+        && ready.stream().anyMatch(candidate -> hints.apply(candidate).contains(name));
+  }
+}

@@ -1,0 +1,200 @@
+package dev.keelson.agent.network.proxy.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.network.address.Network;
+import dev.keelson.agent.network.address.PodRanges;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides which external and load balancer addresses a service may use. Users choose them freely, so they must not
+ * capture the traffic of other services, of pods, or of the cluster's own programs. One thread.
+ */
+public final class ClusterAddresses {
+  /** The service of the API servers. */
+  public static final ObjectKey SERVERS = new ObjectKey("default", "kubernetes");
+
+  private final Optional<InetAddress> dns;
+  private final Holders<InetAddress> clusterIps = new Holders<>();
+  private final Holders<InetAddress> balancerIps = new Holders<>();
+  private final Holders<Port> nodePorts = new Holders<>();
+  private final Holders<Destination> externalClaims = new Holders<>();
+  private final Holders<Destination> balancerClaims = new Holders<>();
+  /** Both kinds of claims by address and by port, to find the services that a change affects. */
+  private final Holders<InetAddress> claimedAddresses = new Holders<>();
+  private final Holders<Port> claimedPorts = new Holders<>();
+  /** The creation times of the services with claims. */
+  private final Map<ObjectKey, String> created = new HashMap<>();
+  private NodeAddresses nodes = NodeAddresses.NONE;
+  /**
+   * Where the API servers are. A service with such an address would cut off all agents from the API, so they would not
+   * even notice its deletion.
+   */
+  private Set<InetSocketAddress> servers = Set.of();
+
+  private record Port(String protocol, int number) {}
+
+  private record Destination(InetAddress address, Port port) {
+    static Destination of(PortPlan plan, String address) {
+      return new Destination(InetAddress.ofLiteral(address), new Port(plan.name().protocol(), plan.addresses().port()));
+    }
+  }
+
+  /** @param dns the address of the cluster's DNS, which need not be that of a service */
+  public ClusterAddresses(Optional<InetAddress> dns) {
+    this.dns = dns;
+  }
+
+  /** Returns the services whose permitted addresses may have changed. */
+  public Set<ObjectKey> put(NodeAddresses now) {
+    nodes = now;
+    return Set.copyOf(claimedAddresses.all());
+  }
+
+  /**
+   * Must also be called for services that this proxy does not handle, such as the cluster's DNS.
+   *
+   * @param service a missing node after its deletion
+   * @param plans with all addresses that the service claims
+   * @return services whose permitted addresses may have changed
+   */
+  public Set<ObjectKey> put(ObjectKey key, JsonNode service, List<PortPlan> plans) {
+    var spec = service.path("spec");
+    var changed = new HashSet<>(clusterIps.put(key,
+        parsed(Stream.concat(Stream.of(spec.path("clusterIP")), spec.path("clusterIPs").valueStream()))));
+    changed.addAll(balancerIps.put(key,
+        parsed(service.at("/status/loadBalancer/ingress").valueStream().map(ingress -> ingress.path("ip")))));
+    changed.addAll(claim(key, service.at("/metadata/creationTimestamp").asText(""), plans));
+    var affected = new HashSet<ObjectKey>();
+    changed.forEach(address -> affected.addAll(claimedAddresses.of(address)));
+    nodePorts.put(key, nodePorts(spec)).forEach(port -> affected.addAll(claimedPorts.of(port)));
+    if (key.equals(SERVERS)) {
+      servers = plans.stream().flatMap(plan -> plan.everywhere().stream())
+          .map(each -> new InetSocketAddress(InetAddress.ofLiteral(each.address()), each.port()))
+          .collect(Collectors.toSet());
+      affected.addAll(claimedAddresses.all());
+    }
+    return affected;
+  }
+
+  /** Returns the addresses at which the winner of a port may have changed. */
+  private Set<InetAddress> claim(ObjectKey key, String creation, List<PortPlan> plans) {
+    var external = destinations(plans, PortAddresses::external);
+    var balancer = destinations(plans, PortAddresses::balancer);
+    var all = Stream.concat(external.stream(), balancer.stream()).toList();
+    claimedAddresses.put(key, all.stream().map(Destination::address).collect(Collectors.toSet()));
+    claimedPorts.put(key, all.stream().map(Destination::port).collect(Collectors.toSet()));
+    var changed = new HashSet<>(externalClaims.put(key, external));
+    changed.addAll(balancerClaims.put(key, balancer));
+    if (!creation.equals(all.isEmpty() ? created.remove(key) : created.put(key, creation))) {
+      changed.addAll(all);
+    }
+    return changed.stream().map(Destination::address).collect(Collectors.toSet());
+  }
+
+  private static Set<Destination> destinations(List<PortPlan> plans, Function<PortAddresses, List<String>> kind) {
+    return plans.stream()
+        .flatMap(plan -> kind.apply(plan.addresses()).stream().map(address -> Destination.of(plan, address)))
+        .collect(Collectors.toSet());
+  }
+
+  private static Set<Port> nodePorts(JsonNode spec) {
+    var ports = spec.path("ports").valueStream().map(port ->
+        new Port(port.path("protocol").asText("TCP").toLowerCase(Locale.ROOT), port.path("nodePort").asInt(0)));
+    return Stream.concat(ports, Stream.of(new Port("tcp", spec.path("healthCheckNodePort").asInt(0))))
+        .filter(port -> port.number() != 0).collect(Collectors.toSet());
+  }
+
+  private static Set<InetAddress> parsed(Stream<JsonNode> addresses) {
+    return addresses.flatMap(address -> IpSyntax.parse(address.asText("")).stream()).collect(Collectors.toSet());
+  }
+
+  /** The ports of the API servers. */
+  public Set<Integer> serverPorts() {
+    return servers.stream().map(InetSocketAddress::getPort).collect(Collectors.toSet());
+  }
+
+  /**
+   * The plans of a service without the addresses that it may not use.
+   *
+   * @param ignored is given a sentence for each of those
+   */
+  public List<PortPlan> permitted(ObjectKey key, List<PortPlan> plans, Consumer<String> ignored) {
+    return plans.stream().map(plan -> {
+      var all = plan.addresses();
+      return all.external().isEmpty() && all.balancer().isEmpty() ? plan : plan.with(new PortAddresses(
+          all.port(), all.cluster(), permitted(key, plan, true, ignored), permitted(key, plan, false, ignored),
+          all.nodePort()));
+    }).toList();
+  }
+
+  private List<String> permitted(ObjectKey key, PortPlan plan, boolean external, Consumer<String> ignored) {
+    var permitted = new ArrayList<String>();
+    for (var address : external ? plan.addresses().external() : plan.addresses().balancer()) {
+      var destination = Destination.of(plan, address);
+      ofTheCluster(key, destination).or(() -> ofAnotherService(key, destination, external)).ifPresentOrElse(
+          owner -> ignored.accept("%s %s is ignored for port %d/%s: it is %s".formatted(
+              external ? "External IP" : "Load balancer IP", IpSyntax.text(destination.address()),
+              destination.port().number(), destination.port().protocol().toUpperCase(Locale.ROOT), owner)),
+          () -> permitted.add(address));
+    }
+    return permitted;
+  }
+
+  private Optional<String> ofTheCluster(ObjectKey key, Destination destination) {
+    var address = destination.address();
+    var port = destination.port();
+    if (!clusterIps.of(address).isEmpty() || dns.equals(Optional.of(address))) {
+      return Optional.of("a cluster IP");
+    }
+    if (PodRanges.isSpecial(Network.of(address))) {
+      return Optional.of("a loopback, link-local or multicast address");
+    }
+    if (nodes.pods().isPodAddress(address)) {
+      return Optional.of("in the pod CIDR of a node");
+    }
+    boolean isServer = servers.stream().anyMatch(server -> server.getAddress().equals(address));
+    if (!isServer && !nodes.isNode(address)) {
+      return Optional.empty();
+    }
+    if (SystemPorts.contains(port.protocol(), port.number()) || serverPorts().contains(port.number())
+        || nodes.agentPorts().getOrDefault(address, Set.of()).contains(port.number())) {
+      return Optional.of("the address of a node, which needs this port");
+    }
+    return hasOther(nodePorts.of(port), key)
+        ? Optional.of("the address of a node, and another Service has this node port") : Optional.empty();
+  }
+
+  /** The other service is not named, because its namespace may be another tenant's. */
+  private Optional<String> ofAnotherService(ObjectKey key, Destination destination, boolean external) {
+    var balanced = balancerIps.of(destination.address());
+    // Some load balancers publish the addresses of the nodes, whose other ports remain free.
+    boolean wholeAddress = !balanced.isEmpty() && !balanced.contains(key) && !nodes.isNode(destination.address());
+    if (external && (wholeAddress || hasOther(balancerClaims.of(destination), key))) {
+      return Optional.of("the load balancer IP of another Service");
+    }
+    Comparator<ObjectKey> byAge = Comparator.comparing(each -> created.getOrDefault(each, ""));
+    return (external ? externalClaims : balancerClaims).of(destination).stream()
+        .min(byAge.thenComparing(Comparator.naturalOrder())).filter(oldest -> !oldest.equals(key))
+        .map(_ -> "used by an older Service");
+  }
+
+  private static boolean hasOther(Set<ObjectKey> services, ObjectKey key) {
+    return services.stream().anyMatch(other -> !other.equals(key));
+  }
+}

@@ -1,0 +1,13 @@
+/**
+ * Computes where the packets of services go, from the perspective of one node. The rules are written from this.
+ *
+ * <p>Enter at {@link dev.keelson.agent.network.proxy.plan.Planner}: it computes {@link
+ * dev.keelson.agent.network.proxy.plan.PortPlan}s from a service, its endpoint slices and the node's location.
+ * Everything is a value or a function of values.
+ *
+ * <p>Must not know: how packets are routed there.
+ */
+@NullMarked
+package dev.keelson.agent.network.proxy.plan;
+
+import org.jspecify.annotations.NullMarked;

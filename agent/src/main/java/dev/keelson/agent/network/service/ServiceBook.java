@@ -1,0 +1,96 @@
+package dev.keelson.agent.network.service;
+
+import static dev.keelson.orchestrator.client.ResourceTypes.ENDPOINT_SLICES;
+import static dev.keelson.orchestrator.client.ResourceTypes.SERVICES;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.informer.Informer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** Watches all services and their endpoint slices. Any thread may read; results are shared and must not be changed. */
+public final class ServiceBook implements AutoCloseable {
+  private static final String SERVICE_NAME = "kubernetes.io/service-name";
+
+  private final Informer services;
+  private final Informer slices;
+  private final Map<ObjectKey, Map<ObjectKey, ObjectNode>> slicesOf = new ConcurrentHashMap<>();
+  private final List<Consumer<ObjectKey>> listeners = new CopyOnWriteArrayList<>();
+
+  private ServiceBook(ApiClient client, RandomGenerator random) {
+    services = Informer.start(client, SERVICES, Selection.ALL, random);
+    slices = Informer.start(client, ENDPOINT_SLICES, Selection.ALL, random);
+  }
+
+  /** Of a client that may list and watch both. */
+  public static ServiceBook start(ApiClient client, RandomGenerator random) {
+    var book = new ServiceBook(client, random);
+    book.slices.listen(book::note);
+    book.services.listen((before, after) -> after.or(() -> before).map(ObjectKey::of).ifPresent(book::notifyListeners));
+    return book;
+  }
+
+  /** Completes when everything there was at the start is known. */
+  public CompletableFuture<Void> synced() {
+    return CompletableFuture.allOf(services.synced(), slices.synced());
+  }
+
+  /**
+   * Calls the listener for each known service, and for each one that changes or whose slices change, until the returned
+   * task is run.
+   */
+  public Runnable listen(Consumer<ObjectKey> listener) {
+    listeners.add(listener);
+    services.indexer().all().forEach(service -> listener.accept(ObjectKey.of(service)));
+    return () -> listeners.remove(listener);
+  }
+
+  public Optional<ObjectNode> service(ObjectKey key) {
+    return services.indexer().get(key);
+  }
+
+  /** In the order of their names, so that equal slices are equal lists. */
+  public List<ObjectNode> slices(ObjectKey service) {
+    return slicesOf.getOrDefault(service, Map.of()).entrySet().stream()
+        .sorted(Map.Entry.comparingByKey()).map(Map.Entry::getValue).toList();
+  }
+
+  private void note(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+    var owner = after.map(ServiceBook::serviceOf);
+    // One that stays is replaced in one step, or the service would have no endpoints for a moment.
+    before.filter(slice -> !owner.equals(Optional.of(serviceOf(slice)))).ifPresent(slice ->
+        slicesOf.computeIfPresent(serviceOf(slice), (_, known) -> {
+          known.remove(ObjectKey.of(slice));
+          return known.isEmpty() ? null : known;
+        }));
+    after.ifPresent(slice -> slicesOf.computeIfAbsent(serviceOf(slice), _ -> new ConcurrentHashMap<>())
+        .put(ObjectKey.of(slice), slice));
+    before.map(ServiceBook::serviceOf).ifPresent(this::notifyListeners);
+    after.map(ServiceBook::serviceOf).filter(key -> !before.map(ServiceBook::serviceOf).equals(Optional.of(key)))
+        .ifPresent(this::notifyListeners);
+  }
+
+  private void notifyListeners(ObjectKey service) {
+    listeners.forEach(listener -> listener.accept(service));
+  }
+
+  private static ObjectKey serviceOf(ObjectNode slice) {
+    var metadata = slice.path("metadata");
+    return new ObjectKey(metadata.path("namespace").asText(), metadata.path("labels").path(SERVICE_NAME).asText(""));
+  }
+
+  @Override
+  public void close() {
+    services.close();
+    slices.close();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.keelson.agent.node.join;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.queue.Backoff;
+import dev.keelson.orchestrator.pki.Identity;
+import dev.keelson.orchestrator.pki.NodeCredentials;
+import dev.keelson.orchestrator.pki.ServingNames;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Base64;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Requests a certificate from a cluster, and waits until it is approved and signed. */
+final class CertificateRequester {
+  private static final Logger LOG = LoggerFactory.getLogger(CertificateRequester.class);
+  /** The controllers usually answer within a few hundredths of a second. */
+  private static final Backoff PAUSES = new Backoff(Duration.ofMillis(10), Duration.ofMillis(200));
+
+  /** The agent works meanwhile, and the request may stay pending for hours. */
+  private static final Backoff SERVING_PAUSES = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(10));
+  /** Two controllers have to act; an administrator who approves manually needs longer. */
+  private static final Duration WAIT_MAX = Duration.ofMinutes(10);
+
+  private final ApiClient client;
+  private final InstantSource clock;
+
+  CertificateRequester(ApiClient client, InstantSource clock) {
+    this.client = client;
+    this.clock = clock;
+  }
+
+  /** To be the client that this node is. */
+  Identity identity(String nodeName) throws IOException, InterruptedException {
+    var application = NodeCredentials.apply(nodeName);
+    var key = create("node-csr-", application.pem(), "kubernetes.io/kube-apiserver-client-kubelet", "client auth");
+    return await(key, application, PAUSES, WAIT_MAX);
+  }
+
+  /** To be this node's server, at these names. */
+  Identity serving(String nodeName, ServingNames names, Duration limit) throws IOException, InterruptedException {
+    var application = NodeCredentials.apply(nodeName, names);
+    var key = create("csr-", application.pem(), "kubernetes.io/kubelet-serving", "server auth");
+    LOG.info("Requested a serving certificate: CertificateSigningRequest {}", key.name());
+    return await(key, application, SERVING_PAUSES, limit);
+  }
+
+  private Identity await(ObjectKey key, NodeCredentials.Application application, Backoff pauses, Duration limit)
+      throws IOException, InterruptedException {
+    var end = clock.instant().plus(limit);
+    for (int attempt = 1; clock.instant().isBefore(end); attempt++) {
+      Thread.sleep(pauses.after(attempt));
+      var status = client.get(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS, key).path("status");
+      var certificate = status.path("certificate").asText("");
+      if (!certificate.isEmpty()) {
+        return application.granted(NodeCredentials.chain(Base64.getDecoder().decode(certificate), key.name()));
+      }
+      refuse(key, status);
+    }
+    throw new IOException("nobody has approved the certificate request " + key.name() + " within "
+        + limit.toMinutes() + " minutes: kubectl certificate approve " + key.name());
+  }
+
+  private static void refuse(ObjectKey key, JsonNode status) throws IOException {
+    for (var condition : status.path("conditions")) {
+      var type = condition.path("type").asText();
+      if (type.equals("Denied") || type.equals("Failed")) {
+        throw new IOException("the certificate request " + key.name() + " was refused: "
+            + condition.path("message").asText(condition.path("reason").asText()));
+      }
+    }
+  }
+
+  private ObjectKey create(String prefix, String pem, String signer, String usage) {
+    var request = JsonNodeFactory.instance.objectNode();
+    request.putObject("metadata").put("generateName", prefix);
+    var spec = request.putObject("spec")
+        .put("request", Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII)))
+        .put("signerName", signer);
+    spec.putArray("usages").add("digital signature").add(usage);
+    return ObjectKey.of(client.create(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS, "", request));
+  }
+}

@@ -1,0 +1,175 @@
+package dev.keelson.agent.node.join;
+
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.https.HttpsTransport;
+import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.client.join.ClusterDiscovery;
+import dev.keelson.orchestrator.client.join.DiscoveredCluster;
+import dev.keelson.orchestrator.client.join.JoinTicket;
+import dev.keelson.orchestrator.status.Refusal;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides at the agent's start what {@code --join} means for a machine that may have joined before. */
+public final class Joining {
+  private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
+
+  static final String REMEDY =
+      ": start the agent with --join=TOKEN@SERVER (\"keelson token\" on a server prints that)";
+  /** After that, a wrong address is more likely than a slow start. A supervisor starts the agent again anyway. */
+  private static final Duration SERVER_START_MAX = Duration.ofSeconds(45);
+
+  /** A controller signs a new token a moment after it is created, or after its own start. */
+  private static final Duration SIGNING_MAX = Duration.ofSeconds(15);
+
+  /** A node must start without its cluster too, so addresses that it already has get less time than new ones. */
+  private static final Duration KNOWN_ADDRESS_MAX = Duration.ofSeconds(3);
+  private static final Duration NEW_ADDRESS_MAX = Duration.ofSeconds(15);
+
+  /** On a slow machine, a request times out while its classes are loaded, and would again in a new process. */
+  private static final int ATTEMPTS_MAX = 3;
+
+  private final Membership membership;
+  private final InstantSource clock;
+
+  /** What a server makes of the node's credentials. A failed TLS handshake counts as a rejection. */
+  private enum Verdict { ACCEPTED, REJECTED, SILENT }
+
+  private record Response(String server, Verdict verdict) {}
+
+  public Joining(Membership membership, InstantSource clock) {
+    this.membership = membership;
+    this.clock = clock;
+  }
+
+  /**
+   * Makes sure that the node has valid credentials.
+   *
+   * @return the ticket's addresses that could not be verified: worth a try, but not kept
+   * @throws UserError if the node cannot join, or belongs to another cluster than the ticket's
+   */
+  public List<String> ensureMember(Optional<JoinTicket> ticket) throws IOException, InterruptedException {
+    var problem = membership.problem();
+    if (problem.isEmpty()) {
+      return ticket.isPresent() ? compare(ticket.get()) : List.of();
+    }
+    var given = ticket.orElseThrow(() -> new UserError(problem.get() + REMEDY));
+    LOG.info("Joining {}, because {}", String.join(", ", given.servers()), problem.get());
+    ServerWait.await(given.servers(), SERVER_START_MAX, clock);
+    var cluster = ClusterDiscovery.verify(given, clock, SIGNING_MAX);
+    if (!membership.kubeconfigs().isEmpty() && isAnother(cluster)) {
+      LOG.warn("{} is another cluster than the one that this node belonged to; joining it", cluster.server());
+    }
+    join(given, cluster);
+    return List.of();
+  }
+
+  private void join(JoinTicket ticket, DiscoveredCluster cluster) throws IOException, InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        membership.join(ticket.servers(), cluster);
+        return;
+      } catch (Refusal refused) {
+        throw new UserError("the cluster refuses this node's certificate request (" + refused.text()
+            + "): get a new token with \"keelson token\" on a server", refused);
+      } catch (Unreachable lost) {
+        if (attempt == ATTEMPTS_MAX) {
+          throw new UserError("the connection was lost while joining (" + lost.getMessage()
+              + "): check that server, and start the agent again", lost);
+        }
+        LOG.warn("Lost the connection while joining, will retry: {}", lost.getMessage());
+      }
+    }
+  }
+
+  private boolean isAnother(DiscoveredCluster cluster) throws IOException {
+    return Collections.disjoint(cluster.authorities(), Kubeconfig.authorities(membership.kubeconfigs().getFirst()));
+  }
+
+  /** The token is needed only if the credentials do not work, so one that has expired since the join does no harm. */
+  private List<String> compare(JoinTicket ticket) throws IOException, InterruptedException {
+    var known = membership.givenServers();
+    var added = ticket.servers().stream().filter(server -> !known.contains(server)).toList();
+    var responses = ask(ticket.servers(), added.isEmpty() ? KNOWN_ADDRESS_MAX : NEW_ADDRESS_MAX);
+    if (responses.stream().anyMatch(response -> response.verdict() == Verdict.ACCEPTED)) {
+      if (!known.equals(ticket.servers())) {
+        LOG.info("Using the addresses of --join from now on: {}", String.join(", ", ticket.servers()));
+        membership.useServers(ticket.servers());
+      }
+      return List.of();
+    }
+    var refusing = responses.stream().filter(each -> each.verdict() != Verdict.SILENT).map(Response::server).toList();
+    if (refusing.isEmpty()) {
+      LOG.warn("No server of --join answers ({}); trying them and all known servers with this node's credentials",
+          String.join(", ", ticket.servers()));
+      return added;
+    }
+    return joinAgain(ticket, refusing) ? List.of() : added;
+  }
+
+  /** Returns false if the token is of no use at the servers that refuse the node's credentials. */
+  private boolean joinAgain(JoinTicket ticket, List<String> refusing) throws IOException, InterruptedException {
+    DiscoveredCluster cluster;
+    try {
+      cluster = ClusterDiscovery.verify(new JoinTicket(ticket.token(), refusing), clock, Duration.ZERO);
+    } catch (UserError unusable) {
+      // The machine that the node once joined may serve another cluster by now, while its own cluster lives on.
+      LOG.warn("Keeping this node's cluster and credentials; they do not work at {}, and neither does --join: {}",
+          String.join(", ", refusing), unusable.getMessage());
+      return false;
+    }
+    if (isAnother(cluster)) {
+      throw new UserError("this node belongs to another cluster than " + cluster.server() + ": to move it there, run"
+          + " \"keelson reset\" or delete " + membership.directory() + ", and join again; to stay, remove --join");
+    }
+    LOG.info("{} does not accept this node's credentials; joining again", cluster.server());
+    join(ticket, cluster);
+    return true;
+  }
+
+  /** Asks all at once, until one accepts. */
+  private List<Response> ask(List<String> servers, Duration limit) throws IOException, InterruptedException {
+    var credentials = Kubeconfig.read(membership.kubeconfigs().getFirst());
+    var arriving = new LinkedBlockingQueue<Response>(servers.size());
+    var requests = servers.stream().map(server ->
+        Thread.startVirtualThread(() -> arriving.add(new Response(server, verdict(credentials.withServer(server))))))
+        .toList();
+    var responses = new ArrayList<Response>();
+    var end = clock.instant().plus(limit);
+    try {
+      while (responses.size() < servers.size()
+          && (responses.isEmpty() || responses.getLast().verdict() != Verdict.ACCEPTED)) {
+        var response = arriving.poll(Duration.between(clock.instant(), end).toMillis(), TimeUnit.MILLISECONDS);
+        if (response == null) {
+          break;
+        }
+        responses.add(response);
+      }
+    } finally {
+      requests.forEach(Thread::interrupt);
+    }
+    return responses;
+  }
+
+  /** {@code /api} needs an authenticated user, and no quorum. */
+  private static Verdict verdict(Kubeconfig server) {
+    try (var transport = new HttpsTransport(server, "kubelet")) {
+      int status = transport.send(new Transport.Request("GET", "/api", "", new byte[0])).status();
+      return status == 200 ? Verdict.ACCEPTED : status == 401 ? Verdict.REJECTED : Verdict.SILENT;
+    } catch (Unreachable failed) {
+      return failed.getCause() instanceof SSLException ? Verdict.REJECTED : Verdict.SILENT;
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package dev.keelson.agent.node.join;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.client.https.LearnedServers;
+import dev.keelson.orchestrator.pki.Certificates;
+import dev.keelson.orchestrator.pki.WholeFile;
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The API servers that a node has learned from the endpoints of the service {@code kubernetes}, kept in a file for its
+ * next start.
+ *
+ * <p>The servers that left last are kept until the endpoints change again. When a whole cluster is shut down, the last
+ * endpoints that a node sees are less than a majority; together with those, they include a server of every quorum.
+ */
+public final class KnownServers {
+  static final String FILE = "servers.json";
+
+  private static final Logger LOG = LoggerFactory.getLogger(KnownServers.class);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** A failover connects to all of them at once. */
+  private static final int SERVERS_MAX = 16;
+
+  private final Path file;
+  private final String cluster;
+  private final List<String> unverified;
+  private final LearnedServers learned = new LearnedServers();
+  private List<String> present = List.of();
+  private List<String> departed = List.of();
+
+  private KnownServers(Path file, String cluster, List<String> unverified) {
+    this.file = file;
+    this.cluster = cluster;
+    this.unverified = List.copyOf(unverified);
+  }
+
+  /**
+   * Reads what earlier runs have learned with the same CA and the same given addresses. A cluster that was restored
+   * elsewhere has the same CA, and must not be mixed with the original.
+   *
+   * @param unverified further URLs to try in this run
+   */
+  public static KnownServers open(Path dataDirectory, List<Path> kubeconfigs, List<String> unverified)
+      throws IOException {
+    var known = new KnownServers(dataDirectory.resolve(FILE), cluster(kubeconfigs), unverified);
+    try {
+      var stored = JSON.readTree(known.file.toFile());
+      if (stored.path("cluster").asText().equals(known.cluster)) {
+        known.present = urls(stored.path("present"));
+        known.departed = urls(stored.path("departed"));
+      }
+    } catch (IOException absent) {
+      LOG.debug("No servers are known from earlier runs: {}", absent.toString());
+    }
+    known.publish();
+    return known;
+  }
+
+  /** Empty without a CA of the cluster's own: a public CA would also certify servers of somebody else. */
+  private static String cluster(List<Path> kubeconfigs) throws IOException {
+    var authorities = Kubeconfig.authorities(kubeconfigs.getFirst());
+    if (authorities.isEmpty()) {
+      return "";
+    }
+    var text = new StringBuilder(Certificates.pem(authorities));
+    for (var kubeconfig : kubeconfigs) {
+      text.append(Kubeconfig.read(kubeconfig).server());
+    }
+    return UUID.nameUUIDFromBytes(text.toString().getBytes(StandardCharsets.UTF_8)).toString();
+  }
+
+  private static List<String> urls(JsonNode stored) {
+    return stored.valueStream().map(JsonNode::asText).filter(url -> url.matches("https://[\\p{XDigit}.:\\[\\]]+"))
+        .toList();
+  }
+
+  public LearnedServers learned() {
+    return learned;
+  }
+
+  /** The URLs of the servers that were endpoints last. */
+  public synchronized List<String> present() {
+    return present;
+  }
+
+  /** Takes the endpoint slices of the service {@code kubernetes}. Without any endpoint, nothing is forgotten. */
+  public synchronized void update(Collection<ObjectNode> slices) {
+    var now = slices.stream().filter(slice -> slice.at("/metadata/name").asText().equals("kubernetes"))
+        .flatMap(KnownServers::endpoints).distinct().sorted().limit(SERVERS_MAX).toList();
+    if (cluster.isEmpty() || now.isEmpty() || now.equals(present)) {
+      return;
+    }
+    departed = present.stream().filter(url -> !now.contains(url)).toList();
+    present = now;
+    publish();
+    LOG.info("The cluster's API servers are {}", String.join(", ", now));
+    var stored = JSON.createObjectNode().put("cluster", cluster);
+    present.forEach(stored.putArray("present")::add);
+    departed.forEach(stored.putArray("departed")::add);
+    try {
+      WholeFile.writeSecret(file, stored.toPrettyString());
+    } catch (IOException failed) {
+      LOG.warn("Failed to write {}; the next start will not know these servers: {}", file, failed.toString());
+    }
+  }
+
+  private static Stream<String> endpoints(JsonNode slice) {
+    int port = slice.at("/ports/0/port").asInt(0);
+    return slice.path("endpoints").valueStream().filter(_ -> port > 0)
+        .flatMap(endpoint -> IpSyntax.parse(endpoint.at("/addresses/0").asText()).stream()).map(IpSyntax::text)
+        .map(address -> "https://" + (IpSyntax.isV6(address) ? "[" + address + "]" : address) + ":" + port);
+  }
+
+  private void publish() {
+    learned.set(Stream.of(unverified, present, departed).flatMap(List::stream).distinct().toList());
+  }
+}

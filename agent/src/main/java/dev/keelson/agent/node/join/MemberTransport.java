@@ -1,0 +1,132 @@
+package dev.keelson.agent.node.join;
+
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.https.LearnedServers;
+import dev.keelson.orchestrator.client.https.ServerRing;
+import dev.keelson.orchestrator.status.Refusal;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * API access with the node's own certificate, which is renewed before it expires. Requests that are in progress at that
+ * moment fail and are retried like after any lost connection.
+ */
+public final class MemberTransport implements Transport, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(MemberTransport.class);
+
+  /** The longest sleep: clocks are set, and machines sleep too. */
+  private static final Duration LOOK_PERIOD = Duration.ofMinutes(1);
+  /** How often the files are read, and a refused renewal is tried again. */
+  private static final Duration RETRY_PERIOD = Duration.ofHours(1);
+
+  private static final Duration OUTAGE_PAUSE = Duration.ofSeconds(10);
+
+  private final Membership membership;
+  private final LearnedServers learned;
+  private final InstantSource clock;
+  private final Consumer<String> expired;
+  private final Thread keeper;
+  private volatile ServerRing servers;
+
+  private MemberTransport(Membership membership, LearnedServers learned, InstantSource clock, Consumer<String> expired)
+      throws IOException {
+    this.membership = membership;
+    this.learned = learned;
+    this.clock = clock;
+    this.expired = expired;
+    this.servers = ServerRing.read(membership.kubeconfigs(), learned, "kubelet");
+    this.keeper = Thread.ofVirtual().name("papers").unstarted(this::keep);
+  }
+
+  /**
+   * For a node that has joined.
+   *
+   * @param expired is called once, with a message, if the certificate expires: only a new join helps then
+   */
+  public static MemberTransport open(Membership membership, LearnedServers learned, InstantSource clock,
+      Consumer<String> expired) throws IOException {
+    var transport = new MemberTransport(membership, learned, clock, expired);
+    transport.keeper.start();
+    return transport;
+  }
+
+  private void keep() {
+    try {
+      var problem = problem();
+      while (problem.isEmpty()) {
+        sleep(renewIfDue());
+        problem = problem();
+      }
+      expired.accept(problem.get() + Joining.REMEDY);
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private Optional<String> problem() {
+    try {
+      return membership.kubeconfigs().isEmpty() ? Optional.empty() : membership.problem();
+    } catch (IOException unreadable) {
+      return Optional.empty(); // The renewal logs it; the credentials in memory still work.
+    }
+  }
+
+  /** Ends early when the clock jumps forward, as it does when the machine resumes. */
+  private void sleep(Duration pause) throws InterruptedException {
+    var end = clock.instant().plus(pause);
+    for (var left = pause; left.isPositive() && clock.instant().isBefore(end); left = left.minus(LOOK_PERIOD)) {
+      Thread.sleep(Collections.min(List.of(left, LOOK_PERIOD)));
+    }
+  }
+
+  /** Returns when to look again. */
+  private Duration renewIfDue() throws InterruptedException {
+    try {
+      var due = membership.renewalDue();
+      if (clock.instant().isBefore(due)) {
+        return until(due);
+      }
+      membership.renew(new RestClient(this));
+      var old = servers;
+      servers = ServerRing.read(membership.kubeconfigs(), learned, "kubelet");
+      old.close();
+      LOG.info("this node has new credentials");
+      return until(membership.renewalDue());
+    } catch (IOException | Refusal | Unreachable failed) {
+      LOG.warn("this node's credentials are not renewed yet: {}", failed.getMessage());
+      boolean outage = failed instanceof Unreachable || (failed instanceof Refusal refusal && refusal.code() >= 500);
+      return outage ? OUTAGE_PAUSE : RETRY_PERIOD;
+    }
+  }
+
+  private Duration until(Instant due) {
+    var left = Duration.between(clock.instant(), due);
+    return left.compareTo(RETRY_PERIOD) > 0 ? RETRY_PERIOD : left.plusSeconds(1);
+  }
+
+  @Override
+  public Answer send(Request request) {
+    return servers.send(request);
+  }
+
+  @Override
+  public Flow open(Request request) {
+    return servers.open(request);
+  }
+
+  @Override
+  public void close() {
+    keeper.interrupt();
+    servers.close();
+  }
+}

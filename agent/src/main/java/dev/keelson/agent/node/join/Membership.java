@@ -1,0 +1,149 @@
+package dev.keelson.agent.node.join;
+
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.join.DiscoveredCluster;
+import dev.keelson.orchestrator.pki.Identity;
+import dev.keelson.orchestrator.pki.Kubeconfig;
+import dev.keelson.orchestrator.pki.WholeFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The credentials of a node: one kubeconfig for each address given with {@code --join}, in a directory that only its
+ * owner can read.
+ */
+public final class Membership {
+  private static final String SUFFIX = ".kubeconfig";
+
+  private final Path directory;
+  private final String nodeName;
+  private final InstantSource clock;
+
+  public Membership(Path directory, String nodeName, InstantSource clock) {
+    this.directory = directory;
+    this.nodeName = nodeName;
+    this.clock = clock;
+  }
+
+  /** What the node knows its cluster's servers by; none before it has joined. */
+  public List<Path> kubeconfigs() throws IOException {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.filter(file -> file.getFileName().toString().matches("server-\\d+\\" + SUFFIX)).sorted().toList();
+    }
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  /** The URLs that were given with {@code --join}. */
+  List<String> givenServers() throws IOException {
+    return credentials().stream().map(Kubeconfig::server).toList();
+  }
+
+  /** The URLs of all servers that the node knows: the given ones, then those that it has learned. */
+  public List<String> servers() throws IOException {
+    var given = givenServers();
+    var known = KnownServers.open(directory.toAbsolutePath().resolveSibling(""), kubeconfigs(), List.of());
+    return Stream.concat(given.stream(), known.learned().urls().stream()).distinct().toList();
+  }
+
+  /** Whether the node has valid credentials. */
+  public boolean isMember() throws IOException {
+    return problem().isEmpty();
+  }
+
+  /** Why the node has to join; empty if it has valid credentials. */
+  Optional<String> problem() throws IOException {
+    if (kubeconfigs().isEmpty()) {
+      return Optional.of("this machine is not a node yet");
+    }
+    var credentials = credentials().getFirst();
+    var end = credentials.identity().certificate().getNotAfter().toInstant();
+    if (!clock.instant().isBefore(end)) {
+      return Optional.of("this node's certificate expired at " + end);
+    }
+    return credentials.user().equals(user()) ? Optional.empty()
+        : Optional.of("this node's certificate is for " + credentials.user() + ", but its name is now " + nodeName);
+  }
+
+  private String user() {
+    return "system:node:" + nodeName;
+  }
+
+  /** Gets a certificate from the cluster, for use at these servers. */
+  void join(List<String> servers, DiscoveredCluster cluster) throws IOException, InterruptedException {
+    Files.createDirectories(
+        directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    try (var transport = cluster.connect()) {
+      var identity = new CertificateRequester(new RestClient(transport), clock).identity(nodeName);
+      keep(servers, cluster.authorities(), identity);
+    }
+  }
+
+  /** Replaces the given addresses with others of the same cluster. */
+  void useServers(List<String> servers) throws IOException {
+    var old = credentials().getFirst();
+    keep(servers, old.authorities(), old.identity());
+  }
+
+  private void keep(List<String> servers, List<X509Certificate> authorities, Identity identity) throws IOException {
+    for (int i = 0; i < servers.size(); i++) {
+      WholeFile.writeSecret(directory.resolve("server-" + i + SUFFIX),
+          new Kubeconfig(servers.get(i), authorities, user(), identity).yaml());
+    }
+    // The cluster had more servers earlier: without this, the one that responded would be used forever.
+    for (int i = servers.size(); Files.deleteIfExists(directory.resolve("server-" + i + SUFFIX)); i++) { }
+  }
+
+  /** When the node must renew its credentials, while the old ones are still valid. */
+  Instant renewalDue() throws IOException {
+    return renewalDue(credentials().getFirst().identity().certificate());
+  }
+
+  static Instant renewalDue(X509Certificate certificate) {
+    var from = certificate.getNotBefore().toInstant();
+    return from.plus(Duration.between(from, certificate.getNotAfter().toInstant()).multipliedBy(4).dividedBy(5));
+  }
+
+  /** Gets a certificate for a new key; {@code client} uses the old one. */
+  void renew(ApiClient client) throws IOException, InterruptedException {
+    var old = credentials();
+    keep(old.stream().map(Kubeconfig::server).toList(), old.getFirst().authorities(),
+        new CertificateRequester(client, clock).identity(nodeName));
+  }
+
+  private List<Kubeconfig> credentials() throws IOException {
+    var credentials = new ArrayList<Kubeconfig>();
+    for (var file : kubeconfigs()) {
+      credentials.add(readKubeconfig(file));
+    }
+    if (credentials.isEmpty()) {
+      throw new IOException("no credentials in " + directory + ": join again with --join=TOKEN@SERVER");
+    }
+    return credentials;
+  }
+
+  private static Kubeconfig readKubeconfig(Path file) throws IOException {
+    try {
+      return Kubeconfig.read(file).orElseThrow(() -> new IOException(file + " is no kubeconfig"));
+    } catch (IOException unreadable) {
+      throw new IOException(unreadable.getMessage() + ": remove " + file + ", and join again with --join=TOKEN@SERVER",
+          unreadable);
+    }
+  }
+}

@@ -1,0 +1,184 @@
+package dev.keelson.agent.node.join;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.client.ResourceType;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.pki.Identity;
+import dev.keelson.orchestrator.pki.Issuer;
+import dev.keelson.orchestrator.pki.NodeCredentials;
+import dev.keelson.orchestrator.pki.ServingNames;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.user.Names;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The certificate of the agent's HTTPS port. It is self-signed until the cluster has signed one, which is stored and
+ * renewed. An annotation of the Node tells the API servers whether they can verify it.
+ */
+public final class ServingCertificate implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ServingCertificate.class);
+  private static final ResourceType OWN_USER =
+      new ResourceType("authentication.k8s.io", "v1", "selfsubjectreviews", "SelfSubjectReview");
+  /** As for kubelet, which creates a new one at every start. */
+  private static final Duration SELF_SIGNED_LIFETIME = Duration.ofDays(365);
+  private static final Duration PERIOD = Duration.ofHours(1);
+  private static final Duration PAUSE_MIN = Duration.ofSeconds(5);
+  /** The cluster deletes a request that has been pending for longer. */
+  private static final Duration APPROVAL_MAX = Duration.ofDays(1);
+
+  private final Settings settings;
+  private final ApiClient client;
+  private final InstantSource clock;
+  /** Owned by the thread, once it runs. */
+  private Optional<Identity> signed;
+  private Optional<Thread> thread = Optional.empty();
+
+  /** When the agent requests a certificate. */
+  public enum Requests { NEVER, AS_NODE_USER, ALWAYS }
+
+  /**
+   * What the certificate is for.
+   *
+   * @param file where the signed certificate and its key are stored
+   * @param authorities the cluster's CAs
+   */
+  public record Settings(
+      String nodeName, ServingNames names, Path file, List<X509Certificate> authorities, Requests requests) {}
+
+  /** The server that presents the certificate. */
+  @FunctionalInterface
+  public interface Server {
+    void present(Identity identity) throws IOException;
+  }
+
+  /** Reads the stored certificate, unless it has expired or is for other addresses or another cluster. */
+  public ServingCertificate(Settings settings, ApiClient client, InstantSource clock) {
+    this.settings = settings;
+    this.client = client;
+    this.clock = clock;
+    this.signed = stored().filter(this::isVerifiable);
+  }
+
+  private Optional<Identity> stored() {
+    try {
+      return settings.requests() == Requests.NEVER || !Files.exists(settings.file())
+          ? Optional.empty() : Optional.of(Identity.read(settings.file(), settings.file()));
+    } catch (IOException damaged) {
+      LOG.warn("Failed to read the serving certificate; requesting a new one: {}", damaged.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private boolean isVerifiable(Identity identity) {
+    return NodeCredentials.serves(identity, settings.names(), settings.authorities(), clock.instant());
+  }
+
+  /** The identity with which the server starts. Call it before {@link #start}. */
+  public Identity initial() {
+    return signed.orElseGet(this::selfSigned);
+  }
+
+  private Identity selfSigned() {
+    return NodeCredentials.serving(
+        new Issuer(clock, new SecureRandom()), settings.nodeName(), settings.names(), SELF_SIGNED_LIFETIME);
+  }
+
+  /** Keeps the certificate current in the background. The node must be registered. */
+  public void start(Server server) {
+    thread = Optional.of(Worker.thread("serving certificate", () -> {
+      try {
+        while (true) {
+          Thread.sleep(attempt(server));
+        }
+      } catch (InterruptedException ending) {
+        Thread.currentThread().interrupt();
+      }
+    }));
+    thread.get().start();
+  }
+
+  /** Returns when to look again. */
+  private Duration attempt(Server server) throws InterruptedException {
+    try {
+      update(server);
+      return signed.map(identity -> until(Membership.renewalDue(identity.certificate()), PERIOD)).orElse(PERIOD);
+    } catch (IOException | Refusal | Unreachable failed) {
+      LOG.warn("Failed to update the serving certificate; will retry: {}", failed.getMessage());
+      boolean outage = failed instanceof Unreachable || (failed instanceof Refusal refusal && refusal.code() >= 500);
+      return outage ? PAUSE_MIN : untilExpiry(PERIOD);
+    }
+  }
+
+  private void update(Server server) throws IOException, InterruptedException {
+    if (signed.filter(identity -> !clock.instant().isBefore(expiry(identity))).isPresent()) {
+      signed = Optional.empty();
+      server.present(selfSigned());
+    }
+    annotate();
+    if (signed.filter(identity -> clock.instant().isBefore(Membership.renewalDue(identity.certificate()))).isEmpty()
+        && mayRequest()) {
+      var identity = new CertificateRequester(client, clock)
+          .serving(settings.nodeName(), settings.names(), untilExpiry(APPROVAL_MAX));
+      server.present(identity);
+      signed = Optional.of(identity);
+      LOG.info("Using a serving certificate of the cluster, valid until {}", expiry(identity));
+      Files.createDirectories(settings.file().getParent(),
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      NodeCredentials.store(identity, settings.file());
+      annotate();
+    }
+  }
+
+  /** Only the requests of the node's own user are approved automatically. */
+  private boolean mayRequest() {
+    return switch (settings.requests()) {
+      case NEVER -> false;
+      case ALWAYS -> true;
+      case AS_NODE_USER -> client.create(OWN_USER, "", JsonNodeFactory.instance.objectNode())
+          .at("/status/userInfo/username").asText().equals(Names.NODE_PREFIX + settings.nodeName());
+    };
+  }
+
+  private void annotate() {
+    var body = JsonNodeFactory.instance.objectNode();
+    body.putObject("metadata").putObject("annotations")
+        .put(NodeCredentials.VERIFIABLE, signed.filter(this::isVerifiable).isPresent() ? "true" : null);
+    client.patch(ResourceTypes.NODES, ObjectKey.of(settings.nodeName()), Patch.merge(body));
+  }
+
+  private static Instant expiry(Identity identity) {
+    return identity.certificate().getNotAfter().toInstant();
+  }
+
+  private Duration untilExpiry(Duration limit) {
+    return signed.map(identity -> until(expiry(identity), limit)).orElse(limit);
+  }
+
+  private Duration until(Instant time, Duration limit) {
+    return Collections.max(
+        List.of(PAUSE_MIN, Collections.min(List.of(limit, Duration.between(clock.instant(), time)))));
+  }
+
+  @Override
+  public void close() {
+    thread.ifPresent(Thread::interrupt);
+  }
+}

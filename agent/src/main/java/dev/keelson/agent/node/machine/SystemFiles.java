@@ -1,0 +1,117 @@
+package dev.keelson.agent.node.machine;
+
+import dev.keelson.agent.node.MachineIds;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads files of the kernel and the system. */
+final class SystemFiles {
+  private static final Pattern PROCESSOR = Pattern.compile("(?m)^processor\\s*:");
+  private static final Pattern PRETTY_NAME = Pattern.compile("(?m)^PRETTY_NAME=\"?([^\"\n]*)");
+  private static final Pattern HUGE_PAGES = Pattern.compile("hugepages-(\\d+)kB");
+  private static final Pattern LOAD = Pattern.compile("\\d+/(\\d+)");
+  private static final long KIBI = 1024;
+  private static final int LINE_BYTES_MAX = 4096;
+
+  private final MachinePaths machinePaths;
+
+  SystemFiles(MachinePaths machinePaths) {
+    this.machinePaths = machinePaths;
+  }
+
+  /** Those that run, whatever part of them this program may use. */
+  long processors() throws IOException {
+    long found = PROCESSOR.matcher(Files.readString(machinePaths.proc().resolve("cpuinfo"))).results().count();
+    return found == 0 ? Runtime.getRuntime().availableProcessors() : found;
+  }
+
+  Capacity memory() throws IOException {
+    var file = machinePaths.proc().resolve("meminfo");
+    var table = Files.readString(file);
+    return new Capacity(memory(file, table, "MemAvailable:"), memory(file, table, "MemTotal:"));
+  }
+
+  private static long memory(Path file, String table, String field) throws IOException {
+    int at = table.indexOf(field);
+    int end = table.indexOf(" kB", at);
+    if (at < 0 || end < 0) {
+      throw new IOException(file + " has no " + field);
+    }
+    return Long.parseLong(table.substring(at + field.length(), end).strip()) * KIBI;
+  }
+
+  /** Threads count: each has an id of its own. */
+  Capacity processes() throws IOException {
+    var kernel = machinePaths.proc().resolve("sys/kernel");
+    long most = Math.min(Long.parseLong(line(kernel.resolve("pid_max"), "32768")),
+        Long.parseLong(line(kernel.resolve("threads-max"), "32768")));
+    var load = LOAD.matcher(line(machinePaths.proc().resolve("loadavg"), ""));
+    return new Capacity(load.find() ? most - Long.parseLong(load.group(1)) : most, most);
+  }
+
+  /** Bytes by resource: {@code hugepages-2Mi}. */
+  Map<String, Long> hugePages() throws IOException {
+    var found = new TreeMap<String, Long>();
+    var directory = machinePaths.sys().resolve("kernel/mm/hugepages");
+    if (Files.isDirectory(directory)) {
+      try (var sizes = Files.newDirectoryStream(directory)) {
+        for (var size : sizes) {
+          var name = HUGE_PAGES.matcher(size.getFileName().toString());
+          if (name.matches()) {
+            found.put("hugepages-" + binary(Long.parseLong(name.group(1))),
+                Long.parseLong(line(size.resolve("nr_hugepages"), "0")) * Long.parseLong(name.group(1)) * KIBI);
+          }
+        }
+      }
+    }
+    return found;
+  }
+
+  private static String binary(long kibi) {
+    long mebi = kibi / KIBI;
+    return mebi == 0 ? kibi + "Ki" : mebi % KIBI == 0 ? mebi / KIBI + "Gi" : mebi + "Mi";
+  }
+
+  MachineIds ids() throws IOException {
+    var machine = line(machinePaths.etc().resolve("machine-id"), "");
+    var boot = line(machinePaths.proc().resolve("sys/kernel/random/boot_id"), "");
+    // Machines without firmware tables, and nodes that are not root's, go by the id of the system.
+    return new MachineIds(machine, line(machinePaths.sys().resolve("class/dmi/id/product_uuid"), machine), boot);
+  }
+
+  String kernelVersion() throws IOException {
+    return line(machinePaths.proc().resolve("sys/kernel/osrelease"), "unknown");
+  }
+
+  String osImage() throws IOException {
+    var file = machinePaths.etc().resolve("os-release");
+    Matcher name = PRETTY_NAME.matcher(Files.isReadable(file) ? Files.readString(file) : "");
+    return name.find() ? name.group(1) : "Linux";
+  }
+
+  /** As Go calls it, and so images and labels. */
+  String architecture() {
+    var name = System.getProperty("os.arch");
+    return switch (name) {
+      case "x86_64" -> "amd64";
+      case "aarch64" -> "arm64";
+      default -> name;
+    };
+  }
+
+  /** Some files of the kernel's give all they have to the first read, and that must not ask for a single byte. */
+  private static String line(Path file, String absent) throws IOException {
+    if (!Files.isReadable(file)) {
+      return absent;
+    }
+    try (var stream = Files.newInputStream(file)) {
+      return new String(stream.readNBytes(LINE_BYTES_MAX), StandardCharsets.UTF_8).strip();
+    }
+  }
+}

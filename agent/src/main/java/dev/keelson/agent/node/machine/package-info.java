@@ -1,0 +1,13 @@
+/**
+ * The capacity and free resources of the Linux machine below a node.
+ *
+ * <p>Enter at {@link dev.keelson.agent.node.machine.LinuxMachine} for what does not change, and at {@link
+ * dev.keelson.agent.node.machine.Gauge} for what does. Everything is read from files of the kernel, whose locations are
+ * in {@link dev.keelson.agent.node.machine.MachinePaths}. No state.
+ *
+ * <p>Must not know: pods, cgroups, the API's client.
+ */
+@NullMarked
+package dev.keelson.agent.node.machine;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,97 @@
+package dev.keelson.agent.node.readiness;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The parts of the agent that cannot do their work at present. Any thread. */
+public final class Readiness {
+  private static final Logger LOG = LoggerFactory.getLogger(Readiness.class);
+  /** A cause may quote the output of a tool, and every watcher of nodes receives it. */
+  private static final int CAUSE_LENGTH_MAX = 900;
+
+  /** Sorted, so that the same failures always give the same message. */
+  private final Map<String, String> causeByPart = new ConcurrentSkipListMap<>();
+  private volatile boolean shuttingDown;
+  private final Set<String> awaited = new ConcurrentSkipListSet<>();
+  private volatile Runnable changed = () -> { };
+  private volatile Consumer<String> failed = _ -> { };
+
+  /**
+   * The place where a part reports. A part counts as working until it reports a failure.
+   *
+   * @param name the subject of "... is not working", such as {@code service proxy}
+   */
+  public PartHealth part(String name) {
+    return new PartHealth() {
+      @Override
+      public void failing(String cause) {
+        var shortened = cause.length() > CAUSE_LENGTH_MAX ? cause.substring(0, CAUSE_LENGTH_MAX) + "..." : cause;
+        // A different cause is written with the next heartbeat, so frequent retries do not flood the API.
+        if (causeByPart.put(name, shortened) == null) {
+          LOG.error("The node is not ready because {} is not working: {}", name, shortened);
+          failed.accept(message(name, shortened));
+          changed.run();
+        }
+      }
+
+      @Override
+      public void working() {
+        if (causeByPart.remove(name) != null) {
+          LOG.info("{} is working again", name);
+          changed.run();
+        }
+      }
+    };
+  }
+
+  /** Makes the node NotReady for the rest of this process. */
+  public void shuttingDown() {
+    shuttingDown = true;
+    changed.run();
+  }
+
+  /** Sets what runs when a part begins or ceases to fail. It must not block. */
+  public void onChange(Runnable changed) {
+    this.changed = changed;
+  }
+
+  /** Sets what gets the message of a part that begins to fail. It must not block. */
+  public void onFailure(Consumer<String> failed) {
+    this.failed = failed;
+  }
+
+  /** Keeps the node NotReady, although nothing has failed, until the returned task is run. */
+  public Runnable waitFor(String message) {
+    awaited.add(message);
+    return () -> {
+      if (awaited.remove(message)) {
+        changed.run();
+      }
+    };
+  }
+
+  /** One message for each failing part; empty when all work. */
+  public List<String> failures() {
+    return causeByPart.entrySet().stream().map(each -> message(each.getKey(), each.getValue())).toList();
+  }
+
+  /** Why the node is not Ready: what it waits for, and the failures. */
+  public List<String> problems() {
+    if (shuttingDown) {
+      return List.of("node is shutting down");
+    }
+    // In this order, because a part reports its failure before it ends the wait.
+    return Stream.concat(List.copyOf(awaited).stream(), failures().stream()).toList();
+  }
+
+  private static String message(String part, String cause) {
+    return part + " is not working: " + cause;
+  }
+}

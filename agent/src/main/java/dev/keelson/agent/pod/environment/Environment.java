@@ -1,0 +1,101 @@
+package dev.keelson.agent.pod.environment;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.status.Refusal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Computes the environment variables of containers: first those of services, then {@code envFrom}, then {@code env};
+ * later ones win. Any thread; callers wait for the API.
+ */
+public final class Environment {
+  /** The API's own service, whose variables every pod gets. */
+  static final ObjectKey API_SERVICE = new ObjectKey("default", "kubernetes");
+
+  private final Objects objects;
+  private final Map<String, String> allocatable;
+
+  /**
+   * For one node.
+   *
+   * @param allocatable what it has for pods, by resource
+   */
+  public Environment(Objects objects, Map<String, String> allocatable) {
+    this.objects = objects;
+    this.allocatable = Map.copyOf(allocatable);
+  }
+
+  /** The variables of a container, without those of its image. */
+  public Map<String, String> of(ObjectNode pod, JsonNode container, Addresses addresses)
+      throws ConfigFailure, InterruptedException {
+    var variables = new Variables(pod, container, addresses, objects, allocatable);
+    try {
+      var all = new LinkedHashMap<>(ServiceLinks.of(known(pod)));
+      var budget = new TextBudget();
+      for (var item : container.path("envFrom")) {
+        variables.importInto(all, item, budget);
+      }
+      for (var item : container.path("env")) {
+        var value = variables.value(item, all);
+        if (value.isPresent()) {
+          all.put(item.path("name").asText(), budget.take(value.get()));
+        }
+      }
+      return all;
+    } catch (Refusal | Unreachable failed) {
+      throw new ConfigFailure(String.valueOf(failed.getMessage()));
+    }
+  }
+
+  /** A command or its arguments, with the values of variables in them. */
+  public static List<String> expand(JsonNode texts, Map<String, String> environment) throws ConfigFailure {
+    var expanded = new ArrayList<String>();
+    var budget = new TextBudget();
+    for (var text : texts) {
+      expanded.add(budget.take(Expansion.expand(text.asText(), environment)));
+    }
+    return expanded;
+  }
+
+  /**
+   * The command of a probe. As in kubelet, only {@code env} counts, as it is written: a variable with {@code valueFrom}
+   * is empty, so that no Secret gets into an event.
+   */
+  public static List<String> expandAsWritten(JsonNode texts, JsonNode container) throws ConfigFailure {
+    var written = new LinkedHashMap<String, String>();
+    container.path("env").forEach(item -> written.put(item.path("name").asText(), item.path("value").asText("")));
+    return expand(texts, written);
+  }
+
+  /** A static pod may be what the API is served by: it does not wait for it. */
+  private List<ObjectNode> known(ObjectNode pod) throws InterruptedException {
+    try {
+      return services(pod);
+    } catch (Unreachable | Refusal failed) {
+      if (Objects.isOutage(failed) && pod.path("metadata").path("annotations").has("kubernetes.io/config.source")) {
+        return List.of();
+      }
+      throw failed;
+    }
+  }
+
+  private List<ObjectNode> services(ObjectNode pod) throws InterruptedException {
+    var services = new ArrayList<ObjectNode>();
+    var namespace = pod.path("metadata").path("namespace").asText();
+    boolean linked = pod.path("spec").path("enableServiceLinks").asBoolean(true);
+    if (!linked || !namespace.equals(API_SERVICE.namespace())) {
+      objects.object(ResourceTypes.SERVICES, API_SERVICE).ifPresent(services::add);
+    }
+    if (linked) {
+      services.addAll(objects.services(namespace));
+    }
+    return services;
+  }
+}

@@ -1,0 +1,48 @@
+package dev.keelson.agent.pod.environment;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes the {@code /etc/hosts} of a pod. */
+public final class HostsFile {
+  /** Programs, and Kubernetes' conformance tests, recognise a managed file by its first line. */
+  private static final String OWN = """
+      # Kubernetes-managed hosts file.
+      127.0.0.1\tlocalhost
+      ::1\tlocalhost ip6-localhost ip6-loopback
+      fe00::0\tip6-localnet
+      fe00::0\tip6-mcastprefix
+      fe00::1\tip6-allnodes
+      fe00::2\tip6-allrouters
+      """;
+
+  private static final String OF_NODE = "# Kubernetes-managed hosts file (host network).\n";
+  private static final String ALIASES = "\n# Entries added by HostAliases.\n";
+
+  private HostsFile() {}
+
+  /**
+   * The file's text.
+   *
+   * @param domain of the cluster
+   * @param nodeHosts the node's own file, which pods on its network see
+   */
+  public static String text(ObjectNode pod, List<String> podAddresses, String domain, String nodeHosts) {
+    boolean ofNode = pod.path("spec").path("hostNetwork").asBoolean(false);
+    var text = new StringBuilder(ofNode ? OF_NODE + nodeHosts : OWN);
+    if (!ofNode) {
+      var full = HostName.full(pod, domain);
+      podAddresses.forEach(address -> text.append(address).append('\t').append(full.isEmpty() ? "" : full + "\t")
+          .append(HostName.ofItsOwn(pod)).append('\n'));
+    }
+    var aliases = pod.path("spec").path("hostAliases");
+    text.append(aliases.isEmpty() ? "" : ALIASES);
+    for (var alias : aliases) {
+      var names = new ArrayList<String>();
+      alias.path("hostnames").forEach(name -> names.add(name.asText()));
+      text.append(alias.path("ip").asText()).append('\t').append(String.join("\t", names)).append('\n');
+    }
+    return text.toString();
+  }
+}

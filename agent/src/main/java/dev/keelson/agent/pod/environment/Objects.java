@@ -1,0 +1,175 @@
+package dev.keelson.agent.pod.environment;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceType;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/**
+ * Reads the objects that pods refer to. A node may only read them one by one, so they are not watched; each is read
+ * when it is needed, because a pod must see everything that was written before it. If the API server does not respond,
+ * the last known version is used, so containers can restart without it. Any thread.
+ */
+public final class Objects {
+  public static final ResourceType RUNTIME_CLASSES =
+      new ResourceType("node.k8s.io", "v1", "runtimeclasses", "RuntimeClass");
+
+  /** How long a container waits for a newer version of a known object. Requests that are lost take a minute to fail. */
+  private static final Duration WAIT = Duration.ofSeconds(5);
+  /** The same while no request has been answered since the last one timed out; a pod may need many objects. */
+  private static final Duration WAIT_IN_OUTAGE = Duration.ofMillis(500);
+  private static final Executor REQUESTS = task -> Thread.ofVirtual().name("objects").start(task);
+
+  /** From here on, HTTP's codes say that the server is to blame. */
+  private static final int SERVER_ERRORS = 500;
+
+  /** A server may learn a moment later than its node that a pod is there, and refuses until then. */
+  private static final List<Duration> PATIENCE =
+      List.of(Duration.ofMillis(20), Duration.ofMillis(80), Duration.ofMillis(300));
+
+  private final ApiClient client;
+  private final KnownObjects known = new KnownObjects();
+  /** Pods share most of their objects, so one at a time looks for what is missing. */
+  private final ReentrantLock fetching = new ReentrantLock();
+  private volatile boolean outage;
+
+  public Objects(ApiClient client) {
+    this.client = client;
+  }
+
+  /** The content of a ConfigMap, sorted by key; empty if it does not exist. */
+  public Optional<SortedMap<String, byte[]>> configMap(String namespace, String name) throws InterruptedException {
+    return object(ResourceTypes.CONFIG_MAPS, new ObjectKey(namespace, name)).map(found -> {
+      var contents = decoded(found.path("binaryData"));
+      found.path("data").properties()
+          .forEach(each -> contents.put(each.getKey(), each.getValue().asText().getBytes(StandardCharsets.UTF_8)));
+      return contents;
+    });
+  }
+
+  /** Likewise. */
+  public Optional<SortedMap<String, byte[]>> secret(String namespace, String name) throws InterruptedException {
+    return object(ResourceTypes.SECRETS, new ObjectKey(namespace, name)).map(found -> decoded(found.path("data")));
+  }
+
+  private static SortedMap<String, byte[]> decoded(JsonNode data) {
+    var contents = new TreeMap<String, byte[]>();
+    data.properties()
+        .forEach(each -> contents.put(each.getKey(), Base64.getDecoder().decode(each.getValue().asText())));
+    return contents;
+  }
+
+  /** All of a namespace. */
+  public List<ObjectNode> services(String namespace) throws InterruptedException {
+    return read(new Reference(ResourceTypes.SERVICES, new ObjectKey(namespace, "")));
+  }
+
+  /** Empty when there is none. Throws {@link Refusal} and {@link Unreachable}. */
+  public Optional<ObjectNode> object(ResourceType type, ObjectKey key) throws InterruptedException {
+    return key.name().isEmpty() ? Optional.empty() : read(new Reference(type, key)).stream().findFirst();
+  }
+
+  /** Remembers the objects of this pod's variables and images until it is released, however many others are read. */
+  public void keep(ObjectNode pod) {
+    known.keep(pod.path("metadata").path("uid").asText(), Reference.allOf(pod));
+  }
+
+  public void release(String podUid) {
+    known.release(podUid);
+  }
+
+  /** Reads those of a pod's objects that were never read. Returns false if the API is unavailable. */
+  public boolean fetchMissing(ObjectNode pod) throws InterruptedException {
+    fetching.lockInterruptibly();
+    try {
+      for (var reference : Reference.allOf(pod)) {
+        if (known.get(reference).isEmpty() && !tryToFetch(reference)) {
+          return false;
+        }
+      }
+      return true;
+    } finally {
+      fetching.unlock();
+    }
+  }
+
+  private boolean tryToFetch(Reference reference) throws InterruptedException {
+    try {
+      fetch(reference);
+      return true;
+    } catch (Refusal | Unreachable failed) {
+      return !isOutage(failed);
+    }
+  }
+
+  /** Whether a failure says nothing about the object: a server that has lost its store knows less than we do. */
+  static boolean isOutage(Throwable failure) {
+    return failure instanceof Unreachable || (failure instanceof Refusal refusal
+        && (refusal.code() >= SERVER_ERRORS || refusal.reason() == Reason.TOO_MANY_REQUESTS));
+  }
+
+  private List<ObjectNode> read(Reference reference) throws InterruptedException {
+    var last = known.get(reference);
+    if (last.isEmpty()) {
+      return fetch(reference);
+    }
+    var request = new FutureTask<>(() -> fetch(reference));
+    REQUESTS.execute(request);
+    try {
+      return request.get((outage ? WAIT_IN_OUTAGE : WAIT).toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException silence) {
+      outage = true; // The request goes on: a late answer is remembered, and ends the outage.
+      return last.get();
+    } catch (ExecutionException failed) {
+      if (isOutage(requireNonNull(failed.getCause()))) {
+        return last.get();
+      }
+      throw failed.getCause() instanceof RuntimeException refusal ? refusal : new IllegalStateException(failed);
+    }
+  }
+
+  private List<ObjectNode> fetch(Reference reference) throws InterruptedException {
+    var key = reference.key();
+    var answer = retry(() -> key.name().isEmpty() ? client.list(reference.type(), Selection.of(key.namespace())).items()
+        : client.find(reference.type(), key).stream().toList());
+    outage = false;
+    known.put(reference, answer);
+    return answer;
+  }
+
+  private static List<ObjectNode> retry(Supplier<List<ObjectNode>> request) throws InterruptedException {
+    for (var pause : PATIENCE) {
+      try {
+        return request.get();
+      } catch (Refusal refusal) {
+        if (refusal.reason() != Reason.FORBIDDEN) {
+          throw refusal;
+        }
+        Thread.sleep(pause);
+      }
+    }
+    return request.get();
+  }
+}

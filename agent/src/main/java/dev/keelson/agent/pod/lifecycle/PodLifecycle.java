@@ -1,0 +1,148 @@
+package dev.keelson.agent.pod.lifecycle;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.pod.PodMachine;
+import dev.keelson.agent.pod.PodMemory;
+import dev.keelson.agent.pod.Signal;
+import dev.keelson.agent.pod.Step;
+import dev.keelson.agent.pod.spec.PodSpec;
+import dev.keelson.agent.pod.status.PodStatus;
+import dev.keelson.orchestrator.client.ObjectKey;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Drives the life cycle of every pod: passes events of the API and the runtime to {@link
+ * dev.keelson.agent.pod.PodMachine}, passes the resulting actions to the runtime, and reports the new status. Owned by
+ * the loop.
+ */
+public final class PodLifecycle<S extends TrackedPod> {
+  private static final Logger LOG = LoggerFactory.getLogger(PodLifecycle.class);
+
+  private final Map<String, S> podByUid = new HashMap<>();
+  private final Set<S> touched = new LinkedHashSet<>();
+  private final Timers timers;
+  private final PodRuntime<S> runtime;
+  private final BiConsumer<ObjectKey, Report> outbox;
+
+  /**
+   * A keeper without pods.
+   *
+   * @param runtime is made here, and given where its signals go; they come on the loop
+   */
+  public PodLifecycle(Timers timers, Function<BiConsumer<S, Signal>, PodRuntime<S>> runtime,
+      BiConsumer<ObjectKey, Report> outbox) {
+    this.timers = timers;
+    this.runtime = runtime.apply(this::handle);
+    this.outbox = outbox;
+  }
+
+  /** Called by an informer. */
+  public void podChanged(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+    var uid = after.map(PodLifecycle::uid).orElse("");
+    before.filter(old -> !uid(old).equals(uid)).ifPresent(old -> guarded(old, () -> gone(uid(old))));
+    after.ifPresent(pod -> guarded(pod, () -> pod(pod)));
+  }
+
+  /** Runs work for one pod, so that its failure affects no other. */
+  public void guarded(ObjectNode pod, Runnable work) {
+    try {
+      work.run();
+    } catch (RuntimeException failed) {
+      LOG.atError().addKeyValue("pod", ObjectKey.of(pod)).setCause(failed).log("Failed to sync pod");
+      runtime.failed(pod, failed);
+    }
+  }
+
+  private void pod(ObjectNode pod) {
+    var tracked = podByUid.get(uid(pod));
+    if (tracked != null) {
+      // After a restore of the store, the API has an older status than the one that was reported.
+      tracked.overruled |= Report.isOverruled(pod) || version(pod) < version(tracked.pod);
+      tracked.pod = pod;
+      runtime.changed(tracked);
+      handle(tracked, new Signal.SpecChanged(PodSpec.of(pod)));
+      return;
+    }
+    var known = PodMemory.of(pod);
+    var first = known.map(run -> PodMachine.resume(run, timers.now()))
+        .orElseGet(() -> PodMachine.begin(PodSpec.of(pod), timers.now()));
+    runtime.track(pod, known.orElseGet(first::run)).ifPresent(place -> {
+      podByUid.put(uid(pod), place);
+      known.ifPresent(_ -> runtime.adopt(place));
+      take(place, first);
+    });
+  }
+
+  /** Called on the loop. If the API has removed the pod since, the signal is ignored. */
+  public void handle(S tracked, Signal signal) {
+    if (tracked.equals(podByUid.get(tracked.uid()))) {
+      guarded(tracked.pod, () -> take(tracked, PodMachine.on(tracked.run, signal, timers.now())));
+    }
+  }
+
+  private void take(S tracked, Step step) {
+    tracked.run = step.run();
+    step.actions().forEach(action -> guarded(tracked.pod, () -> runtime.act(tracked, action)));
+    touched.add(tracked);
+    tracked.run.wakeAt().filter(tracked.wakeAt::isAfter).ifPresent(time -> wake(tracked, time));
+  }
+
+  private void wake(S tracked, Instant time) {
+    tracked.wakeAt = time;
+    var uid = tracked.uid(); // The timer would keep the whole pod in memory until then, possibly for days.
+    timers.at(time, () -> {
+      var there = podByUid.get(uid);
+      if (there != null && there.wakeAt.equals(time)) {
+        there.wakeAt = Instant.MAX;
+        handle(there, new Signal.Tick());
+      }
+    });
+  }
+
+  private void gone(String uid) {
+    var tracked = podByUid.remove(uid);
+    if (tracked != null) {
+      runtime.gone(tracked);
+    }
+  }
+
+  /** Hands over what has changed since the last time, of each pod the newest. */
+  public void flush() {
+    touched.forEach(tracked -> guarded(tracked.pod, () -> report(tracked)));
+    touched.clear();
+  }
+
+  private void report(S tracked) {
+    var status = PodStatus.of(tracked.run, tracked.pod, tracked.reported, runtime.hostAddresses(tracked), timers.now());
+    boolean remove = tracked.run.isRemovable() && !tracked.removed;
+    if (remove || tracked.overruled || !Coverage.covers(tracked.reported, status)) {
+      tracked.reported = status;
+      tracked.overruled = false;
+      tracked.removed = remove;
+      outbox.accept(ObjectKey.of(tracked.pod), new Report(tracked.uid(), status, tracked.run.isRemovable()));
+    }
+  }
+
+  public Collection<S> pods() {
+    return Collections.unmodifiableCollection(podByUid.values());
+  }
+
+  private static long version(ObjectNode pod) {
+    return pod.path("metadata").path("resourceVersion").asLong();
+  }
+
+  private static String uid(ObjectNode pod) {
+    return pod.path("metadata").path("uid").asText();
+  }
+}

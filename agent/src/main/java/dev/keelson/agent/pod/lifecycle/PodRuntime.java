@@ -1,0 +1,34 @@
+package dev.keelson.agent.pod.lifecycle;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.pod.Action;
+import dev.keelson.agent.pod.PodRun;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Executes the actions for pods, and answers with signals. Called by the loop; must not block.
+ *
+ * @param <S> what it remembers of a pod
+ */
+public interface PodRuntime<S extends TrackedPod> {
+  /** Its own record of a pod; empty when the pod is not on a node of this runtime. */
+  Optional<S> track(ObjectNode pod, PodRun run);
+
+  /** Something of the pod may run since before this process did. Comes before the pod's first action. */
+  void adopt(S tracked);
+
+  void act(S tracked, Action action);
+
+  /** The API has another version of the pod now. */
+  void changed(S tracked);
+
+  /** The API has the pod no more. */
+  void gone(S tracked);
+
+  /** Work for this pod has failed unexpectedly. That has been logged, and all other pods go on. */
+  default void failed(ObjectNode pod, RuntimeException cause) {}
+
+  /** Of the node that the pod is on. */
+  List<String> hostAddresses(S tracked);
+}

@@ -1,0 +1,182 @@
+package dev.keelson.agent.pod.lifecycle;
+
+import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.Deletion;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.queue.Backoff;
+import dev.keelson.orchestrator.client.queue.WorkQueue;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes reports to the API with a few workers: only the newest one of each pod, and one at a time per pod. The loop
+ * adds reports and the workers take them; the number of pods limits how many can wait.
+ */
+public final class Reports implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Reports.class);
+  /** Short, so that the status of pods is current within seconds after an outage. */
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
+  private static final Duration CATCH_UP_PAUSE = Duration.ofMillis(50);
+  private static final int CATCH_UP_LOOKS = 600;
+
+  /** What API servers say of a write that others were quicker than, several times in a row. */
+  private static final String MODIFIED = "the object has been modified";
+
+  private final ApiClient client;
+  private final Optional<UnsentReports> unsent;
+  private final Map<ObjectKey, Report> newest = new ConcurrentHashMap<>();
+  private final AtomicInteger writing = new AtomicInteger();
+  private final WorkQueue<ObjectKey> keys;
+  private final List<Thread> workers = new ArrayList<>();
+
+  private Reports(ApiClient client, InstantSource clock, Optional<UnsentReports> unsent) {
+    this.client = client;
+    this.unsent = unsent;
+    this.keys = new WorkQueue<>(clock, BACKOFF);
+  }
+
+  /**
+   * Begins.
+   *
+   * @param inFlightMax how many requests may be under way at a time
+   */
+  public static Reports start(ApiClient client, int inFlightMax, InstantSource clock) {
+    return start(client, inFlightMax, clock, Optional.empty());
+  }
+
+  /**
+   * Begins, and lets no report get lost of what has ended, also when this program ends before the API answers.
+   *
+   * @param directory where they are until then
+   */
+  public static Reports start(ApiClient client, int inFlightMax, InstantSource clock, Path directory)
+      throws IOException {
+    return start(client, inFlightMax, clock, Optional.of(UnsentReports.open(directory)));
+  }
+
+  private static Reports start(
+      ApiClient client, int inFlightMax, InstantSource clock, Optional<UnsentReports> unsent) {
+    var reports = new Reports(client, clock, unsent);
+    for (int i = 0; i < inFlightMax; i++) {
+      reports.workers.add(Worker.thread("reports-" + i, reports::work));
+    }
+    reports.workers.forEach(Thread::start);
+    return reports;
+  }
+
+  /** Adds a report. An older one for the same name is dropped unless it is already being written. */
+  public void offer(ObjectKey key, Report report) {
+    unsent.ifPresent(store -> store.keep(key, report));
+    newest.put(key, report);
+    keys.add(key);
+  }
+
+  /**
+   * Writes the reports that an earlier agent could not write, so that the API shows how its pods ended. Waits for that,
+   * for a limited time.
+   */
+  public void catchUp() throws InterruptedException {
+    if (unsent.isPresent()) {
+      var found = unsent.get().found();
+      found.forEach(this::offer);
+      for (int i = 0; i < CATCH_UP_LOOKS && found.values().stream().anyMatch(unsent.get()::isKept); i++) {
+        Thread.sleep(CATCH_UP_PAUSE);
+      }
+    }
+  }
+
+  private void work() {
+    try {
+      for (var key = keys.take(); key.isPresent(); key = keys.take()) {
+        write(key.get());
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Whether no report is waiting or being written. */
+  public boolean areWritten() {
+    return newest.isEmpty() && writing.get() == 0;
+  }
+
+  private void write(ObjectKey key) {
+    writing.incrementAndGet();
+    try {
+      var report = newest.remove(key);
+      if (report != null) {
+        tryToWrite(key, report);
+      }
+    } finally {
+      writing.decrementAndGet();
+      keys.done(key);
+    }
+  }
+
+  private void tryToWrite(ObjectKey key, Report report) {
+    try {
+      write(key, report);
+      delivered(key, report);
+    } catch (RuntimeException failed) {
+      retry(key, report, failed);
+    }
+  }
+
+  private void delivered(ObjectKey key, Report report) {
+    keys.forget(key);
+    unsent.ifPresent(store -> store.delivered(report));
+  }
+
+  private void write(ObjectKey key, Report report) {
+    client.patch(ResourceTypes.PODS, key, Patch.strategic(StatusPatch.of(report)).status());
+    if (report.remove()) {
+      client.delete(ResourceTypes.PODS, key, Deletion.usual().graceSeconds(0).ifUid(report.uid()));
+    }
+  }
+
+  private void retry(ObjectKey key, Report report, RuntimeException failed) {
+    if (failed instanceof Refusal refused && isNeedless(refused)) {
+      delivered(key, report);
+      return;
+    }
+    LOG.atWarn().addKeyValue("pod", key).log("Failed to update the pod's status; will retry: {}",
+        failed instanceof Refusal || failed instanceof Unreachable ? failed.getMessage() : failed);
+    newest.putIfAbsent(key, report);
+    keys.addAfterFailure(key);
+  }
+
+  /** A pod that is gone, or whose name is another's now, needs no report. A proxy's 404 says nothing of pods. */
+  private static boolean isNeedless(Refusal refused) {
+    return (refused.reason() == Reason.NOT_FOUND && !refused.isOfUnknownResource())
+        || (refused.reason() == Reason.CONFLICT && !refused.text().contains(MODIFIED))
+        || isOfAnother(refused);
+  }
+
+  /** The patch has the pod's uid, and API servers call it invalid when the name is another pod's. */
+  private static boolean isOfAnother(Refusal refused) {
+    return refused.reason() == Reason.INVALID && refused.details().stream()
+        .flatMap(details -> details.causes().stream()).anyMatch(cause -> cause.field().equals("metadata.uid"));
+  }
+
+  @Override
+  public void close() {
+    keys.close();
+    workers.forEach(Thread::interrupt);
+  }
+}

@@ -1,0 +1,28 @@
+package dev.keelson.agent.pod.lifecycle;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+
+/** Converts a report to a strategic merge patch, which keeps what others have written to the pod's status. */
+final class StatusPatch {
+  /** Merged item by item, they would keep the address of a sandbox that is gone. */
+  private static final List<String> WHOLE = List.of("hostIPs", "podIPs");
+
+  private StatusPatch() {}
+
+  static ObjectNode of(Report report) {
+    var body = JsonNodeFactory.instance.objectNode();
+    // For another pod of the same name, the patch is invalid.
+    body.putObject("metadata").put("uid", report.uid());
+    var status = body.putObject("status");
+    status.setAll(report.status());
+    for (var field : WHOLE) {
+      if (status.path(field) instanceof ArrayNode addresses) {
+        status.putArray(field).addAll(addresses).addObject().put("$patch", "replace");
+      }
+    }
+    return body;
+  }
+}

@@ -1,0 +1,51 @@
+package dev.keelson.agent.pod.lifecycle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.pod.PodRun;
+import java.time.Instant;
+
+/** A pod that is managed here. A runtime extends it with its own data. Owned by the loop. */
+public abstract class TrackedPod {
+  /** As the API has it. */
+  ObjectNode pod;
+  PodRun run;
+
+  /** The status that was reported last, or was there when the pod was first seen. */
+  JsonNode reported;
+
+  /** Whether the status has been changed by others since. */
+  boolean overruled;
+
+  /** Whether it was handed over that the API should remove the pod. */
+  boolean removed;
+
+  /** When the pod is looked at again; {@link Instant#MAX} for never. */
+  Instant wakeAt = Instant.MAX;
+
+  protected TrackedPod(ObjectNode pod, PodRun run) {
+    this.pod = pod;
+    this.run = run;
+    this.reported = pod.path("status");
+  }
+
+  /** As the API has it; never changed in place. */
+  public final ObjectNode pod() {
+    return pod;
+  }
+
+  /** The pod with its current status, whether or not it has been written to the API. */
+  public final ObjectNode current() {
+    var current = pod.deepCopy();
+    current.set("status", reported);
+    return current;
+  }
+
+  public final PodRun run() {
+    return run;
+  }
+
+  public final String uid() {
+    return pod.path("metadata").path("uid").asText();
+  }
+}

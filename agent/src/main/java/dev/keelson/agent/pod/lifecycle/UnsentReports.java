@@ -1,0 +1,120 @@
+package dev.keelson.agent.pod.lifecycle;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ObjectKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores reports about terminated pods on disk until they are written to the API. By then the container runtime has
+ * deleted the containers, so a restarted agent could not find out how they ended. Any thread.
+ */
+final class UnsentReports {
+  private static final Logger LOG = LoggerFactory.getLogger(UnsentReports.class);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Path directory;
+  private final Map<ObjectKey, Report> found = new LinkedHashMap<>();
+  private final ReentrantLock lock = new ReentrantLock();
+
+  /** By the pods' uids. */
+  private final Map<String, Report> kept = new HashMap<>();
+
+  private UnsentReports(Path directory) {
+    this.directory = directory;
+  }
+
+  /** Finds those of an earlier agent. */
+  static UnsentReports open(Path directory) throws IOException {
+    Files.createDirectories(
+        directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    var unsent = new UnsentReports(directory);
+    try (var files = Files.newDirectoryStream(directory, "*.json")) {
+      for (var file : files) {
+        unsent.read(file);
+      }
+    }
+    return unsent;
+  }
+
+  private void read(Path file) throws IOException {
+    try {
+      var entry = JSON.readTree(Files.readAllBytes(file));
+      if (entry.path("status") instanceof ObjectNode status) {
+        var report = new Report(entry.path("uid").asText(), status, entry.path("remove").asBoolean());
+        found.put(new ObjectKey(entry.path("namespace").asText(), entry.path("name").asText()), report);
+        kept.put(report.uid(), report);
+        return;
+      }
+    } catch (IOException garbled) {
+      LOG.warn("a report is lost: {}", garbled.getMessage());
+    }
+    Files.delete(file); // the machine crashed during the write
+  }
+
+  /** What an earlier agent has left. */
+  Map<ObjectKey, Report> found() {
+    return Map.copyOf(found);
+  }
+
+  /** Must be called before the containers are deleted. */
+  void keep(ObjectKey key, Report report) {
+    lock.lock();
+    try {
+      if (kept.containsKey(report.uid()) || !report.status().findValues("terminated").isEmpty()) {
+        kept.put(report.uid(), report);
+        write(key, report);
+      }
+    } catch (IOException full) {
+      LOG.atWarn().addKeyValue("pod", key).log("a report is not kept: {}", full.getMessage());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void write(ObjectKey key, Report report) throws IOException {
+    var entry = JSON.createObjectNode().put("namespace", key.namespace()).put("name", key.name())
+        .put("uid", report.uid()).put("remove", report.remove());
+    entry.set("status", report.status());
+    var draft = directory.resolve(report.uid() + ".new");
+    Files.write(draft, JSON.writeValueAsBytes(entry));
+    Files.move(draft, file(report), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private Path file(Report report) {
+    return directory.resolve(report.uid() + ".json");
+  }
+
+  /** The API server has the status, or the pod no longer exists. A newer report is kept. */
+  void delivered(Report report) {
+    lock.lock();
+    try {
+      if (kept.remove(report.uid(), report)) {
+        Files.deleteIfExists(file(report));
+      }
+    } catch (IOException failed) {
+      LOG.warn("a report stays that was written: {}", failed.getMessage());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  boolean isKept(Report report) {
+    lock.lock();
+    try {
+      return kept.containsKey(report.uid());
+    } finally {
+      lock.unlock();
+    }
+  }
+}

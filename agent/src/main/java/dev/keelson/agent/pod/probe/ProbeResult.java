@@ -1,0 +1,24 @@
+package dev.keelson.agent.pod.probe;
+
+/**
+ * The result of one probe.
+ *
+ * @param text what is to be said of it; empty when all is well
+ */
+record ProbeResult(Verdict verdict, String text) {
+  static final ProbeResult WELL = new ProbeResult(Verdict.WELL, "");
+
+  static ProbeResult failed(String text) {
+    return new ProbeResult(Verdict.ILL, text);
+  }
+
+  /** What an answer amounts to. */
+  enum Verdict {
+    WELL,
+    /** Successful, with a warning. */
+    DOUBTFUL,
+    ILL,
+    /** It could not be asked: this says nothing of the container. */
+    UNKNOWN
+  }
+}

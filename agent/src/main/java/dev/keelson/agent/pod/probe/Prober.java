@@ -1,0 +1,109 @@
+package dev.keelson.agent.pod.probe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.pod.Signal;
+import dev.keelson.agent.pod.probe.ProbedContainer.Asking;
+import dev.keelson.agent.pod.spec.ContainerSpec;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** Probes the containers of a node. */
+public final class Prober implements AutoCloseable {
+  private final Commands commands;
+  private final InstantSource clock;
+  private final RandomGenerator random;
+  private final ProbeLoop probeLoop;
+  private final Instant startedAt;
+
+  /** Owned by the drive's thread. */
+  private final Map<String, ProbedContainer> containers = new HashMap<>();
+
+  Prober(Commands commands, InstantSource clock, RandomGenerator random, ProbeLoop probeLoop) {
+    this.commands = commands;
+    this.clock = clock;
+    this.random = random;
+    this.probeLoop = probeLoop;
+    this.startedAt = clock.instant();
+  }
+
+  /** One for a node; it ends when it is closed. */
+  public static Prober start(Commands commands, InstantSource clock, RandomGenerator random) {
+    return new Prober(commands, clock, random, new ThreadProbeLoop(clock));
+  }
+
+  /**
+   * Probes a container until it is stopped. Containers without probes cost nothing.
+   *
+   * @param pod with its status: a startup probe that has succeeded is not repeated
+   * @param since when the container started; probes of containers that ran before this agent are spread over time
+   * @param signals is called on the prober's thread, so it must not block
+   * @param warn gets the reason and message of an event, also on the prober's thread
+   */
+  public void begin(ObjectNode pod, ContainerSpec container, String containerId, String podAddress, Instant since,
+      Consumer<Signal> signals, BiConsumer<String, String> warn) {
+    var questions = new ProbeHandlers(commands, clock, container.json(), containerId, podAddress);
+    var asked = Arrays.stream(ProbeKind.values()).flatMap(kind -> asking(kind, container.json(), questions)).toList();
+    if (!asked.isEmpty()) {
+      boolean started = hasStarted(pod, containerId);
+      probeLoop.post(() -> begin(containerId,
+          new ProbedContainer(probeLoop, container.name(), asked, since, signals, warn), started, since));
+    }
+  }
+
+  private static Stream<Asking> asking(ProbeKind kind, JsonNode container, ProbeHandlers questions) {
+    var spec = container.path(kind.text() + "Probe");
+    if (spec.isMissingNode() || spec.isNull()) {
+      return Stream.empty();
+    }
+    var probe = Probe.of(kind, spec);
+    return Stream.of(new Asking(probe, questions.of(spec, probe.timeout())));
+  }
+
+  private static boolean hasStarted(ObjectNode pod, String containerId) {
+    return Stream.of("containerStatuses", "initContainerStatuses")
+        .flatMap(list -> pod.path("status").path(list).valueStream())
+        .anyMatch(each -> each.path("containerID").asText().endsWith(containerId)
+            && each.path("started").asBoolean(false));
+  }
+
+  private void begin(String containerId, ProbedContainer container, boolean started, Instant since) {
+    var before = containers.put(containerId, container);
+    if (before != null) {
+      before.end();
+    }
+    container.begin(started, since.isBefore(startedAt) ? random.nextDouble() : 0);
+  }
+
+  /** Must be called before a container is stopped: from now on, only its readiness is probed. */
+  public void ending(String containerId) {
+    probeLoop.post(() -> {
+      var container = containers.get(containerId);
+      if (container != null) {
+        container.ending();
+      }
+    });
+  }
+
+  /** Stops probing, and interrupts a thread that waits for a result. */
+  public void end(String containerId) {
+    probeLoop.post(() -> {
+      var container = containers.remove(containerId);
+      if (container != null) {
+        container.end();
+      }
+    });
+  }
+
+  @Override
+  public void close() {
+    probeLoop.close();
+  }
+}

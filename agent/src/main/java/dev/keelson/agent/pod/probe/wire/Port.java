@@ -1,0 +1,41 @@
+package dev.keelson.agent.pod.probe.wire;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+/** A port of a container, by number or name. */
+public final class Port {
+  private static final int MAX = 65_535;
+
+  private Port() {}
+
+  /** Fails with what an event says of it. */
+  public static int of(JsonNode port, JsonNode container) throws BadPort {
+    int number = port.isNumber() ? port.asInt() : named(port.asText(), container);
+    if (number < 1 || number > MAX) {
+      throw new BadPort("invalid port number: " + number);
+    }
+    return number;
+  }
+
+  /** A name that no port has may be a number in quotes. */
+  private static int named(String name, JsonNode container) throws BadPort {
+    for (var each : container.path("ports")) {
+      if (each.path("name").asText().equals(name)) {
+        return each.path("containerPort").asInt();
+      }
+    }
+    if (!name.matches("\\d{1,9}")) {
+      throw new BadPort("strconv.Atoi: parsing \"" + name + "\": invalid syntax");
+    }
+    return Integer.parseInt(name);
+  }
+
+  /** The container has no such port. */
+  public static final class BadPort extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    BadPort(String message) {
+      super(message);
+    }
+  }
+}

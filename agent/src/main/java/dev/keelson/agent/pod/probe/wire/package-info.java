@@ -1,0 +1,13 @@
+/**
+ * The network part of probes and hooks: an HTTP request, a TCP connection, a health check over gRPC.
+ *
+ * <p>Enter at {@link dev.keelson.agent.pod.probe.wire.HttpGet}, {@link dev.keelson.agent.pod.probe.wire.Dial} or {@link
+ * dev.keelson.agent.pod.probe.wire.HealthCheck}. Each call uses a new connection and keeps nothing. Error messages are
+ * kubelet's, because people search for them. So the caller's thread owns everything.
+ *
+ * <p>Must not know: when and why something is probed.
+ */
+@NullMarked
+package dev.keelson.agent.pod.probe.wire;
+
+import org.jspecify.annotations.NullMarked;

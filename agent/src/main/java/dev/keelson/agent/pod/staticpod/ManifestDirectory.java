@@ -1,0 +1,134 @@
+package dev.keelson.agent.pod.staticpod;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.TextFile;
+import dev.keelson.orchestrator.client.ObjectKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the manifests of a directory, or a single file. Owned by one thread.
+ *
+ * <p>A file that has just changed may be incomplete, so it is used when two checks in a row find it unchanged. A file
+ * that cannot be parsed leaves its pod running as before.
+ */
+final class ManifestDirectory {
+  private static final Logger LOG = LoggerFactory.getLogger(ManifestDirectory.class);
+
+  private final Path place;
+  private final String nodeName;
+  private Map<Path, Known> files = Map.of();
+  /** Files whose failure has been logged. */
+  private final Set<Path> reported = new HashSet<>();
+  private boolean begun;
+
+  /** By which a change is noticed without reading. */
+  private record Stamp(long modified, long bytes, String file) {
+    static Stamp of(Path path) throws IOException {
+      var attributes = Files.readAttributes(path, BasicFileAttributes.class);
+      return new Stamp(
+          attributes.lastModifiedTime().toMillis(), attributes.size(), String.valueOf(attributes.fileKey()));
+    }
+  }
+
+  /**
+   * A file, as it was the last time.
+   *
+   * @param read whether {@code pod} is what it says; else it is what it said before
+   */
+  private record Known(Stamp stamp, boolean read, Optional<ObjectNode> pod) {}
+
+  ManifestDirectory(Path place, String nodeName) {
+    this.place = place;
+    this.nodeName = nodeName;
+  }
+
+  /** The pods that are to run now. */
+  SortedMap<ObjectKey, ObjectNode> look() {
+    try {
+      var now = new TreeMap<Path, Known>();
+      for (var file : list()) {
+        look(file, now);
+      }
+      files = now;
+      reported.retainAll(now.keySet());
+      begun = true;
+    } catch (IOException unreadable) {
+      LOG.warn("cannot look for manifests in {}; static pods stay as they are: {}", place, unreadable.toString());
+    }
+    return pods();
+  }
+
+  private List<Path> list() throws IOException {
+    try (var all = Files.list(place)) {
+      return all.filter(file -> !file.getFileName().toString().startsWith(".")).filter(Files::isRegularFile).toList();
+    } catch (NotDirectoryException single) {
+      return List.of(place);
+    } catch (NoSuchFileException absent) {
+      return List.of();
+    }
+  }
+
+  private void look(Path file, Map<Path, Known> now) {
+    var before = Optional.ofNullable(files.get(file));
+    try {
+      var stamp = Stamp.of(file);
+      boolean same = before.map(each -> each.stamp().equals(stamp)).orElse(!begun);
+      boolean read = same && before.map(Known::read).orElse(false);
+      var pod = before.flatMap(Known::pod);
+      now.put(file, new Known(stamp, read, pod));
+      if (same && !read) {
+        now.put(file, new Known(stamp, true, read(file).or(() -> pod)));
+      }
+    } catch (IOException gone) {
+      // Deleted since it was listed, or not readable.
+    }
+  }
+
+  private Optional<ObjectNode> read(Path file) throws IOException {
+    byte[] content;
+    try {
+      content = TextFile.bytes(file);
+      reported.remove(file);
+    } catch (IOException failed) {
+      if (Files.exists(file) && reported.add(file)) {
+        LOG.error("Failed to read the manifest of a static pod: {}", failed.getMessage());
+      }
+      throw failed; // read again at the next check: chmod does not change the stamp
+    }
+    try {
+      return Optional.of(Manifest.pod(TextFile.decode(file.toString(), content), nodeName));
+    } catch (IOException wrong) {
+      LOG.error("{} is no manifest of a pod: {}", file.getFileName(), wrong.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private SortedMap<ObjectKey, ObjectNode> pods() {
+    var pods = new TreeMap<ObjectKey, ObjectNode>();
+    var places = new HashMap<ObjectKey, Path>();
+    files.forEach((file, known) -> known.pod().ifPresent(pod -> {
+      var key = ObjectKey.of(pod);
+      if (pods.putIfAbsent(key, pod) == null) {
+        places.put(key, file);
+      } else {
+        LOG.debug("{} is left aside: {} has a pod of the same name", file, places.get(key));
+      }
+    }));
+    return pods;
+  }
+}

@@ -1,0 +1,193 @@
+package dev.keelson.agent.pod.staticpod;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.agent.pod.lifecycle.Report;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.Deletion;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.queue.Backoff;
+import dev.keelson.orchestrator.client.queue.WorkQueue;
+import dev.keelson.orchestrator.status.Refusal;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a copy of each static pod in the API, so that users and controllers can see it. The copies have no effect on
+ * what runs: deleted ones are created again. One thread writes; other threads report what has changed.
+ */
+public final class MirrorPods implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(MirrorPods.class);
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(30));
+  /** Does not grow, so that mirrors appear soon after an outage. */
+  private static final Duration OUTAGE_RETRY = Duration.ofSeconds(3);
+  private static final String MIRROR = "kubernetes.io/config.mirror";
+
+  private final ApiClient client;
+  private final Supplier<Optional<ObjectNode>> node;
+  private final BiConsumer<ObjectKey, Report> reports;
+  private final WorkQueue<ObjectKey> due;
+  private final Map<ObjectKey, ObjectNode> pods = new ConcurrentHashMap<>();
+  private final Map<ObjectKey, Report> newest = new ConcurrentHashMap<>();
+  private final Map<ObjectKey, ObjectNode> mirrors = new ConcurrentHashMap<>();
+  private final Thread thread = Worker.thread("mirror-pods", this::work);
+
+  private MirrorPods(ApiClient client, Supplier<Optional<ObjectNode>> node, BiConsumer<ObjectKey, Report> reports,
+      InstantSource clock) {
+    this.client = client;
+    this.node = node;
+    this.reports = reports;
+    this.due = new WorkQueue<>(clock, BACKOFF);
+  }
+
+  /**
+   * Begins.
+   *
+   * @param node as the API has it, which owns the mirrors; empty while that is not known
+   * @param reports write statuses of pods
+   */
+  public static MirrorPods start(ApiClient client, Supplier<Optional<ObjectNode>> node,
+      BiConsumer<ObjectKey, Report> reports, InstantSource clock) {
+    var mirrors = new MirrorPods(client, node, reports, clock);
+    mirrors.thread.start();
+    return mirrors;
+  }
+
+  /** Whether a pod of the API is only a copy. */
+  public static boolean isMirror(ObjectNode pod) {
+    return pod.path("metadata").path("annotations").has(MIRROR);
+  }
+
+  void begin(ObjectNode pod) {
+    var key = ObjectKey.of(pod);
+    pods.put(key, pod);
+    due.add(key);
+  }
+
+  void end(ObjectKey key) {
+    pods.remove(key);
+    newest.remove(key);
+    due.add(key);
+  }
+
+  void reported(ObjectKey key, Report report) {
+    newest.put(key, report);
+    due.add(key);
+  }
+
+  /** Called by an informer. */
+  public void changed(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+    before.or(() -> after).map(ObjectKey::of).ifPresent(key -> {
+      after.ifPresentOrElse(mirror -> mirrors.put(key, mirror), () -> mirrors.remove(key));
+      // A mirror's own status comes back as a change: there is nothing to do about that.
+      boolean news = before.isEmpty() || after.filter(now -> !now.path("metadata").has("deletionTimestamp")).isEmpty();
+      if (news || after.filter(Report::isOverruled).isPresent()) {
+        due.add(key);
+      }
+    });
+  }
+
+  private void work() {
+    try {
+      for (var key = due.take(); key.isPresent(); key = due.take()) {
+        look(key.get());
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void look(ObjectKey key) {
+    try {
+      if (settle(key)) {
+        due.forget(key);
+      } else {
+        due.addAfterFailure(key);
+      }
+    } catch (Unreachable away) {
+      due.addAfter(key, OUTAGE_RETRY);
+    } catch (Refusal failed) {
+      LOG.atInfo().addKeyValue("pod", key).log("no mirror yet: {}", failed.getMessage());
+      due.addAfterFailure(key);
+    } catch (RuntimeException broken) {
+      LOG.atError().addKeyValue("pod", key).setCause(broken).log("Failed to update the mirror pod; will retry");
+      due.addAfterFailure(key);
+    } finally {
+      due.done(key);
+    }
+  }
+
+  /** Returns whether there is nothing left to do. */
+  private boolean settle(ObjectKey key) {
+    var pod = Optional.ofNullable(pods.get(key));
+    var mirror = Optional.ofNullable(mirrors.get(key));
+    if (mirror.isPresent() && pod.filter(one -> isOf(mirror.get(), one)).isEmpty()) {
+      remove(key, mirror.get());
+      return pod.isEmpty(); // The informer says when it is gone; that may be before or after.
+    }
+    if (pod.isEmpty()) {
+      return true;
+    }
+    if (mirror.isEmpty()) {
+      return create(key, pod.get());
+    }
+    report(key, mirror.get());
+    return true;
+  }
+
+  private static boolean isOf(ObjectNode mirror, ObjectNode pod) {
+    var metadata = mirror.path("metadata");
+    return !metadata.has("deletionTimestamp")
+        && metadata.path("annotations").path(MIRROR).asText().equals(pod.path("metadata").path("uid").asText());
+  }
+
+  private void remove(ObjectKey key, ObjectNode mirror) {
+    client.deleteIfThere(ResourceTypes.PODS, key,
+        Deletion.usual().graceSeconds(0).ifUid(mirror.path("metadata").path("uid").asText()));
+    mirrors.remove(key, mirror);
+  }
+
+  private boolean create(ObjectKey key, ObjectNode pod) {
+    var owner = node.get();
+    if (owner.isEmpty()) {
+      return false;
+    }
+    var created = client.create(ResourceTypes.PODS, key.namespace(), mirror(pod, owner.get()));
+    mirrors.putIfAbsent(key, created);
+    report(key, created);
+    return true;
+  }
+
+  static ObjectNode mirror(ObjectNode pod, ObjectNode node) {
+    var mirror = pod.deepCopy();
+    var metadata = mirror.withObjectProperty("metadata");
+    var hash = metadata.remove("uid").asText();
+    metadata.withObjectProperty("annotations").put(MIRROR, hash);
+    metadata.putArray("ownerReferences").addObject().put("apiVersion", "v1").put("kind", "Node")
+        .put("name", node.path("metadata").path("name").asText())
+        .put("uid", node.path("metadata").path("uid").asText()).put("controller", true);
+    return mirror;
+  }
+
+  private void report(ObjectKey key, ObjectNode mirror) {
+    var report = newest.get(key);
+    if (report != null) {
+      reports.accept(key, new Report(mirror.path("metadata").path("uid").asText(), report.status(), false));
+    }
+  }
+
+  @Override
+  public void close() {
+    due.close();
+    thread.interrupt();
+  }
+}

@@ -1,8 +1,0 @@
-package dev.keelson.agent.probe;
-
-/** How a probe is executed. */
-@FunctionalInterface
-interface ProbeHandler {
-  /** Waits for the answer, no longer than the probe allows. */
-  ProbeResult ask() throws InterruptedException;
-}

@@ -1,0 +1,152 @@
+package dev.keelson.agent.runtime.archive;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides which archives need an import, and records the results in a JSON file: for each path its {@code stamp}, its
+ * {@code images} and, after a failure, an {@code error}. Without the file, everything is imported again.
+ */
+final class ArchiveImports {
+  private static final Logger LOG = LoggerFactory.getLogger(ArchiveImports.class);
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Pattern SUFFIX = Pattern.compile("(?i)\\.(tar|tar\\.gz|tgz|tar\\.zst|tar\\.zstd|tzst)$");
+
+  private final List<Path> directories;
+  private final Path resultsFile;
+  private final ImageStore store;
+  private final Consumer<String> failures;
+  private ObjectNode results;
+  private boolean scanned;
+  private volatile Set<String> images = Set.of();
+
+  ArchiveImports(List<Path> directories, Path resultsFile, ImageStore store, Consumer<String> failures) {
+    this.directories = List.copyOf(directories);
+    this.resultsFile = resultsFile;
+    this.store = store;
+    this.failures = failures;
+    this.results = read(resultsFile);
+  }
+
+  private static ObjectNode read(Path file) {
+    try {
+      return JSON.readTree(file.toFile()) instanceof ObjectNode object ? object : JSON.createObjectNode();
+    } catch (IOException _) {
+      return JSON.createObjectNode();
+    }
+  }
+
+  static String stem(Path archive) {
+    return SUFFIX.matcher(archive.getFileName().toString()).replaceFirst("");
+  }
+
+  /** The images of the archives that were there at the last scan. Any thread. */
+  Set<String> images() {
+    return images;
+  }
+
+  void scan() throws InterruptedException {
+    var current = JSON.createObjectNode();
+    var replaced = new HashSet<String>();
+    for (var file : files()) {
+      try {
+        current.set(file.toString(), result(file, stamp(file), replaced));
+      } catch (IOException removed) {
+        LOG.debug("Skipping {}: {}", file, removed.toString());
+      }
+    }
+    images = current.valueStream().flatMap(result -> result.path("images").valueStream()).map(JsonNode::asText)
+        .collect(Collectors.toUnmodifiableSet());
+    if (!current.equals(results)) {
+      write(current);
+    }
+    results = current;
+    scanned = true;
+  }
+
+  /** @param replaced the tags that earlier archives have set in this scan; those of this one are added */
+  private JsonNode result(Path file, String stamp, Set<String> replaced) throws InterruptedException {
+    var known = results.path(file.toString());
+    // A failed import is repeated at each start: the cause may have been a full disk or a missing program.
+    if (known.path("stamp").asText().equals(stamp) && (known.has("error") ? scanned
+        : known.path("images").valueStream().map(JsonNode::asText)
+            .allMatch(image -> !replaced.contains(image) && store.contains(image)))) {
+      return known;
+    }
+    var result = JSON.createObjectNode().put("stamp", stamp);
+    try {
+      if (!SUFFIX.matcher(file.getFileName().toString()).find()) {
+        throw new IOException("only files that end in .tar, .tar.gz or .tar.zst are imported; rename or remove it");
+      }
+      var names = store.load(file);
+      replaced.addAll(names);
+      names.forEach(result.putArray("images")::add);
+      LOG.info("Imported {} from {}", String.join(", ", names), file);
+    } catch (IOException failed) {
+      var message = "Failed to import image archive " + file + ": " + failed.getMessage();
+      // Pods may depend on what an earlier version of the file provided.
+      known.path("images").forEach(result.put("error", message).putArray("images")::add);
+      LOG.warn("{}", message);
+      failures.accept(message);
+    }
+    return result;
+  }
+
+  /** Includes inode and ctime, because reproducible builds and {@code cp -p} preserve the modification time. */
+  private static String stamp(Path file) throws IOException {
+    var status = Files.readAttributes(file, "unix:size,ino,ctime");
+    return status.get("size") + " " + status.get("ino") + " " + status.get("ctime");
+  }
+
+  /** In the order of import, so that of two archives with the same tag the one that arrived last wins. */
+  private List<Path> files() {
+    var files = new ArrayList<Path>();
+    for (var directory : directories) {
+      try (var entries = Files.list(directory)) {
+        entries.filter(file -> !file.getFileName().toString().startsWith(".")).filter(Files::isRegularFile).sorted()
+            .map(file -> Map.entry(file, changed(file))).sorted(Map.Entry.comparingByValue())
+            .forEach(entry -> files.add(entry.getKey()));
+      } catch (NoSuchFileException _) {
+        // A build that is not installed has no share/images.
+      } catch (IOException unreadable) {
+        LOG.warn("Failed to list the image archives in {}: {}", directory, unreadable.toString());
+      }
+    }
+    return files;
+  }
+
+  private static FileTime changed(Path file) {
+    try {
+      return (FileTime) Files.getAttribute(file, "unix:ctime");
+    } catch (IOException removed) {
+      return FileTime.fromMillis(0);
+    }
+  }
+
+  private void write(ObjectNode current) {
+    try {
+      var draft = resultsFile.resolveSibling(resultsFile.getFileName() + ".new");
+      Files.writeString(draft, current.toPrettyString());
+      Files.move(draft, resultsFile, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException failed) {
+      LOG.warn("Failed to write {}; the next start imports the archives again: {}", resultsFile, failed.toString());
+    }
+  }
+}

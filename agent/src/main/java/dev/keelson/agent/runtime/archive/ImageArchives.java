@@ -1,0 +1,99 @@
+package dev.keelson.agent.runtime.archive;
+
+import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
+import static java.nio.file.StandardWatchEventKinds.ENTRY_DELETE;
+import static java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY;
+
+import dev.keelson.agent.node.readiness.Worker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.WatchService;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Imports the image archives of a node at the start, and again whenever the kernel reports a change of them. */
+public final class ImageArchives implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ImageArchives.class);
+
+  /** A file that is still being copied is not imported. */
+  private static final long QUIET_MILLIS = 300;
+
+  private final Path directory;
+  private final ArchiveImports imports;
+  private final CountDownLatch imported = new CountDownLatch(1);
+  private final Thread worker = Worker.thread("image archives", this::run);
+
+  private ImageArchives(Path directory, ArchiveImports imports) {
+    this.directory = directory;
+    this.imports = imports;
+  }
+
+  /**
+   * Starts the imports in the background.
+   *
+   * @param packaged the archives of the installation, which are imported first
+   * @param directory the archives of the administrator; it is created and watched
+   * @param results the file that records what was imported
+   * @param failures gets a sentence for each archive that cannot be imported
+   */
+  public static ImageArchives start(
+      Optional<Path> packaged, Path directory, Path results, ImageStore store, Consumer<String> failures) {
+    List<Path> directories = Stream.concat(packaged.stream(), Stream.of(directory)).toList();
+    var archives = new ImageArchives(directory, new ArchiveImports(directories, results, store, failures));
+    archives.worker.start();
+    return archives;
+  }
+
+  /** Waits until each archive that was there at the start is imported or has failed. */
+  public void awaitImported() throws InterruptedException {
+    imported.await();
+  }
+
+  /** The full names of the images whose archives exist. Garbage collection keeps them: no registry may have them. */
+  public Set<String> images() {
+    return imports.images();
+  }
+
+  private void run() {
+    try {
+      try (var watcher = directory.getFileSystem().newWatchService()) {
+        follow(watcher);
+      } catch (IOException failed) {
+        LOG.warn("Failed to watch {}; new archives are imported at the next start: {}", directory, failed.toString());
+        imports.scan();
+        imported.countDown();
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void follow(WatchService watcher) throws IOException, InterruptedException {
+    while (true) {
+      // Each time, because the directory may have been removed or replaced.
+      if (!Files.isDirectory(directory)) {
+        Files.createDirectories(directory);
+      }
+      directory.register(watcher, ENTRY_CREATE, ENTRY_MODIFY, ENTRY_DELETE);
+      imports.scan();
+      imported.countDown();
+      for (var key = watcher.take(); key != null; key = watcher.poll(QUIET_MILLIS, TimeUnit.MILLISECONDS)) {
+        key.pollEvents();
+        key.reset();
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    worker.interrupt();
+  }
+}

@@ -1,0 +1,97 @@
+package dev.keelson.agent.runtime.containerd;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.orchestrator.pki.WholeFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Checks drop-ins with {@code containerd config dump}. containerd ignores keys that it does not know, but omits them
+ * from the dump, so the check needs no list of the keys of each version.
+ */
+final class ConfigDump {
+  /** The line in the messages of 1.x and of 2.x. */
+  private static final Pattern POSITION = Pattern.compile("\\((\\d+), \\d+\\): |at row (\\d+) column \\d+: ");
+
+  private final ObjectNode base;
+  private final Path scratch;
+  private final List<String> plugins;
+
+  private ConfigDump(ObjectNode base, Path scratch, List<String> plugins) {
+    this.base = base;
+    this.scratch = scratch;
+    this.plugins = plugins;
+  }
+
+  /** @param scratch a directory for temporary files */
+  static ConfigDump open(ObjectNode base, Path scratch) throws IOException, InterruptedException {
+    return new ConfigDump(base, scratch, names(dump(Toml.text(base), scratch).path("plugins")));
+  }
+
+  private static ObjectNode dump(String text, Path scratch) throws IOException, InterruptedException {
+    var file = Files.createDirectories(scratch).resolve("check.toml");
+    WholeFile.writeSecret(file, text);
+    try {
+      return Toml.parse(Tools.HERE.run("containerd", "--config", file.toString(), "config", "dump")
+          .replaceAll("(?m)^time=.*$", ""));
+    } finally {
+      Files.deleteIfExists(file);
+    }
+  }
+
+  private static List<String> names(JsonNode table) {
+    return table.propertyStream().map(Map.Entry::getKey).toList();
+  }
+
+  boolean hasSnapshotter(String name) {
+    return plugins.contains("io.containerd.snapshotter.v1." + name);
+  }
+
+  /** Refuses unknown plugins and keys, and values of the wrong type. */
+  void check(DropIn dropIn) throws IOException, InterruptedException {
+    for (var plugin : dropIn.settings().path("plugins").properties()) {
+      if (!plugins.contains(plugin.getKey()) && Toml.keys(plugin.getValue()).findAny().isPresent()) {
+        throw dropIn.error("the installed containerd has no plugin " + plugin.getKey()
+            + DropIn.suggestion(plugin.getKey(), plugins));
+      }
+    }
+    var merged = base.deepCopy();
+    Toml.merge(merged, dropIn.settings());
+    var text = Toml.text(merged);
+    ObjectNode dump;
+    try {
+      dump = dump(text, scratch);
+    } catch (ToolFailure refused) {
+      throw dropIn.error("containerd refuses it: " + cause(String.valueOf(refused.getMessage()), text));
+    }
+    for (var key : Toml.keys(dropIn.settings()).toList()) {
+      for (int i = 0; i < key.size(); i++) {
+        var table = Toml.at(dump, key.subList(0, i));
+        // 2.x renames sandbox_mode when it loads.
+        if (!table.has(key.get(i)) && !(key.get(i).equals("sandbox_mode") && table.has("sandboxer"))) {
+          throw dropIn.error("the installed containerd has no setting " + Toml.name(key.subList(0, i + 1))
+              + DropIn.suggestion(key.get(i), names(table)));
+        }
+      }
+    }
+  }
+
+  /** containerd's own message. Its line number is of a file that the operator never sees, so the key replaces it. */
+  private static String cause(String failure, String text) {
+    var message = failure.lines().toList().getLast().replaceFirst("^.*?containerd: ", "");
+    var position = POSITION.matcher(message);
+    if (!position.find()) {
+      return message;
+    }
+    int line = Integer.parseInt(position.group(position.group(1) == null ? 2 : 1));
+    return text.lines().skip(Math.max(0, line - 1)).findFirst().map(setting -> setting.replaceFirst(" = .*", ": "))
+        .orElse("") + message.substring(position.end());
+  }
+}

@@ -1,0 +1,186 @@
+package dev.keelson.agent.runtime.containerd;
+
+import dev.keelson.agent.linux.OomScore;
+import dev.keelson.agent.linux.systemd.Scopes;
+import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.gotext.TextFile;
+import dev.keelson.orchestrator.pki.WholeFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a containerd, and restarts it when it exits. It takes over one that an earlier agent has started.
+ */
+public final class Containerd implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Containerd.class);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration STOP_MAX = Duration.ofSeconds(10);
+  private static final long LOG_BYTES_MAX = 10 << 20;
+  private static final Duration LOG_PERIOD = Duration.ofMinutes(1);
+  private static final int CAP_SYS_RESOURCE = 24;
+
+  private final ContainerdConfig config;
+  private final ProcessLog log;
+  private final Thread keeper;
+  private volatile ProcessHandle process;
+
+  private Containerd(ContainerdConfig config, ProcessLog log, ProcessHandle process) {
+    this.config = config;
+    this.log = log;
+    this.process = process;
+    this.keeper = Worker.thread("containerd", this::keep);
+  }
+
+  /**
+   * Starts it, unless it runs already. It may take a moment until it responds.
+   *
+   * @param log for its output
+   * @throws IOException that says what is missing
+   */
+  public static Containerd start(ContainerdConfig config, Path log) throws IOException {
+    Files.createDirectories(config.root());
+    Files.createDirectories(config.state());
+    Files.createDirectories(config.networks());
+    config.hosts().write(config.registries());
+    var toml = config.toml(mayFavour());
+    var running = running(config);
+    boolean due = Files.deleteIfExists(restartMarker(config));
+    if (running.isPresent() && (due || !toml.equals(TextFile.textIfExists(configuration(config))))) {
+      LOG.info("Restarting containerd to apply its current configuration; containers keep running");
+      stop(running.get());
+      running = Optional.empty();
+    }
+    WholeFile.writeSecret(configuration(config), toml); // it may contain passwords
+    // One that is launched here inherits the agent's score.
+    running.ifPresent(found -> OomScore.protect(Path.of("/proc", Long.toString(found.pid())), "containerd"));
+    var containerd = new Containerd(
+        config, new ProcessLog(log, LOG_BYTES_MAX), running.isPresent() ? running.get() : launch(config, log));
+    containerd.keeper.start();
+    return containerd;
+  }
+
+  private static Path configuration(ContainerdConfig config) {
+    return config.root().resolve("config.toml");
+  }
+
+  private static Path pidFile(ContainerdConfig config) {
+    return config.state().resolve("containerd.pid");
+  }
+
+  /** A restart of the agent also applies what config.toml does not show: a new binary, proxy variables, CAs. */
+  private static Path restartMarker(ContainerdConfig config) {
+    return config.state().resolve("restart-due");
+  }
+
+  /** The pid may have been reused by another process, so its command is checked. */
+  private static Optional<ProcessHandle> running(ContainerdConfig config) throws IOException {
+    var file = pidFile(config);
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    var text = Files.readString(file).strip();
+    // The marker names the file that it was started with, which differs if the data directory has been moved.
+    var marker = restartMarker(config);
+    var started = Files.exists(marker) ? Files.readString(marker) : configuration(config).toString();
+    return text.matches("\\d{1,9}") ? ProcessHandle.of(Long.parseLong(text))
+        .filter(handle -> command(handle.pid()).contains("--config\0" + started)) : Optional.empty();
+  }
+
+  private static String command(long pid) {
+    try {
+      return Files.readString(Path.of("/proc", Long.toString(pid), "cmdline"));
+    } catch (IOException gone) {
+      return "";
+    }
+  }
+
+  private static ProcessHandle launch(ContainerdConfig config, Path log) throws IOException {
+    var command = List.of("containerd", "--config", configuration(config).toString());
+    try {
+      var builder = new ProcessBuilder(Scopes.around("containerd", command))
+          .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+      builder.environment().remove("KEELSON_JOIN"); // it outlives the agent, and hands its variables on
+      var process = builder.start();
+      process.getOutputStream().close();
+      Files.writeString(pidFile(config), Long.toString(process.pid()));
+      return process.toHandle();
+    } catch (IOException absent) {
+      throw new IOException("containerd cannot be started (" + absent.getMessage()
+          + "): install it, or name a runtime that runs with --runtime-endpoint", absent);
+    }
+  }
+
+  /** Whether this process may give others a better score with the out-of-memory killer than it has itself. */
+  private static boolean mayFavour() throws IOException {
+    return Files.readAllLines(Path.of("/proc/self/status")).stream().filter(line -> line.startsWith("CapEff:"))
+        .anyMatch(line -> (Long.parseUnsignedLong(line.substring(7).strip(), 16) >> CAP_SYS_RESOURCE & 1) == 1);
+  }
+
+  private void keep() {
+    try {
+      while (true) {
+        if (hasEnded()) {
+          LOG.warn("containerd has ended; starting it again");
+          Thread.sleep(PAUSE);
+          Worker.attempt("restart containerd", this::relaunch);
+        } else {
+          Worker.attempt("rotate the log of containerd", log::rotate);
+        }
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException broken) {
+      throw new IllegalStateException("cannot wait for containerd", broken);
+    }
+  }
+
+  /** Waits until it has, or its log is due. */
+  private boolean hasEnded() throws InterruptedException, ExecutionException {
+    try {
+      process.onExit().get(LOG_PERIOD.toSeconds(), TimeUnit.SECONDS);
+      return true;
+    } catch (TimeoutException running) {
+      return false;
+    }
+  }
+
+  /** A shortage, of memory for example, may be over in a moment; the end of the process triggers the next attempt. */
+  private void relaunch() {
+    try {
+      process = launch(config, log.file());
+    } catch (IOException failed) {
+      LOG.error("{}", failed.getMessage());
+    }
+  }
+
+  /** Containers keep running. So does a containerd in a systemd scope, because it writes their logs. */
+  @Override
+  public void close() throws IOException {
+    keeper.interrupt();
+    if (Scopes.areAvailable()) {
+      WholeFile.writeSecret(restartMarker(config), configuration(config).toString());
+    } else {
+      stop(process);
+    }
+  }
+
+  private static void stop(ProcessHandle process) {
+    process.destroy();
+    try {
+      process.onExit().get(STOP_MAX.toSeconds(), TimeUnit.SECONDS);
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException stuck) {
+      process.destroyForcibly();
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package dev.keelson.agent.runtime.containerd;
+
+import dev.keelson.agent.node.readiness.Worker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Kills shims whose sandbox no longer exists. Containerd loses a shim when deleting its last task takes more than ten
+ * seconds on a busy machine (containerd's issue 7496), or when it is stopped while it creates a sandbox.
+ */
+public final class OldShims implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(OldShims.class);
+  private static final Duration PERIOD = Duration.ofMinutes(5);
+
+  /** What a shim has after its sandbox was removed; most need a few milliseconds. */
+  private static final Duration ENDING = Duration.ofSeconds(10);
+
+  /** A new sandbox is not listed until it is complete, which takes less than this. */
+  private static final Duration AGE_MIN = Duration.ofMinutes(10);
+
+  /** More are found by their age. */
+  private static final int REMOVED_MAX = 1_000;
+
+  private final Path socket;
+  private final Sandboxes sandboxes;
+  private final InstantSource clock;
+  private final Thread thread = Worker.thread("old shims", this::run);
+
+  /** The ids of sandboxes that were removed since the last look. */
+  private final BlockingQueue<String> removed = new ArrayBlockingQueue<>(REMOVED_MAX);
+
+  /** The pids of those that were asked to end, with the ids of their sandboxes. */
+  private Map<Long, String> asked = Map.of();
+
+  /** What containerd has. */
+  @FunctionalInterface
+  public interface Sandboxes {
+    /** The ids of all, also of those that have ended. */
+    Set<String> ids() throws IOException;
+  }
+
+  OldShims(Path socket, Sandboxes sandboxes, InstantSource clock) {
+    this.socket = socket;
+    this.sandboxes = sandboxes;
+    this.clock = clock;
+  }
+
+  /**
+   * Begins to look for them.
+   *
+   * @param socket of the containerd whose shims are meant
+   */
+  public static OldShims start(Path socket, Sandboxes sandboxes, InstantSource clock) {
+    var shims = new OldShims(socket, sandboxes, clock);
+    shims.thread.start();
+    return shims;
+  }
+
+  /** Containerd has removed this sandbox, so its shim is about to end, however young it is. */
+  public void removed(String id) {
+    boolean _ = removed.offer(id);
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        var first = asked.isEmpty() ? removed.poll(PERIOD.toSeconds(), TimeUnit.SECONDS) : null;
+        var gone = new HashSet<>(asked.values());
+        if (first != null) {
+          gone.add(first);
+        }
+        removed.drainTo(gone);
+        if (!gone.isEmpty()) {
+          Thread.sleep(ENDING);
+        }
+        Worker.attempt("look for old shims", () -> look(gone));
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * One that does not end when it is asked is killed the next time.
+   *
+   * @param gone sandboxes that are known to be removed
+   */
+  void look(Set<String> gone) {
+    try {
+      var idle = idle(gone);
+      // In this order, nothing can belong to a sandbox that was created too late to be listed.
+      var known = idle.isEmpty() ? Set.<String>of() : sandboxes.ids();
+      var now = new HashMap<Long, String>();
+      idle.forEach((shim, id) -> {
+        if (!known.contains(id)) {
+          LOG.atInfo().addKeyValue("sandbox", id).log("ending a shim that containerd has left behind");
+          boolean _ = asked.containsKey(shim.pid()) ? shim.destroyForcibly() : shim.destroy();
+          now.put(shim.pid(), id);
+        }
+      });
+      asked = now;
+    } catch (IOException silent) {
+      LOG.debug("cannot look for old shims: {}", silent.getMessage());
+    }
+  }
+
+  /** Those that have no process to look after, with the ids of their sandboxes. */
+  private Map<ProcessHandle, String> idle(Set<String> gone) {
+    var latest = clock.instant().minus(AGE_MIN);
+    var idle = new HashMap<ProcessHandle, String>();
+    for (var process : ProcessHandle.allProcesses().toList()) {
+      var id = sandbox(process.pid());
+      if (id.isPresent() && (gone.contains(id.get()) || startedBefore(latest, process))
+          && process.children().findAny().isEmpty()) {
+        idle.put(process, id.get());
+      }
+    }
+    return idle;
+  }
+
+  private static boolean startedBefore(Instant latest, ProcessHandle process) {
+    return process.info().startInstant().filter(start -> !start.isAfter(latest)).isPresent();
+  }
+
+  /** Of one of our containerd's shims: {@code containerd-shim-runc-v2 -namespace k8s.io -id ID -address SOCKET}. */
+  private Optional<String> sandbox(long pid) {
+    try {
+      var words = List.of(Files.readString(Path.of("/proc", Long.toString(pid), "cmdline")).split("\0", -1));
+      boolean ours = words.stream().anyMatch(word -> word.contains("containerd-shim"))
+          && value(words, "-namespace").equals("k8s.io") && value(words, "-address").equals(socket.toString());
+      return Optional.of(value(words, "-id")).filter(id -> ours && !id.isEmpty());
+    } catch (IOException gone) {
+      return Optional.empty();
+    }
+  }
+
+  private static String value(List<String> words, String option) {
+    int at = words.indexOf(option);
+    return at < 0 || at + 1 == words.size() ? "" : words.get(at + 1);
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

@@ -1,0 +1,97 @@
+package dev.keelson.agent.runtime.containerd;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads and writes containerd's configuration as a tree, with the section names of version 2. */
+final class Toml {
+  static final String CRI = "io.containerd.grpc.v1.cri";
+
+  private static final TomlMapper MAPPER = new TomlMapper();
+  private static final String RUNTIME = "io.containerd.cri.v1.runtime";
+  private static final String IMAGES = "io.containerd.cri.v1.images";
+
+  /** Keys of version 3's section for images, by where version 2 has them. The others exist only in 2.x. */
+  private static final List<String> OF_CONTAINERD =
+      List.of("snapshotter", "disable_snapshot_annotations", "discard_unpacked_layers");
+  private static final List<String> OF_CRI = List.of("registry", "image_decryption", "max_concurrent_downloads",
+      "image_pull_progress_timeout", "image_pull_with_sync_fs", "stats_collect_period");
+
+  private Toml() {}
+
+  /** The two sections into which version 3 splits the CRI plugin are joined again; 2.x splits them when it loads. */
+  static ObjectNode parse(String text) throws JsonProcessingException {
+    var tree = MAPPER.readValue(text, ObjectNode.class);
+    if (tree.path("plugins") instanceof ObjectNode plugins) {
+      var cri = MAPPER.createObjectNode();
+      if (plugins.path(RUNTIME) instanceof ObjectNode runtime) {
+        merge(cri, runtime);
+        plugins.remove(RUNTIME);
+      }
+      if (plugins.path(IMAGES) instanceof ObjectNode images) {
+        merge(cri, takeVersion2(images));
+      }
+      if (!cri.isEmpty()) {
+        merge(plugins, MAPPER.createObjectNode().set(CRI, cri));
+      }
+    }
+    return tree;
+  }
+
+  private static ObjectNode takeVersion2(ObjectNode images) {
+    var cri = MAPPER.createObjectNode();
+    OF_CRI.stream().filter(images::has).forEach(key -> cri.set(key, images.remove(key)));
+    OF_CONTAINERD.stream().filter(images::has)
+        .forEach(key -> cri.withObjectProperty("containerd").set(key, images.remove(key)));
+    if (images.path("pinned_images") instanceof ObjectNode pinned && pinned.has("sandbox")) {
+      cri.set("sandbox_image", pinned.remove("sandbox"));
+    }
+    return cri;
+  }
+
+  /** One setting on each line. */
+  static String text(ObjectNode tree) {
+    try {
+      return MAPPER.writeValueAsString(tree);
+    } catch (JsonProcessingException impossible) {
+      throw new IllegalStateException("a tree that was read as TOML can be written as TOML", impossible);
+    }
+  }
+
+  /** Tables are merged key by key; other values, including arrays, are replaced. */
+  static void merge(ObjectNode target, ObjectNode addition) {
+    for (var entry : addition.properties()) {
+      if (entry.getValue() instanceof ObjectNode table && target.path(entry.getKey()) instanceof ObjectNode existing) {
+        merge(existing, table);
+      } else {
+        target.set(entry.getKey(), entry.getValue().deepCopy());
+      }
+    }
+  }
+
+  /** The paths of all values that are not tables. */
+  static Stream<List<String>> keys(JsonNode tree) {
+    return !tree.isObject() ? Stream.of(List.of()) : tree.propertyStream().flatMap(entry ->
+        keys(entry.getValue()).map(rest -> Stream.concat(Stream.of(entry.getKey()), rest.stream()).toList()));
+  }
+
+  static JsonNode at(JsonNode tree, List<String> key) {
+    return key.isEmpty() ? tree : at(tree.path(key.getFirst()), key.subList(1, key.size()));
+  }
+
+  /** A key below the CRI plugin's section. */
+  static List<String> cri(String... key) {
+    return Stream.concat(Stream.of("plugins", CRI), Stream.of(key)).toList();
+  }
+
+  /** For messages: without the CRI plugin's name, which differs between the versions. */
+  static String name(List<String> key) {
+    return key.stream().skip(key.size() > 2 && key.get(1).equals(CRI) ? 2 : 0)
+        .map(part -> part.contains(".") ? ContainerdConfig.quoted(part) : part).collect(Collectors.joining("."));
+  }
+}

@@ -1,0 +1,12 @@
+/**
+ * Runs our own containerd: writes its configuration, starts it, and restarts it when it exits.
+ *
+ * <p>Enter at {@link dev.keelson.agent.runtime.containerd.Containerd}. Containers survive a restart of containerd,
+ * because each has a shim.
+ *
+ * <p>Must not know: pods, and what is sent over containerd's socket.
+ */
+@NullMarked
+package dev.keelson.agent.runtime.containerd;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,147 @@
+package dev.keelson.agent.runtime.cri;
+
+import dev.keelson.agent.runtime.cri.proto.RuntimeConfigRequest;
+import dev.keelson.agent.runtime.cri.proto.RuntimeConfigResponse;
+import dev.keelson.agent.runtime.cri.proto.RuntimeServiceGrpc;
+import dev.keelson.agent.runtime.cri.proto.StatusRequest;
+import dev.keelson.agent.runtime.cri.proto.StatusResponse;
+import dev.keelson.agent.runtime.cri.proto.VersionRequest;
+import dev.keelson.agent.runtime.cri.proto.VersionResponse;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCalls;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import java.net.UnixDomainSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** A connection to a container runtime, which is opened again when it is lost. */
+public final class Cri implements AutoCloseable {
+  /** As kubelet's runtime-request-timeout; what takes longer by its nature has a time of its own. */
+  static final Duration USUAL = Duration.ofMinutes(2);
+
+  /** Lists of all containers of a full node, and the output of commands. */
+  private static final int ANSWER_BYTES_MAX = 16 << 20;
+
+  /**
+   * How much may be made or taken down at a time. Each piece starts half a dozen programs: a hundred pods at once kept
+   * two cores so busy that calls ran out of time.
+   */
+  private static final int MAKING_MAX = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
+
+  /** A call that takes longer is stuck, and no longer counts: a few such pods would hold up all others. */
+  private static final Duration TURN_MAX = Duration.ofSeconds(20);
+
+  private final Semaphore making = new Semaphore(MAKING_MAX, true);
+  private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+  private final ExecutorService callbacks = Executors.newVirtualThreadPerTaskExecutor();
+  private final ManagedChannel channel;
+  private volatile Consumer<String> removals = id -> {};
+
+  private Cri(Path socket) {
+    this.channel = NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
+        .channelFactory(NioDomainSocketChannel::new)
+        // gRPC sets this for every connection; sockets of one machine do not know it, and Netty would say so each time.
+        .withOption(ChannelOption.SO_KEEPALIVE, null)
+        .eventLoopGroup(loop)
+        .executor(callbacks)
+        .overrideAuthority("localhost")
+        .usePlaintext()
+        .maxInboundMessageSize(ANSWER_BYTES_MAX)
+        .build();
+  }
+
+  /** The runtime need not be running yet: the first call finds out. */
+  public static Cri open(Path socket) {
+    return new Cri(socket);
+  }
+
+  /** From now on, {@code listener} gets the id of each sandbox that the runtime has removed. */
+  public void onRemoved(Consumer<String> listener) {
+    removals = listener;
+  }
+
+  public Sandboxes sandboxes() {
+    return new Sandboxes(this, removals);
+  }
+
+  public Containers containers() {
+    return new Containers(this);
+  }
+
+  public Images images() {
+    return new Images(this);
+  }
+
+  public VersionResponse version() throws CriFailure {
+    return call(RuntimeServiceGrpc.getVersionMethod(), VersionRequest.getDefaultInstance());
+  }
+
+  public StatusResponse status() throws CriFailure {
+    return call(RuntimeServiceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+  }
+
+  /** The status with the runtime's own details in {@code info}; containerd has its configuration there, as JSON. */
+  public StatusResponse verboseStatus() throws CriFailure {
+    return call(RuntimeServiceGrpc.getStatusMethod(), StatusRequest.newBuilder().setVerbose(true).build());
+  }
+
+  /** Empty if the runtime does not implement the call, as containerd before 2.0. */
+  public Optional<RuntimeConfigResponse> runtimeConfig() throws CriFailure {
+    try {
+      return Optional.of(call(RuntimeServiceGrpc.getRuntimeConfigMethod(), RuntimeConfigRequest.getDefaultInstance()));
+    } catch (CriFailure failure) {
+      if (failure.isUnimplemented()) {
+        return Optional.empty();
+      }
+      throw failure;
+    }
+  }
+
+  <Q, A> A call(MethodDescriptor<Q, A> method, Q request) throws CriFailure {
+    return call(method, request, USUAL);
+  }
+
+  <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
+    try {
+      return ClientCalls.blockingUnaryCall(
+          channel, method, CallOptions.DEFAULT.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS), request);
+    } catch (StatusRuntimeException refused) {
+      throw new CriFailure(refused);
+    }
+  }
+
+  /** For what makes the machine work: few of these run at once, and waiting does not count as their time. */
+  <Q, A> A callThrottled(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
+    making.acquireUninterruptibly();
+    var turn = new CompletableFuture<Boolean>().completeOnTimeout(false, TURN_MAX.toSeconds(), TimeUnit.SECONDS);
+    var _ = turn.thenRun(making::release);
+    try {
+      return call(method, request, limit);
+    } finally {
+      turn.complete(true);
+    }
+  }
+
+  @Override
+  public void close() {
+    channel.shutdownNow();
+    callbacks.shutdown();
+    // Its thread ends by itself.
+    var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+  }
+}

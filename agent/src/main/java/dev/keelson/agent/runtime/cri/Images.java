@@ -1,0 +1,61 @@
+package dev.keelson.agent.runtime.cri;
+
+import dev.keelson.agent.runtime.cri.proto.AuthConfig;
+import dev.keelson.agent.runtime.cri.proto.Image;
+import dev.keelson.agent.runtime.cri.proto.ImageFsInfoRequest;
+import dev.keelson.agent.runtime.cri.proto.ImageServiceGrpc;
+import dev.keelson.agent.runtime.cri.proto.ImageSpec;
+import dev.keelson.agent.runtime.cri.proto.ImageStatusRequest;
+import dev.keelson.agent.runtime.cri.proto.ListImagesRequest;
+import dev.keelson.agent.runtime.cri.proto.PullImageRequest;
+import dev.keelson.agent.runtime.cri.proto.RemoveImageRequest;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Requests about images. */
+public final class Images {
+  /** A large image over a slow line; the runtime itself gives up when nothing comes. */
+  private static final Duration PULLING = Duration.ofHours(1);
+
+  private final Cri cri;
+
+  Images(Cri cri) {
+    this.cri = cri;
+  }
+
+  /** Empty when it is not here. */
+  public Optional<Image> find(String name) throws CriFailure {
+    var answer = cri.call(
+        ImageServiceGrpc.getImageStatusMethod(), ImageStatusRequest.newBuilder().setImage(spec(name)).build());
+    return answer.hasImage() ? Optional.of(answer.getImage()) : Optional.empty();
+  }
+
+  /** Fetches it; what is here already is not fetched again. */
+  public void pull(String name, Optional<AuthConfig> credentials) throws CriFailure {
+    var request = PullImageRequest.newBuilder().setImage(spec(name));
+    credentials.ifPresent(request::setAuth);
+    cri.call(ImageServiceGrpc.getPullImageMethod(), request.build(), PULLING);
+  }
+
+  public List<Image> list() throws CriFailure {
+    return cri.call(ImageServiceGrpc.getListImagesMethod(), ListImagesRequest.getDefaultInstance()).getImagesList();
+  }
+
+  /** A directory on the file system of the images, as the runtime sees it; empty if it names none. */
+  public Optional<Path> directory() throws CriFailure {
+    return cri.call(ImageServiceGrpc.getImageFsInfoMethod(), ImageFsInfoRequest.getDefaultInstance())
+        .getImageFilesystemsList().stream().map(usage -> usage.getFsId().getMountpoint())
+        .filter(path -> !path.isEmpty()).map(Path::of).findFirst();
+  }
+
+  /** May be called again. */
+  public void remove(String name) throws CriFailure {
+    cri.call(ImageServiceGrpc.getRemoveImageMethod(), RemoveImageRequest.newBuilder().setImage(spec(name)).build());
+  }
+
+  private static ImageSpec spec(String name) {
+    return ImageSpec.newBuilder().setImage(name).build();
+  }
+}

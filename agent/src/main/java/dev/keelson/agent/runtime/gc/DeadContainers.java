@@ -1,0 +1,33 @@
+package dev.keelson.agent.runtime.gc;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Chooses the terminated containers that are no longer needed. */
+final class DeadContainers {
+  private DeadContainers() {}
+
+  private record Place(String podUid, String name) {}
+
+  /**
+   * All but the newest of each: its logs are what {@code kubectl logs --previous} shows.
+   *
+   * @param podUids of the pods that are this node's; of others nothing is kept
+   */
+  static List<KeptContainer> superfluous(List<KeptContainer> containers, Set<String> podUids) {
+    var seen = new HashSet<Place>();
+    var superfluous = new ArrayList<KeptContainer>();
+    containers.stream().filter(each -> !each.running())
+        .sorted(Comparator.comparing(KeptContainer::createdAt).reversed())
+        .forEach(container -> {
+          boolean newest = seen.add(new Place(container.podUid(), container.name()));
+          if (!newest || !podUids.contains(container.podUid())) {
+            superfluous.add(container);
+          }
+        });
+    return superfluous;
+  }
+}

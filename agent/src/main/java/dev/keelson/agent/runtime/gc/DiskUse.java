@@ -1,0 +1,113 @@
+package dev.keelson.agent.runtime.gc;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.cgroup.PodCgroups;
+import dev.keelson.agent.linux.Footprint;
+import dev.keelson.agent.linux.Linux;
+import dev.keelson.agent.volume.Volumes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Measures the disk usage of pods. It counts every file, so use it only when needed. */
+public record DiskUse(Volumes volumes, RuntimeContents stock) {
+  private static final Logger LOG = LoggerFactory.getLogger(DiskUse.class);
+
+  /** A measurement that may fail. */
+  private interface Measurement<T> {
+    T take() throws IOException;
+  }
+
+  /** Of each of these pods, in the same order. What cannot be measured counts as nothing, and the rest still counts. */
+  public List<PodDiskUse> written(List<ObjectNode> pods) {
+    return pods(pods, measure("writable layers", stock::layers, Map.of()), Map.of());
+  }
+
+  /** The same for eviction, where a pod must not hide anything: it also walks the containers' files itself. */
+  public List<PodDiskUse> verified(List<ObjectNode> pods, PodCgroups cgroups, Linux linux) {
+    var layers = new HashMap<String, Footprint>(measure("writable layers", stock::layers, Map.of()));
+    var files = new ContainerdFiles(measure("overlay mounts", linux::mounts, List.of()));
+    var sandboxes = new HashMap<String, Footprint>();
+    for (var pod : pods) {
+      var uid = pod.path("metadata").path("uid").asText();
+      Set<String> ids = measure("pod " + uid, () -> cgroups.containerIds(pod), Set.of());
+      for (var id : ids) {
+        layers.merge(id, measure("container " + id, () -> files.layer(id), Footprint.NONE),
+            (reported, walked) -> walked.bytes() > reported.bytes() ? walked : reported);
+        sandboxes.merge(uid, measure("sandbox " + id, () -> files.sandbox(id), Footprint.NONE), Footprint::plus);
+      }
+    }
+    return pods(pods, layers, sandboxes);
+  }
+
+  private List<PodDiskUse> pods(List<ObjectNode> pods, Map<String, Footprint> layers,
+      Map<String, Footprint> sandboxByUid) {
+    List<KeptContainer> containers = measure("containers", stock::containers, List.of());
+    var written = new ArrayList<PodDiskUse>();
+    for (var pod : pods) {
+      var uid = pod.path("metadata").path("uid").asText();
+      var own = containers.stream().filter(container -> container.podUid().equals(uid)).toList();
+      written.add(new PodDiskUse(measure("the containers of pod " + uid, () -> written(own, layers), Map.of()),
+          measure("the directory of pod " + uid, () -> volumes.footprint(uid), Footprint.NONE)
+              .plus(sandboxByUid.getOrDefault(uid, Footprint.NONE))));
+    }
+    return written;
+  }
+
+  private static <T> T measure(String what, Measurement<T> measurement, T nothing) {
+    try {
+      return measurement.take();
+    } catch (IOException | RuntimeException failed) {
+      LOG.warn("Failed to measure the disk usage of {}: {}", what, failed.toString());
+      return nothing;
+    }
+  }
+
+  /** Of the containers of one pod; there may be several of a name, of which all but one have ended. */
+  static Map<String, Footprint> written(List<KeptContainer> containers, Map<String, Footprint> layers)
+      throws IOException {
+    var footprints = new HashMap<String, Footprint>();
+    for (var container : containers) {
+      // Logs of one name are all in one directory, which counts once.
+      var logs = footprints.containsKey(container.name()) ? Footprint.NONE : logs(container);
+      var own = layers.getOrDefault(container.id(), Footprint.NONE).plus(logs);
+      footprints.merge(container.name(), own, Footprint::plus);
+    }
+    return footprints;
+  }
+
+  private static Footprint logs(KeptContainer container) throws IOException {
+    var directory = container.log().getParent();
+    var sum = Footprint.NONE;
+    if (directory != null && Files.isDirectory(directory)) {
+      try (var logs = Files.newDirectoryStream(directory)) {
+        for (var log : logs) {
+          sum = sum.plus(new Footprint(size(log), 1));
+        }
+      }
+    }
+    return sum;
+  }
+
+  /** It may be removed meanwhile. */
+  private static long size(Path log) {
+    try {
+      return Files.size(log);
+    } catch (IOException gone) {
+      return 0;
+    }
+  }
+
+  /** Why a pod must go because of one of its volumes, if there is such a reason. */
+  public Optional<String> excess(ObjectNode pod) throws IOException {
+    return volumes.excess(pod);
+  }
+}

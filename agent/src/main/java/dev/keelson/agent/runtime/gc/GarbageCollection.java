@@ -1,0 +1,146 @@
+package dev.keelson.agent.runtime.gc;
+
+import dev.keelson.agent.cgroup.PodCgroups;
+import dev.keelson.agent.node.machine.Capacity;
+import dev.keelson.agent.node.machine.Gauge;
+import dev.keelson.agent.node.machine.Resource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the cleanup tasks: each one lists what the runtime has, and removes what is no longer needed. One task at a
+ * time.
+ */
+final class GarbageCollection {
+  private static final Logger LOG = LoggerFactory.getLogger(GarbageCollection.class);
+
+  private final RuntimeContents runtimeContents;
+  private final Gauge gauge;
+  private final Supplier<Set<String>> podUids;
+  private final GarbageCollectionSettings settings;
+  private final InstantSource clock;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final ImageAges ages;
+  private final Instant started;
+  private final OldGroups groups;
+  private final DiskReserve reserve;
+  private final Optional<LogDisk> logDisk;
+  private boolean looked;
+
+  GarbageCollection(RuntimeContents runtimeContents, PodCgroups cgroups, Gauge gauge, Supplier<Set<String>> podUids,
+      GarbageCollectionSettings settings, Optional<LogDisk> logDisk, InstantSource clock) {
+    this.logDisk = logDisk;
+    this.groups = new OldGroups(cgroups);
+    this.reserve = new DiskReserve(settings.reserve());
+    this.runtimeContents = runtimeContents;
+    this.gauge = gauge;
+    this.podUids = podUids;
+    this.settings = settings;
+    this.clock = clock;
+    this.ages = new ImageAges(settings.imageLifetime());
+    this.started = clock.instant();
+  }
+
+  /** A maximum age below the usual period would otherwise be exceeded several times over. */
+  Duration period(CleanupTask task) {
+    var age = settings.imageLifetime().max();
+    return task != CleanupTask.IMAGES || age.isZero() ? task.period()
+        : Duration.ofSeconds(Math.clamp(age.toSeconds() / 2, 10, task.period().toSeconds()));
+  }
+
+  void run(CleanupTask cleanupTask) {
+    lock.lock();
+    try {
+      switch (cleanupTask) {
+        case RESERVE -> reserve.adjust(Files.getFileStore(settings.reserve().getParent()).getUnallocatedSpace());
+        case LOGS -> rotateLogs();
+        case LOG_DISK -> Cleanup.each(logDisk.stream().toList(), "check the disk of the logs", LogDisk::check);
+        case CONTAINERS -> removeContainers();
+        case SANDBOXES -> removeSandboxes();
+        case IMAGES -> removeImages(settings.imageDisk().bytesToFree(disk()));
+      }
+    } catch (IOException | RuntimeException | Error failed) { // the worker has to survive for the next task
+      LOG.atWarn().addKeyValue("chore", cleanupTask).log("cannot tidy up: {}", failed.toString());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Removes everything that is not needed, even if there is enough space. */
+  void reclaim() {
+    lock.lock();
+    try {
+      removeContainers();
+      removeImages(Long.MAX_VALUE);
+    } catch (IOException | RuntimeException failed) {
+      LOG.atWarn().log("cannot free any disk: {}", failed.toString());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void rotateLogs() throws IOException {
+    var now = clock.instant();
+    var running = runtimeContents.containers().stream().filter(KeptContainer::running).toList();
+    ages.noteUse(running.stream().map(KeptContainer::imageId).collect(Collectors.toSet()), now);
+    Cleanup.each(running, "rotate a log",
+        container -> settings.rotation().rotate(container, runtimeContents, now));
+  }
+
+  private void removeContainers() throws IOException {
+    // In this order, nothing can belong to a pod that was created too late to be in the other lists.
+    var containers = runtimeContents.containers();
+    var grouped = groups.podUids();
+    var uids = podUids.get();
+    Cleanup.each(DeadContainers.superfluous(containers, uids), "remove a container",
+        container -> runtimeContents.removeContainer(container.id()));
+    groups.remove(grouped, uids);
+    OldLogs.remove(settings.logs(), podUids);
+    LogLinks.of(settings.logs()).removeDead();
+  }
+
+  private void removeSandboxes() throws IOException {
+    var sandboxes = runtimeContents.sandboxes(); // first, so that a new pod's is not taken for an orphan
+    Cleanup.each(DeadSandboxes.superfluous(sandboxes, podUids.get()), "remove a sandbox",
+        sandbox -> runtimeContents.removeSandbox(sandbox.id()));
+  }
+
+  private void removeImages(long bytesToFree) throws IOException {
+    var now = clock.instant();
+    var images = runtimeContents.images();
+    var used = runtimeContents.containers().stream().map(KeptContainer::imageId).collect(Collectors.toSet());
+    if (!looked) { // what was here before us is not new
+      ages.note(images, used, now.minus(settings.imageLifetime().min()));
+      looked = true;
+    }
+    ages.note(images, used, now);
+    // What was used before the agent started is unknown.
+    var expired = now.isBefore(started.plus(settings.imageLifetime().max()))
+        ? List.<KeptImage>of() : ages.expired(images, used, now);
+    Cleanup.each(expired, "remove an image", image -> {
+      runtimeContents.removeImage(image.id());
+      LOG.info("Removed image {}, which was unused for longer than --image-maximum-gc-age", image.names());
+    });
+    var unneeded = ages.unneeded(images.stream().filter(image -> !expired.contains(image)).toList(), used,
+        bytesToFree - expired.stream().mapToLong(KeptImage::sizeBytes).sum(), now);
+    Cleanup.each(unneeded, "remove an image", image -> runtimeContents.removeImage(image.id()));
+    if (!unneeded.isEmpty()) {
+      LOG.atInfo().addKeyValue("images", unneeded.size()).log("images were removed: the disk is full");
+    }
+  }
+
+  private Capacity disk() throws IOException {
+    return gauge.read().getOrDefault(Resource.IMAGE_DISK, new Capacity(0, 0));
+  }
+}

@@ -1,0 +1,69 @@
+package dev.keelson.agent.runtime.gc;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Rotates the logs of containers: a long log is renamed, the runtime opens a new one, and the oldest are deleted.
+ * Whoever reads a renamed log can read it to the end.
+ *
+ * @param bytesMax of one file
+ * @param filesMax of one container, with the one that is written
+ */
+public record LogRotation(long bytesMax, int filesMax) {
+  private static final DateTimeFormatter SUFFIX =
+      DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").withZone(ZoneOffset.UTC);
+
+  public LogRotation {
+    if (bytesMax <= 0 || filesMax < 2) {
+      throw new IllegalArgumentException("a log needs some bytes and at least two files, not " + bytesMax + " bytes in "
+          + filesMax + " files");
+    }
+  }
+
+  /** Renames the log of one that runs, if it is long. */
+  void rotate(KeptContainer container, RuntimeContents runtimeContents, Instant now) throws IOException {
+    var log = container.log();
+    if (!Files.exists(log)) { // an agent ended between the two steps below
+      runtimeContents.reopenLog(container.id());
+      return;
+    }
+    if (!Files.isRegularFile(log) || Files.size(log) < bytesMax) {
+      return;
+    }
+    var old = older(log);
+    // With the one to come and the one that is renamed there may be so many.
+    while (old.size() > filesMax - 2) {
+      Files.deleteIfExists(old.removeFirst());
+    }
+    var renamed = Path.of(log + "." + SUFFIX.format(now));
+    Files.move(log, renamed);
+    try {
+      runtimeContents.reopenLog(container.id());
+    } catch (IOException refused) {
+      // Otherwise it would keep writing to the renamed file, which is deleted later.
+      Files.move(renamed, log);
+      throw refused;
+    }
+  }
+
+  /** The oldest first, which the names say. */
+  private static List<Path> older(Path log) throws IOException {
+    var found = new ArrayList<Path>();
+    var directory = log.getParent();
+    if (directory != null && Files.isDirectory(directory)) {
+      try (var files = Files.newDirectoryStream(directory, log.getFileName() + ".*")) {
+        files.forEach(found::add);
+      }
+    }
+    Collections.sort(found);
+    return found;
+  }
+}

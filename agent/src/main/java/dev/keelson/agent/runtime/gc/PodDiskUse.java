@@ -1,0 +1,22 @@
+package dev.keelson.agent.runtime.gc;
+
+import dev.keelson.agent.linux.Footprint;
+import java.util.Map;
+
+/**
+ * The disk usage of a pod.
+ *
+ * @param containers what each has written to its own layer and to its logs, by its name
+ * @param volumes the pod's directory, with all volumes that live and go with the pod
+ */
+public record PodDiskUse(Map<String, Footprint> containers, Footprint volumes) {
+  public static final PodDiskUse NOTHING = new PodDiskUse(Map.of(), Footprint.NONE);
+
+  public PodDiskUse {
+    containers = Map.copyOf(containers);
+  }
+
+  public Footprint total() {
+    return containers.values().stream().reduce(volumes, Footprint::plus);
+  }
+}

@@ -1,0 +1,12 @@
+package dev.keelson.agent.stats;
+
+import dev.keelson.agent.cgroup.Usage;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The resource usage of a node and its pods at one moment.
+ *
+ * @param interfaces of the machine's own network
+ */
+record NodeReading(String name, Instant startedAt, Usage usage, List<NetworkReading> interfaces) {}

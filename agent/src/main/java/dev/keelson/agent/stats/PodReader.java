@@ -1,0 +1,96 @@
+package dev.keelson.agent.stats;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.cgroup.PodCgroups;
+import dev.keelson.agent.cgroup.Usage;
+import dev.keelson.orchestrator.value.InvalidValue;
+import dev.keelson.orchestrator.value.Times;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads the current resource usage of pods. */
+record PodReader(Path proc, PodCgroups cgroups) {
+  private static final Logger LOG = LoggerFactory.getLogger(PodReader.class);
+
+  /** Those that have a cgroup. A pod that cannot be read, as when it ends during the call, is left out. */
+  List<PodReading> read(Collection<ObjectNode> pods) {
+    var readings = new ArrayList<PodReading>();
+    for (var pod : pods) {
+      try {
+        var usage = cgroups.usage(pod);
+        if (usage.isPresent()) {
+          readings.add(new PodReading(pod, cgroups.parent(pod), usage.get(), containers(pod), interfaces(pod)));
+        }
+      } catch (IOException | RuntimeException failed) {
+        LOG.atInfo().addKeyValue("pod", pod.path("metadata").path("uid").asText())
+            .log("Failed to read the pod's statistics: {}", failed.toString());
+      }
+    }
+    return readings;
+  }
+
+  private List<ContainerReading> containers(ObjectNode pod) throws IOException {
+    var statuses = new TreeMap<String, JsonNode>();
+    for (var list : List.of("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses")) {
+      pod.path("status").path(list).forEach(status -> statuses.put(id(status), status));
+    }
+    var readings = new ArrayList<ContainerReading>();
+    for (var entry : cgroups.containerGroups(pod).entrySet()) {
+      var usage = cgroups.usage(entry.getValue());
+      if (usage.isPresent()) {
+        readings.add(container(pod, entry.getKey(), entry.getValue(), usage.get(),
+            statuses.getOrDefault(entry.getKey(), MissingNode.getInstance())));
+      }
+    }
+    return readings;
+  }
+
+  /** Without the runtime's name: {@code containerd://0a1b…}. */
+  private static String id(JsonNode status) {
+    var id = status.path("containerID").asText();
+    return id.substring(id.lastIndexOf('/') + 1);
+  }
+
+  /** What has no status is the sandbox. */
+  private ContainerReading container(ObjectNode pod, String id, String group, Usage usage, JsonNode status)
+      throws IOException {
+    var name = status.path("name").asText(ContainerReading.SANDBOX);
+    var started = status.isMissingNode() ? pod.path("status").path("startTime")
+        : status.path("state").path("running").path("startedAt");
+    return new ContainerReading(name, id, group, status.path("image").asText(""), time(started), spec(pod, name),
+        usage, cgroups.transfers(group));
+  }
+
+  private static JsonNode spec(ObjectNode pod, String name) {
+    for (var list : List.of("containers", "initContainers", "ephemeralContainers")) {
+      for (var container : pod.path("spec").path(list)) {
+        if (container.path("name").asText().equals(name)) {
+          return container;
+        }
+      }
+    }
+    return MissingNode.getInstance();
+  }
+
+  static Instant time(JsonNode text) {
+    try {
+      return Times.parse(text.asText());
+    } catch (InvalidValue _) {
+      return Instant.EPOCH;
+    }
+  }
+
+  private List<NetworkReading> interfaces(ObjectNode pod) throws IOException {
+    return pod.path("spec").path("hostNetwork").asBoolean(false) ? List.of()
+        : cgroups.process(pod).map(process -> NetworkReading.of(proc, process)).orElse(List.of());
+  }
+}

@@ -1,0 +1,26 @@
+package dev.keelson.agent.stats;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.cgroup.Usage;
+import java.util.List;
+
+/**
+ * The resource usage of a pod at one moment.
+ *
+ * @param group where it is among the control groups
+ * @param interfaces none for pods on the node's own network
+ */
+record PodReading(
+    ObjectNode pod, String group, Usage usage, List<ContainerReading> containers, List<NetworkReading> interfaces) {
+  String namespace() {
+    return pod.path("metadata").path("namespace").asText();
+  }
+
+  String name() {
+    return pod.path("metadata").path("name").asText();
+  }
+
+  String uid() {
+    return pod.path("metadata").path("uid").asText();
+  }
+}

@@ -1,0 +1,115 @@
+package dev.keelson.agent.stats;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.cgroup.Usage;
+import dev.keelson.agent.linux.Footprint;
+import dev.keelson.agent.node.machine.Capacity;
+import dev.keelson.agent.node.machine.Resource;
+import dev.keelson.agent.runtime.gc.PodDiskUse;
+import dev.keelson.orchestrator.value.Times;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/** {@code /stats/summary}: one object with the usage of the node and all its pods. */
+final class SummaryPage {
+  private final CpuRates rates;
+  private final Instant now;
+  private final String time;
+  private final Map<Resource, Capacity> capacities;
+
+  SummaryPage(CpuRates rates, Instant now, Map<Resource, Capacity> capacities) {
+    this.rates = rates;
+    this.now = now;
+    this.time = Times.seconds(now);
+    this.capacities = Map.copyOf(capacities);
+  }
+
+  /** The page, with what each pod has written, by its uid. */
+  String write(NodeReading node, List<PodReading> pods, Map<String, PodDiskUse> writtenByUid) {
+    var page = JsonNodeFactory.instance.objectNode();
+    var about = page.putObject("node").put("nodeName", node.name()).put("startTime", Times.seconds(node.startedAt()));
+    about.set("cpu", cpu(CpuRates.NODE, node.usage(), node.startedAt()));
+    about.set("memory", memory(node.usage()).put("availableBytes", capacity(Resource.MEMORY).available()));
+    about.set("network", network(node.interfaces()));
+    about.set("fs", disk(Resource.DISK));
+    about.putObject("runtime").set("imageFs", disk(Resource.IMAGE_DISK));
+    var processes = capacity(Resource.PROCESSES);
+    about.putObject("rlimit").put("time", time).put("maxpid", processes.capacity()).put("curproc", processes.used());
+    var list = page.putArray("pods");
+    pods.forEach(pod -> list.add(pod(pod, writtenByUid.getOrDefault(pod.uid(), PodDiskUse.NOTHING))));
+    return page.toString();
+  }
+
+  private Capacity capacity(Resource resource) {
+    return capacities.getOrDefault(resource, new Capacity(0, 0));
+  }
+
+  private ObjectNode pod(PodReading pod, PodDiskUse podDiskUse) {
+    var started = PodReader.time(pod.pod().path("status").path("startTime"));
+    var about = JsonNodeFactory.instance.objectNode();
+    about.putObject("podRef").put("name", pod.name()).put("namespace", pod.namespace()).put("uid", pod.uid());
+    about.put("startTime", Times.seconds(started));
+    var containers = about.putArray("containers");
+    pod.containers().stream().filter(container -> !container.isSandbox()).forEach(container -> {
+      var entry = containers.addObject().put("name", container.name())
+          .put("startTime", Times.seconds(container.startedAt()));
+      entry.set("cpu", cpu(container.id(), container.usage(), container.startedAt()));
+      entry.set("memory", memory(container.usage()));
+      entry.set("rootfs", used(podDiskUse.containers().getOrDefault(container.name(), Footprint.NONE)));
+    });
+    about.set("cpu", cpu(pod.uid(), pod.usage(), started));
+    about.set("memory", memory(pod.usage()));
+    if (!pod.interfaces().isEmpty()) {
+      about.set("network", network(pod.interfaces()));
+    }
+    about.set("ephemeral-storage", used(podDiskUse.total()));
+    about.putObject("process_stats").put("process_count", pod.usage().pids());
+    return about;
+  }
+
+  private ObjectNode cpu(String id, Usage usage, Instant since) {
+    return JsonNodeFactory.instance.objectNode().put("time", time)
+        .put("usageNanoCores", rates.rate(id, usage.cpuNanos(), since, now))
+        .put("usageCoreNanoSeconds", usage.cpuNanos());
+  }
+
+  private ObjectNode memory(Usage usage) {
+    var memory = usage.memory();
+    var about = JsonNodeFactory.instance.objectNode().put("time", time);
+    if (memory.limitBytes() > 0) {
+      about.put("availableBytes", Math.max(0, memory.limitBytes() - memory.workingSetBytes()));
+    }
+    return about.put("usageBytes", memory.usageBytes()).put("workingSetBytes", memory.workingSetBytes())
+        .put("rssBytes", memory.rssBytes()).put("pageFaults", memory.pageFaults())
+        .put("majorPageFaults", memory.majorPageFaults());
+  }
+
+  /** The first interface is the default one, because it leads outside. */
+  private ObjectNode network(List<NetworkReading> readings) {
+    var about = JsonNodeFactory.instance.objectNode().put("time", time);
+    readings.stream().limit(1).forEach(first -> describe(about, first));
+    var list = about.putArray("interfaces");
+    readings.forEach(reading -> describe(list.addObject(), reading));
+    return about;
+  }
+
+  private static void describe(ObjectNode about, NetworkReading reading) {
+    about.put("name", reading.name()).put("rxBytes", reading.received().bytes())
+        .put("rxErrors", reading.received().errors()).put("txBytes", reading.sent().bytes())
+        .put("txErrors", reading.sent().errors());
+  }
+
+  private ObjectNode disk(Resource resource) {
+    var bytes = capacity(resource);
+    var files = capacity(Resource.FILES);
+    return JsonNodeFactory.instance.objectNode().put("time", time).put("availableBytes", bytes.available())
+        .put("capacityBytes", bytes.capacity()).put("usedBytes", bytes.used()).put("inodesFree", files.available())
+        .put("inodes", files.capacity()).put("inodesUsed", files.used());
+  }
+
+  private ObjectNode used(Footprint footprint) {
+    return disk(Resource.DISK).put("usedBytes", footprint.bytes()).put("inodesUsed", footprint.files());
+  }
+}

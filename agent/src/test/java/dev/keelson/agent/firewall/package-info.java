@@ -1,5 +1,0 @@
-/** What is written for a change of rules. */
-@NullMarked
-package dev.keelson.agent.firewall;
-
-import org.jspecify.annotations.NullMarked;

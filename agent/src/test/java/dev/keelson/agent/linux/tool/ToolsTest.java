@@ -1,0 +1,24 @@
+package dev.keelson.agent.linux.tool;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class ToolsTest {
+  @Test
+  void a_program_that_hangs_is_killed_with_the_child_that_holds_its_output() {
+    var tools = new Tools(List.of(), Duration.ofSeconds(2));
+    var failure = assertThrows(ToolFailure.class, () -> tools.run("sh", "-c", "sleep 400; true"));
+    assertEquals("sh -c sleep 400; true was killed after 2 s: ", failure.getMessage());
+  }
+
+  @Test
+  void a_program_that_finishes_gives_its_output_or_its_exit_code() throws Exception {
+    assertEquals("text", Tools.HERE.feed("text", "cat"));
+    var failure = assertThrows(ToolFailure.class, () -> Tools.HERE.run("sh", "-c", "echo no; exit 3"));
+    assertEquals("sh -c echo no; exit 3 ended with 3: no", failure.getMessage());
+  }
+}

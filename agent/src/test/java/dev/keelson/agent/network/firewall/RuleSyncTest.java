@@ -1,0 +1,66 @@
+package dev.keelson.agent.network.firewall;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.keelson.agent.sample.SampleReporter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+
+class RuleSyncTest {
+  @Test
+  void a_round_that_hangs_is_unhealthy_until_it_ends() throws Exception {
+    var reports = new SampleReporter();
+    var release = new CountDownLatch(1);
+    var work = new RuleSync.Work() {
+      @Override
+      public void apply() throws InterruptedException {
+        release.await();
+      }
+
+      @Override
+      public void rewrite() throws InterruptedException {
+        apply();
+      }
+    };
+    try (var rounds = new RuleSync("tests", work, Duration.ofHours(1), Duration.ofMillis(10), () -> Instant.EPOCH,
+        reports.reporter())) {
+      rounds.news();
+      rounds.begin(CompletableFuture.completedFuture(null));
+      assertTrue(reports.nextHealth().startsWith("failing: its rules were not written within"));
+      assertFalse(rounds.isWorking());
+      release.countDown();
+      assertEquals("working", reports.nextHealth());
+      assertTrue(rounds.isWorking());
+    }
+  }
+
+  @Test
+  void survives_failed_rounds_and_is_unhealthy_meanwhile() throws Exception {
+    var reports = new SampleReporter();
+    var work = new RuleSync.Work() {
+      @Override
+      public void apply() {
+        if (!reports.isFailing()) {
+          throw new IllegalStateException("a bug");
+        }
+      }
+
+      @Override
+      public void rewrite() {
+        apply();
+      }
+    };
+    try (var rounds = new RuleSync("tests", work, Duration.ofHours(1), () -> Instant.EPOCH, reports.reporter())) {
+      rounds.news();
+      rounds.begin(CompletableFuture.completedFuture(null));
+      assertEquals("failing: java.lang.IllegalStateException: a bug", reports.nextHealth());
+      assertEquals("working", reports.nextHealth());
+      assertTrue(rounds.isWorking());
+    }
+  }
+}

@@ -1,5 +1,0 @@
-/** How pods of several nodes reach each other, as values and with packets. */
-@NullMarked
-package dev.keelson.agent.network;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,57 @@
+package dev.keelson.agent.network.podnetwork;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.keelson.agent.linux.OwnedFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CniDirectoriesTest {
+  @TempDir
+  private Path root;
+
+  private Path write(String name, String text) throws IOException {
+    var file = root.resolve(name);
+    Files.createDirectories(file.resolveSibling(""));
+    return Files.writeString(file, text);
+  }
+
+  private CniDirectories prepare() throws IOException {
+    write("lib/bridge", "reference");
+    return new CniDirectories(root.resolve("etc"), root.resolve("opt"), root.resolve("run"))
+        .prepare(root.resolve("lib"));
+  }
+
+  @Test
+  void an_existing_node_starts_with_its_own_configuration_and_no_other() throws IOException {
+    write("etc/10-calico.conflist", "left over");
+    assertEquals(List.of(), OwnedFiles.entries(prepare().configurations()));
+    write("etc/" + CniConfiguration.FILE, "ours");
+    var own = prepare().configurations();
+    assertEquals(List.of(own.resolve(CniConfiguration.FILE)), OwnedFiles.entries(own));
+  }
+
+  @Test
+  void another_pod_network_finds_its_own_and_the_reference_plugins() throws IOException {
+    var directories = prepare();
+    write("opt/flannel", "foreign");
+    write("etc/kubeconfig", "credentials");
+    var copy = directories.configurations().resolve("10-flannel.conflist");
+    for (var version : List.of("first", "second")) {
+      write("etc/10-flannel.conflist", version);
+      directories.useForeign();
+      assertEquals(version, Files.readString(copy));
+    }
+    assertEquals(List.of(copy), OwnedFiles.entries(prepare().configurations()), "also after a restart");
+    assertEquals("foreign", Files.readString(directories.plugins().resolve("flannel")));
+    assertEquals("reference", Files.readString(directories.plugins().resolve("bridge")));
+    Files.delete(root.resolve("etc/10-flannel.conflist"));
+    directories.useForeign();
+    assertFalse(Files.exists(copy));
+  }
+}

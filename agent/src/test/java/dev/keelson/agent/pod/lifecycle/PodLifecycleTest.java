@@ -1,0 +1,94 @@
+package dev.keelson.agent.pod.lifecycle;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.pod.Action;
+import dev.keelson.agent.pod.PodRun;
+import dev.keelson.agent.pod.environment.FakeApi;
+import dev.keelson.orchestrator.client.ObjectKey;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class PodLifecycleTest {
+  private final List<String> reported = new ArrayList<>();
+  private final List<String> failed = new ArrayList<>();
+  private final PodLifecycle<Pod> lifecycle = new PodLifecycle<>(
+      new Timers(Instant.EPOCH), _ -> new FragileRuntime(), (key, _) -> reported.add(key.name()));
+
+  private static final class Pod extends TrackedPod {
+    Pod(ObjectNode pod, PodRun run) {
+      super(pod, run);
+    }
+  }
+
+  /** Each method fails for the pod that has its name. */
+  private final class FragileRuntime implements PodRuntime<Pod> {
+    private static void failFor(String name, ObjectNode pod) {
+      if (ObjectKey.of(pod).name().equals(name)) {
+        throw new IllegalStateException(name);
+      }
+    }
+
+    @Override
+    public Optional<Pod> track(ObjectNode pod, PodRun run) {
+      failFor("track", pod);
+      return Optional.of(new Pod(pod, run));
+    }
+
+    @Override
+    public void adopt(Pod tracked) {}
+
+    @Override
+    public void act(Pod tracked, Action action) {
+      failFor("act", tracked.pod());
+    }
+
+    @Override
+    public void changed(Pod tracked) {}
+
+    @Override
+    public void gone(Pod tracked) {}
+
+    @Override
+    public void failed(ObjectNode pod, RuntimeException cause) {
+      failed.add(ObjectKey.of(pod).name());
+    }
+
+    @Override
+    public List<String> hostAddresses(Pod tracked) {
+      failFor("addresses", tracked.pod());
+      return List.of("10.0.0.1");
+    }
+  }
+
+  private void change(String name, int version) {
+    lifecycle.podChanged(Optional.empty(), Optional.of(FakeApi.json(("{'metadata': {'name': '%1$s', 'namespace': 'ns',"
+        + " 'uid': '%1$s', 'resourceVersion': '%2$d'}, 'spec': {'containers': [{'name': 'c', 'image': 'i'}]}}")
+        .formatted(name, version))));
+  }
+
+  @Test
+  void a_failure_with_one_pod_holds_up_no_other() {
+    List.of("track", "act", "addresses", "bystander").forEach(name -> change(name, 1));
+    lifecycle.flush();
+    assertEquals(List.of("track", "act", "addresses"), failed);
+    assertEquals(List.of("act", "bystander"), reported);
+  }
+
+  @Test
+  void the_status_is_written_again_when_the_store_has_gone_back_in_time() {
+    change("p", 10);
+    lifecycle.flush();
+    change("p", 20);
+    lifecycle.flush();
+    assertEquals(List.of("p"), reported);
+
+    change("p", 15);
+    lifecycle.flush();
+    assertEquals(List.of("p", "p"), reported);
+  }
+}

@@ -1,5 +1,0 @@
-/** Network policies as rules that people can read, and with packets. */
-@NullMarked
-package dev.keelson.agent.policy;
-
-import org.jspecify.annotations.NullMarked;

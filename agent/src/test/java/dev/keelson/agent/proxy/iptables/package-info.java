@@ -1,5 +1,0 @@
-/** Chains of services, compared with those of kube-proxy. */
-@NullMarked
-package dev.keelson.agent.proxy.iptables;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Rules of services as texts: these services, those rules. */
-@NullMarked
-package dev.keelson.agent.proxy.nftables;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Services and what becomes of them, in rules and in packets.
- *
- * <p>{@link dev.keelson.agent.proxy.SampleCluster} writes down services as tests need them.
- */
-@NullMarked
-package dev.keelson.agent.proxy;
-
-import org.jspecify.annotations.NullMarked;
