@@ -1,14 +1,14 @@
 package dev.keelson.bench.proxy;
 
-import dev.keelson.agent.firewall.Family;
-import dev.keelson.agent.proxy.Backend;
-import dev.keelson.agent.proxy.IptablesBackend;
-import dev.keelson.agent.proxy.NftablesBackend;
-import dev.keelson.agent.proxy.PlanChange;
-import dev.keelson.agent.proxy.iptables.Layout;
-import dev.keelson.agent.proxy.iptables.RestoreScript;
-import dev.keelson.agent.proxy.iptables.ServiceChains;
-import dev.keelson.agent.tool.Tools;
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.agent.network.proxy.Backend;
+import dev.keelson.agent.network.proxy.IptablesBackend;
+import dev.keelson.agent.network.proxy.NftablesBackend;
+import dev.keelson.agent.network.proxy.PlanChange;
+import dev.keelson.agent.network.proxy.iptables.Layout;
+import dev.keelson.agent.network.proxy.iptables.RestoreScript;
+import dev.keelson.agent.network.proxy.iptables.ServiceChains;
 import java.util.Collection;
 
 /** Rules in the kernel, in a network namespace of their own. */

@@ -1,8 +1,8 @@
 package dev.keelson.bench.proxy;
 
-import dev.keelson.agent.dns.ClusterDns;
-import dev.keelson.agent.dns.RecordFeed;
-import dev.keelson.agent.service.ServiceBook;
+import dev.keelson.agent.network.dns.ClusterDns;
+import dev.keelson.agent.network.dns.RecordFeed;
+import dev.keelson.agent.network.service.ServiceBook;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;

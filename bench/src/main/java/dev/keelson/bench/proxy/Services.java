@@ -2,10 +2,10 @@ package dev.keelson.bench.proxy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.proxy.PlanChange;
-import dev.keelson.agent.proxy.plan.NodeLocation;
-import dev.keelson.agent.proxy.plan.Planner;
-import dev.keelson.agent.proxy.plan.PortPlan;
+import dev.keelson.agent.network.proxy.PlanChange;
+import dev.keelson.agent.network.proxy.plan.NodeLocation;
+import dev.keelson.agent.network.proxy.plan.Planner;
+import dev.keelson.agent.network.proxy.plan.PortPlan;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ChangeEvent;
 import dev.keelson.orchestrator.client.ChangeStream;

@@ -1,7 +1,7 @@
 package dev.keelson.bench.proxy;
 
-import dev.keelson.agent.firewall.Family;
-import dev.keelson.agent.proxy.nftables.Rules;
+import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.agent.network.proxy.nftables.Rules;
 import java.util.Arrays;
 import java.util.Locale;
 
