@@ -101,7 +101,8 @@ final class ArchitectureTest {
           "dev.keelson.agent..", "dev.keelson.serving.accept..", "dev.keelson.serving.http.tls..",
           "dev.keelson.api.proto.health..", "dev.keelson.gotext..",
           "dev.keelson.orchestrator.client..", "dev.keelson.orchestrator.value..", "dev.keelson.orchestrator.status..",
-          "dev.keelson.orchestrator.selector.."))));
+          "dev.keelson.orchestrator.selector..", "dev.keelson.orchestrator.object..",
+          "dev.keelson.orchestrator.pod.."))));
 
   /** There, any certificate can be accepted. */
   @ArchTest

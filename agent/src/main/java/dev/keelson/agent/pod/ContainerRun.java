@@ -27,10 +27,10 @@ import java.util.Optional;
  */
 public record ContainerRun(
     ContainerSpec spec, ContainerState state, int restarts, Optional<Instance> instance, Optional<Termination> last,
-    Optional<Termination> beforeLast, Backoff crashes, Backoff failures) {
+    Optional<Termination> beforeLast, RetryDelay crashes, RetryDelay failures) {
   public static ContainerRun of(ContainerSpec spec) {
     return new ContainerRun(
-        spec, new Idle(), 0, Optional.empty(), Optional.empty(), Optional.empty(), Backoff.NONE, Backoff.NONE);
+        spec, new Idle(), 0, Optional.empty(), Optional.empty(), Optional.empty(), RetryDelay.NONE, RetryDelay.NONE);
   }
 
   ContainerRun in(ContainerState next) {
@@ -44,7 +44,7 @@ public record ContainerRun(
   /** It runs; without its ever having ended this is no restart. */
   ContainerRun began(Live live, Instance made) {
     int count = last.isPresent() ? restarts + 1 : restarts;
-    return new ContainerRun(spec, live, count, Optional.of(made), last, beforeLast, crashes, Backoff.NONE);
+    return new ContainerRun(spec, live, count, Optional.of(made), last, beforeLast, crashes, RetryDelay.NONE);
   }
 
   ContainerRun ended(Termination how) {
@@ -57,7 +57,7 @@ public record ContainerRun(
     return new ContainerRun(spec, state, count, made.or(() -> instance), Optional.of(how), last, crashes, failures);
   }
 
-  ContainerRun delayed(Backoff crashes, Backoff failures) {
+  ContainerRun delayed(RetryDelay crashes, RetryDelay failures) {
     return new ContainerRun(spec, state, restarts, instance, last, beforeLast, crashes, failures);
   }
 

@@ -83,7 +83,7 @@ public final class PodMemory {
         .of(new Instance(id, reported.path("image").asText(), reported.path("imageID").asText(), recursive))
         .filter(_ -> !id.isEmpty());
     return new ContainerRun(asked, state(asked, reported, ended), reported.path("restartCount").asInt(), instance,
-        ended.or(() -> earlier), ended.flatMap(_ -> earlier), Backoff.NONE, Backoff.NONE);
+        ended.or(() -> earlier), ended.flatMap(_ -> earlier), RetryDelay.NONE, RetryDelay.NONE);
   }
 
   private ContainerState state(ContainerSpec asked, JsonNode reported, Optional<Termination> ended) {

@@ -82,7 +82,7 @@ final class Progress {
 
   /** Nothing waits longer than the longest delay: if it seems to, the clock was set back. */
   private static boolean isDue(Instant due, Instant now) {
-    return !now.isBefore(due) || due.isAfter(now.plus(Backoff.LONGEST));
+    return !now.isBefore(due) || due.isAfter(now.plus(RetryDelay.LONGEST));
   }
 
   private static void retry(MutableRun mutableRun, ContainerRun run) {

@@ -78,7 +78,7 @@ final class SpecUpdate {
         yield run.in(new Halting(live, mutableRun.now.plus(mutableRun.spec.grace()), Afterwards.REPLACEMENT));
       }
       case FetchFailed _, FetchDelayed _, CreateFailed _, Crashed _ ->
-          run.delayed(Backoff.NONE, Backoff.NONE).in(new Idle());
+          run.delayed(RetryDelay.NONE, RetryDelay.NONE).in(new Idle());
       case Fetching _ -> {
         mutableRun.actions.add(new Action.PullImage(run.spec()));
         yield run;

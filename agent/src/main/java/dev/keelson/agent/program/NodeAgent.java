@@ -25,7 +25,7 @@ import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.environment.Environment;
-import dev.keelson.agent.pod.environment.Objects;
+import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.pod.hook.Hooks;
 import dev.keelson.agent.pod.lifecycle.Reports;
 import dev.keelson.agent.pod.probe.Prober;
@@ -236,7 +236,7 @@ final class NodeAgent {
 
   private PodDependencies equipment(Cri cri, Map<String, String> allocatable, PodCgroups cgroups) throws IOException {
     var commands = new CriCommands(cri);
-    var objects = new Objects(client);
+    var objects = new ReferencedObjects(client);
     long memoryBytes = Quantity.parse(allocatable.getOrDefault("memory", "0")).value();
     var volumes = parts.add(
         Volumes.open(settings.data().resolve("pods"), client, settings.name(), memoryBytes, SystemTime.CLOCK));

@@ -1,6 +1,6 @@
 package dev.keelson.agent.runtime;
 
-import dev.keelson.agent.pod.environment.Objects;
+import dev.keelson.agent.pod.environment.ReferencedObjects;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 
@@ -13,11 +13,11 @@ final class KeptReferences {
   static final Duration AFTER_START = Duration.ofSeconds(3);
   private static final Duration RETRY = Duration.ofSeconds(5);
 
-  private final Objects objects;
+  private final ReferencedObjects objects;
   private final SignalSender signalSender;
   private final Executor threads;
 
-  KeptReferences(Objects objects, SignalSender signalSender, Executor threads) {
+  KeptReferences(ReferencedObjects objects, SignalSender signalSender, Executor threads) {
     this.objects = objects;
     this.signalSender = signalSender;
     this.threads = threads;

@@ -3,7 +3,7 @@ package dev.keelson.agent.volume;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.ConfigFailure;
-import dev.keelson.agent.pod.environment.Objects;
+import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.selector.NodeSelector;
@@ -20,14 +20,14 @@ final class Claim implements VolumeKind {
   /** In names of directories. */
   static final String KIND = "local-volume";
 
-  private final Objects objects;
+  private final ReferencedObjects objects;
   private final String node;
   private final ClaimGroups groups;
 
   /** By the path of the data: whether a pod is the first user of a volume must not change until it has its link. */
   private final KeyedLocks<Path> busy = new KeyedLocks<>();
 
-  Claim(Objects objects, String node, ClaimGroups groups) {
+  Claim(ReferencedObjects objects, String node, ClaimGroups groups) {
     this.objects = objects;
     this.node = node;
     this.groups = groups;

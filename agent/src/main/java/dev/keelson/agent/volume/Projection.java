@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.Addresses;
 import dev.keelson.agent.pod.environment.ConfigFailure;
-import dev.keelson.agent.pod.environment.Objects;
 import dev.keelson.agent.pod.environment.PodFields;
+import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.pod.environment.ResourceFields;
 import dev.keelson.agent.pod.environment.Source;
 import dev.keelson.agent.volume.files.Content;
@@ -22,11 +22,11 @@ final class Projection {
   /** For tokens when the container's user is known. */
   private static final int TOKEN_MODE = 0600;
 
-  private final Objects objects;
+  private final ReferencedObjects objects;
   private final Tokens tokens;
   private final NodeResources node;
 
-  Projection(Objects objects, Tokens tokens, NodeResources node) {
+  Projection(ReferencedObjects objects, Tokens tokens, NodeResources node) {
     this.objects = objects;
     this.tokens = tokens;
     this.node = node;

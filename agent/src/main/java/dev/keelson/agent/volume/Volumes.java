@@ -8,7 +8,7 @@ import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.node.readiness.PartHealth;
 import dev.keelson.agent.pod.environment.ConfigFailure;
-import dev.keelson.agent.pod.environment.Objects;
+import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -58,10 +58,11 @@ public final class Volumes implements AutoCloseable {
     this.mounting = new Mounting(linux);
     this.parts = new SubPaths(linux);
     this.tokens = new Tokens(client, clock);
-    this.kinds = kinds(new Objects(client), nodeName, memoryBytes, clock);
+    this.kinds = kinds(new ReferencedObjects(client), nodeName, memoryBytes, clock);
   }
 
-  private Map<String, VolumeKind> kinds(Objects objects, String nodeName, long memoryBytes, InstantSource clock) {
+  private Map<String, VolumeKind> kinds(
+      ReferencedObjects objects, String nodeName, long memoryBytes, InstantSource clock) {
     var projection = new Projection(objects, tokens, new NodeResources(objects, nodeName));
     var kinds = new LinkedHashMap<String, VolumeKind>();
     kinds.put("emptyDir", new EmptyDir(mounting, memoryBytes));

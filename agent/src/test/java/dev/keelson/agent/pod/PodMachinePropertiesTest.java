@@ -61,7 +61,7 @@ final class PodMachinePropertiesTest {
     for (int i = 0; i < STEPS_TO_HEAL_MAX && !story.condition("Ready").equals("True"); i++) {
       answerAll(story, open);
       story.run().containers().stream().filter(ContainerRun::isAlive).forEach(each -> behave(story, each.name()));
-      story.after(Backoff.LONGEST.toSeconds());
+      story.after(RetryDelay.LONGEST.toSeconds());
     }
     assertEquals("True", story.condition("Ready"), () -> story.run().toString());
     assertEquals(Phase.RUNNING, story.run().phase());

@@ -106,11 +106,11 @@ final class PodMachineTest {
 
   @Test
   void delays_end_at_five_minutes() {
-    var backoff = Backoff.NONE;
+    var backoff = RetryDelay.NONE;
     for (int i = 0; i < 20; i++) {
       backoff = backoff.next(Story.START);
     }
-    assertEquals(Backoff.LONGEST, backoff.delay());
+    assertEquals(RetryDelay.LONGEST, backoff.delay());
   }
 
   @Test

@@ -11,7 +11,7 @@ import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.environment.Environment;
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.pod.environment.NodeResolvers;
-import dev.keelson.agent.pod.environment.Objects;
+import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.pod.hook.Hooks;
 import dev.keelson.agent.pod.lifecycle.Report;
 import dev.keelson.agent.pod.probe.Prober;
@@ -107,7 +107,7 @@ final class PodNodeTest {
   }
 
   private PodDependencies equipment(Cri cri) {
-    var objects = new Objects(shelf);
+    var objects = new ReferencedObjects(shelf);
     var commands = new CriCommands(cri);
     return new PodDependencies(cri, cgroups, volumes, objects, new Environment(objects, Map.of()),
         Prober.start(commands, clock, new Random(1)), new Hooks(commands, clock));
@@ -280,7 +280,7 @@ final class PodNodeTest {
 
   @Test
   void a_pod_runs_as_its_runtime_class_says() throws Exception {
-    shelf.with(Objects.RUNTIME_CLASSES, "{'metadata': {'name': 'confined'}, 'handler': 'runsc'}");
+    shelf.with(ReferencedObjects.RUNTIME_CLASSES, "{'metadata': {'name': 'confined'}, 'handler': 'runsc'}");
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
       var pod = pod(1);

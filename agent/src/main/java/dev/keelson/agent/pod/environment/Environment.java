@@ -19,7 +19,7 @@ public final class Environment {
   /** The API's own service, whose variables every pod gets. */
   static final ObjectKey API_SERVICE = new ObjectKey("default", "kubernetes");
 
-  private final Objects objects;
+  private final ReferencedObjects objects;
   private final Map<String, String> allocatable;
 
   /**
@@ -27,7 +27,7 @@ public final class Environment {
    *
    * @param allocatable what it has for pods, by resource
    */
-  public Environment(Objects objects, Map<String, String> allocatable) {
+  public Environment(ReferencedObjects objects, Map<String, String> allocatable) {
     this.objects = objects;
     this.allocatable = Map.copyOf(allocatable);
   }
@@ -79,7 +79,8 @@ public final class Environment {
     try {
       return services(pod);
     } catch (Unreachable | Refusal failed) {
-      if (Objects.isOutage(failed) && pod.path("metadata").path("annotations").has("kubernetes.io/config.source")) {
+      if (ReferencedObjects.isOutage(failed)
+          && pod.path("metadata").path("annotations").has("kubernetes.io/config.source")) {
         return List.of();
       }
       throw failed;

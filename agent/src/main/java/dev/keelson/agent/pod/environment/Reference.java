@@ -24,7 +24,7 @@ record Reference(ResourceType type, ObjectKey key) {
     if (spec.path("enableServiceLinks").asBoolean(true)) {
       all.add(new Reference(ResourceTypes.SERVICES, new ObjectKey(namespace, "")));
     }
-    add(all, Objects.RUNTIME_CLASSES, "", spec.path("runtimeClassName"));
+    add(all, ReferencedObjects.RUNTIME_CLASSES, "", spec.path("runtimeClassName"));
     spec.path("imagePullSecrets").forEach(each -> add(all, ResourceTypes.SECRETS, namespace, each.path("name")));
     for (var kind : List.of("initContainers", "containers")) {
       for (var container : spec.path(kind)) {

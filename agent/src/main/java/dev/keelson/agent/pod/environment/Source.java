@@ -29,7 +29,7 @@ public enum Source {
   }
 
   /** What one of them holds. Empty when it is not there and need not be. */
-  public Optional<SortedMap<String, byte[]>> contents(Objects objects, ObjectKey key, boolean optional)
+  public Optional<SortedMap<String, byte[]>> contents(ReferencedObjects objects, ObjectKey key, boolean optional)
       throws ConfigFailure, InterruptedException {
     var contents = switch (this) {
       case CONFIG_MAP -> objects.configMap(key.namespace(), key.name());

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Resolves the environment variables of one container. */
-record Variables(ObjectNode pod, JsonNode container, Addresses addresses, Objects objects,
+record Variables(ObjectNode pod, JsonNode container, Addresses addresses, ReferencedObjects objects,
     Map<String, String> allocatable) {
 
   /** Adds what an item of {@code envFrom} brings. */

@@ -3,8 +3,8 @@
  *
  * <p>Enter at {@link dev.keelson.agent.pod.environment.Environment} for variables. {@link
  * dev.keelson.agent.pod.environment.PodFields} and {@link dev.keelson.agent.pod.environment.ResourceFields} implement
- * the downward API, for volumes too. {@link dev.keelson.agent.pod.environment.Objects} reads the objects that pods
- * refer to, and caches them. Everything else is a function of values.
+ * the downward API, for volumes too. {@link dev.keelson.agent.pod.environment.ReferencedObjects} reads the objects that
+ * pods refer to, and caches them. Everything else is a function of values.
  *
  * <p>Must not know: container runtimes, files of the node.
  */

@@ -2,7 +2,7 @@ package dev.keelson.agent.runtime.container;
 
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.pod.environment.Environment;
-import dev.keelson.agent.pod.environment.Objects;
+import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.pod.hook.Hooks;
 import dev.keelson.agent.pod.probe.Prober;
 import dev.keelson.agent.runtime.cri.Cri;
@@ -10,5 +10,5 @@ import dev.keelson.agent.volume.Volumes;
 
 /** Everything that is needed to run a pod. */
 public record PodDependencies(
-    Cri cri, PodCgroups cgroups, Volumes volumes, Objects objects, Environment environment, Prober prober,
+    Cri cri, PodCgroups cgroups, Volumes volumes, ReferencedObjects objects, Environment environment, Prober prober,
     Hooks hooks) {}

@@ -2,8 +2,8 @@ package dev.keelson.agent.runtime.container;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.DnsConfig;
-import dev.keelson.agent.pod.environment.Objects;
 import dev.keelson.agent.pod.environment.PodDns;
+import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.runtime.config.SandboxConfig;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.PodIP;
@@ -114,7 +114,7 @@ public final class SandboxWork {
     if (name.isEmpty()) {
       return "";
     }
-    return podDependencies.objects().object(Objects.RUNTIME_CLASSES, ObjectKey.of(name))
+    return podDependencies.objects().object(ReferencedObjects.RUNTIME_CLASSES, ObjectKey.of(name))
         .map(found -> found.path("handler").asText())
         .orElseThrow(() -> new SandboxFailure("FailedCreatePodSandBox",
             "Failed to create pod sandbox: RuntimeClass \"" + name + "\" not found"));

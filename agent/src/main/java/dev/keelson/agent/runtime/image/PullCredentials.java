@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.ImageName;
-import dev.keelson.agent.pod.environment.Objects;
+import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.runtime.cri.proto.AuthConfig;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.status.Refusal;
@@ -21,9 +21,9 @@ public final class PullCredentials {
 
   private static final byte[] NOTHING = {};
 
-  private final Objects objects;
+  private final ReferencedObjects objects;
 
-  public PullCredentials(Objects objects) {
+  public PullCredentials(ReferencedObjects objects) {
     this.objects = objects;
   }
 

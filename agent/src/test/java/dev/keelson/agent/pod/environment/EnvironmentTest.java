@@ -38,7 +38,7 @@ final class EnvironmentTest {
   }
 
   private Map<String, String> variables(ObjectNode pod) throws ConfigFailure, InterruptedException {
-    var environment = new Environment(new Objects(api), Map.of("cpu", "2", "memory", "1Gi"));
+    var environment = new Environment(new ReferencedObjects(api), Map.of("cpu", "2", "memory", "1Gi"));
     return environment.of(pod, pod.path("spec").path("containers").path(0),
         new Addresses(List.of("10.1.0.2", "fd01::2"), List.of("192.168.0.1")));
   }
@@ -157,7 +157,7 @@ final class EnvironmentTest {
 
   @Test
   void while_the_api_is_away_what_was_known_has_to_do() throws InterruptedException {
-    var objects = new Objects(api);
+    var objects = new ReferencedObjects(api);
     assertTrue(objects.configMap("ns", "m").isPresent());
     api.refusals.add(Reason.SERVICE_UNAVAILABLE);
     assertTrue(objects.configMap("ns", "m").isPresent());

@@ -29,8 +29,8 @@ final class ObjectsTest {
       .with(ResourceTypes.CONFIG_MAPS, "{'metadata': {'name': 'config', 'namespace': 'ns'}}")
       .with(ResourceTypes.SECRETS, "{'metadata': {'name': 'pull', 'namespace': 'ns'}}")
       .with(ResourceTypes.SERVICES, "{'metadata': {'name': 'web', 'namespace': 'ns'}}")
-      .with(Objects.RUNTIME_CLASSES, "{'metadata': {'name': 'r'}}");
-  private final Objects objects = new Objects(api);
+      .with(ReferencedObjects.RUNTIME_CLASSES, "{'metadata': {'name': 'r'}}");
+  private final ReferencedObjects objects = new ReferencedObjects(api);
 
   private void readManyOthers() throws InterruptedException {
     for (int i = 0; i < 1_000; i++) {
@@ -50,7 +50,7 @@ final class ObjectsTest {
     api.away(true);
     assertTrue(objects.configMap("ns", "config").isPresent());
     assertTrue(objects.secret("ns", "pull").isPresent());
-    assertTrue(objects.object(Objects.RUNTIME_CLASSES, ObjectKey.of("r")).isPresent());
+    assertTrue(objects.object(ReferencedObjects.RUNTIME_CLASSES, ObjectKey.of("r")).isPresent());
     assertEquals(Optional.empty(), objects.secret("ns", "absent"));
     assertEquals(1, objects.services("ns").size());
 
@@ -64,7 +64,7 @@ final class ObjectsTest {
   @Test
   void a_request_that_is_never_answered_gives_way_to_the_known_version() throws InterruptedException {
     var answers = new Semaphore(1);
-    var silent = new Objects(new UnsupportedApi() {
+    var silent = new ReferencedObjects(new UnsupportedApi() {
       @Override
       public ObjectNode get(ResourceType type, ObjectKey key) {
         answers.acquireUninterruptibly();

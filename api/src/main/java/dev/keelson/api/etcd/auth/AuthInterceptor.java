@@ -6,7 +6,7 @@ import dev.keelson.api.etcd.call.Reads;
 import dev.keelson.api.etcd.call.Unary;
 import dev.keelson.api.etcd.lease.RenewalCheck;
 import dev.keelson.api.etcd.metrics.GoCode;
-import dev.keelson.api.etcd.watch.Admission;
+import dev.keelson.api.etcd.watch.WatchAuthorizer;
 import dev.keelson.api.proto.election.ElectionGrpc;
 import dev.keelson.api.proto.etcd.AuthGrpc;
 import dev.keelson.api.proto.etcd.LeaseKeepAliveRequest;
@@ -30,7 +30,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Authenticates every call while authentication is enabled, and applies the {@link RemoteGuard}. */
-public final class AuthInterceptor implements ServerInterceptor, Admission, RenewalCheck {
+public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer, RenewalCheck {
   /**
    * Services that check permissions themselves: watches send refusals within the stream, and locks and elections
    * consist of calls that are checked for the same caller. Health needs no permission.

@@ -24,10 +24,10 @@ public final class WatchService {
   private final HeaderBytes headers;
   private final LeaderLoss leaderLoss;
   private final int messageBytesMax;
-  private final Admission admission;
+  private final WatchAuthorizer admission;
 
   private WatchService(
-      WatchHub hub, Headers headers, LeaderLoss leaderLoss, int messageBytesMax, Admission admission) {
+      WatchHub hub, Headers headers, LeaderLoss leaderLoss, int messageBytesMax, WatchAuthorizer admission) {
     this.hub = hub;
     this.headers = new HeaderBytes(headers);
     this.leaderLoss = leaderLoss;
@@ -42,7 +42,7 @@ public final class WatchService {
    *     largest gRPC message that the server takes in
    */
   public static ServerServiceDefinition define(
-      WatchHub hub, Headers headers, LeaderLoss leaderLoss, int messageBytesMax, Admission admission) {
+      WatchHub hub, Headers headers, LeaderLoss leaderLoss, int messageBytesMax, WatchAuthorizer admission) {
     var service = new WatchService(hub, headers, leaderLoss, messageBytesMax, admission);
     return ServerServiceDefinition.builder(WatchGrpc.SERVICE_NAME)
         .addMethod(ServerMethodDefinition.create(METHOD, service::start))

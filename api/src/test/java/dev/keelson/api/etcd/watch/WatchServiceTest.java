@@ -48,7 +48,7 @@ class WatchServiceTest {
   private final Headers headers = new Headers(7, 8, () -> 3);
   private boolean leaderKnown = true;
   private final ServerServiceDefinition service = WatchService.define(
-      hub, headers, new LeaderLoss(loop, () -> leaderKnown, ELECTION_TIMEOUT), MESSAGE_BYTES_MAX, Admission.ALL);
+      hub, headers, new LeaderLoss(loop, () -> leaderKnown, ELECTION_TIMEOUT), MESSAGE_BYTES_MAX, WatchAuthorizer.ALL);
   private long revision = 1;
 
   @Test

@@ -10,7 +10,7 @@ import dev.keelson.orchestrator.endpoint.served.Selections;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.endpoint.served.VersionedObjects;
 import dev.keelson.orchestrator.endpoint.served.Versions;
-import dev.keelson.orchestrator.registry.Objects;
+import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.Resource;
@@ -56,14 +56,14 @@ record ResourceStores(ObjectStore store, InstantSource clock, Optional<Converter
     return Optional.ofNullable(before.get(resource)).filter(there -> there.stored().equals(stored));
   }
 
-  private Served served(Resource resource, Resource stored, Objects objects, WatchCache cache) {
+  private Served served(Resource resource, Resource stored, ObjectRegistry objects, WatchCache cache) {
     var versions = resource.isCustom()
         ? Versions.custom(resource, stored, converter.orElseThrow())
         : Versions.builtIn(resource, stored);
     return new Served(resource, stored, versions, objects, cache);
   }
 
-  private Objects objects(Resource stored) {
+  private ObjectRegistry objects(Resource stored) {
     var objects = new StoredObjects(store, stored);
     return stored.isCustom() ? new CustomObjects(objects, stored, converter.orElseThrow()) : objects;
   }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Stores objects as JSON under {@code /registry/RESOURCE/NAMESPACE/NAME}, like Kubernetes. The resourceVersion is the
  * revision of the key, so it is not part of the JSON.
  */
-public final class StoredObjects implements Objects {
+public final class StoredObjects implements ObjectRegistry {
   static final String ROOT = "/registry/";
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final long HOUR_SECONDS = 3_600;

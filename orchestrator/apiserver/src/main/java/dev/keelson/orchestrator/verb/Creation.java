@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Admission;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.registry.Objects;
+import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -37,7 +37,7 @@ public final class Creation {
    * @param accounted whether it already has managedFields
    * @return the stored object
    */
-  public ObjectNode create(Write write, Objects objects, ObjectNode desired, boolean accounted) {
+  public ObjectNode create(Write write, ObjectRegistry objects, ObjectNode desired, boolean accounted) {
     for (int tried = 1; ; tried++) {
       var object = prepare(write, desired.deepCopy(), accounted);
       try {
@@ -56,7 +56,7 @@ public final class Creation {
     return systemFields.now();
   }
 
-  private ObjectNode store(Write write, Objects objects, ObjectNode object) {
+  private ObjectNode store(Write write, ObjectRegistry objects, ObjectNode object) {
     var claim = claims.create(write.resource(), object, write.dryRun());
     if (write.dryRun()) {
       return dry(write, objects, object);
@@ -98,7 +98,7 @@ public final class Creation {
     return object;
   }
 
-  private static ObjectNode dry(Write write, Objects objects, ObjectNode object) {
+  private static ObjectNode dry(Write write, ObjectRegistry objects, ObjectNode object) {
     if (objects.find(write.subject().namespace(), Metadata.name(object)).isPresent()) {
       throw Refusals.alreadyExists(write.resource().group(), write.resource().plural(), Metadata.name(object));
     }

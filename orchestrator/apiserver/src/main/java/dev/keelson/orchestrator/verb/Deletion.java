@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Admission;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.registry.Objects;
+import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.status.Refusals;
@@ -39,12 +39,12 @@ public final class Deletion {
     this.clock = clock;
   }
 
-  public Outcome delete(Write write, Objects objects, DeleteOptions options) {
+  public Outcome delete(Write write, ObjectRegistry objects, DeleteOptions options) {
     return delete(write, objects, options, _ -> { });
   }
 
   /** Also applies {@code change} to the object, in the write that marks it for deletion. */
-  public Outcome delete(Write write, Objects objects, DeleteOptions options, Consumer<ObjectNode> change) {
+  public Outcome delete(Write write, ObjectRegistry objects, DeleteOptions options, Consumer<ObjectNode> change) {
     for (int tried = 1; tried <= TRIES_MAX; tried++) {
       var old = objects.find(write.subject().namespace(), write.subject().name()).orElseThrow(write::notFound);
       check(write, options, old);
@@ -66,7 +66,7 @@ public final class Deletion {
   }
 
   /** @return empty if another write came first */
-  private Optional<Outcome> once(Write write, Objects objects, ObjectNode object, ObjectNode old) {
+  private Optional<Outcome> once(Write write, ObjectRegistry objects, ObjectNode object, ObjectNode old) {
     if (isOver(object)) {
       var last = write.dryRun() ? Optional.of(object) : removed(write.resource(), objects, old);
       return last.map(_ -> new Outcome(object, true));
@@ -77,7 +77,7 @@ public final class Deletion {
     return objects.replace(object, old).map(stored -> new Outcome(stored, false));
   }
 
-  private Optional<ObjectNode> removed(Resource resource, Objects objects, ObjectNode old) {
+  private Optional<ObjectNode> removed(Resource resource, ObjectRegistry objects, ObjectNode old) {
     var last = objects.remove(old);
     last.ifPresent(object -> claims.release(resource, object));
     return last;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Admission;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.registry.Objects;
+import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.status.Reason;
@@ -47,7 +47,7 @@ public final class Update {
    *
    * @param upsert asked when there is no such object
    */
-  public Outcome update(Write write, Objects objects, Change change, Upsert upsert) {
+  public Outcome update(Write write, ObjectRegistry objects, Change change, Upsert upsert) {
     for (int tried = 1; tried <= TRIES_MAX; tried++) {
       var old = objects.find(write.subject().namespace(), write.subject().name());
       if (old.isEmpty()) {
@@ -66,13 +66,13 @@ public final class Update {
   }
 
   /** An update that changes nothing still renews what is stored: so objects are brought to a new storage version. */
-  private static ObjectNode renewed(Write write, Objects objects, ObjectNode done, ObjectNode old) {
+  private static ObjectNode renewed(Write write, ObjectRegistry objects, ObjectNode done, ObjectNode old) {
     boolean written = !Metadata.resourceVersion(done).equals(Metadata.resourceVersion(old));
     return written || write.dryRun() || !objects.isStale(old) ? done : objects.replace(old, old).orElse(done);
   }
 
   /** Returns empty if the object was created meanwhile, and has to be updated now. */
-  private Optional<Outcome> create(Write write, Objects objects, Change change, Upsert upsert) {
+  private Optional<Outcome> create(Write write, ObjectRegistry objects, Change change, Upsert upsert) {
     if (!write.subject().subresource().isEmpty()) {
       throw write.notFound();
     }
@@ -91,7 +91,7 @@ public final class Update {
   }
 
   /** @return empty when another write came first */
-  private Optional<ObjectNode> once(Write write, Objects objects, Change change, ObjectNode old) {
+  private Optional<ObjectNode> once(Write write, ObjectRegistry objects, Change change, ObjectNode old) {
     var desired = change.of(Optional.of(old));
     UpdateChecks.identity(write, desired.object(), old);
     var object = prepare(write, desired, old);
@@ -110,7 +110,7 @@ public final class Update {
     return replace(write, objects, object, old);
   }
 
-  private Optional<ObjectNode> replace(Write write, Objects objects, ObjectNode object, ObjectNode old) {
+  private Optional<ObjectNode> replace(Write write, ObjectRegistry objects, ObjectNode object, ObjectNode old) {
     var claim = claims.update(write.resource(), object, old, false);
     var stored = objects.replace(object, old);
     if (stored.isPresent()) {

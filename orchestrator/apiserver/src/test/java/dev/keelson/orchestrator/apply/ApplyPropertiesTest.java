@@ -39,7 +39,7 @@ final class ApplyPropertiesTest {
 
   @Property(tries = 300)
   void every_field_has_an_owner_and_every_owned_field_exists(@ForAll("histories") List<Step> history) {
-    var pod = new Objects("v1", "Pod").update("first", "{spec:{nodeName:'n'}}");
+    var pod = new ManagedObject("v1", "Pod").update("first", "{spec:{nodeName:'n'}}");
     for (var step : history) {
       take(pod, step);
       var owned = Entries.decode(Entries.in(pod.live())).orElseThrow().owned();
@@ -55,7 +55,7 @@ final class ApplyPropertiesTest {
 
   @Property(tries = 300)
   void an_apply_gets_what_it_says_and_again_changes_nothing(@ForAll("histories") List<Step> history) {
-    var pod = new Objects("v1", "Pod").update("first", "{spec:{nodeName:'n'}}");
+    var pod = new ManagedObject("v1", "Pod").update("first", "{spec:{nodeName:'n'}}");
     for (var step : history) {
       take(pod, step);
       if (step.apply()) {
@@ -72,7 +72,7 @@ final class ApplyPropertiesTest {
   @Property(tries = 300)
   void an_applier_that_wants_nothing_more_leaves_no_trace(
       @ForAll("histories") List<Step> history, @ForAll("pods") String wanted) {
-    var pod = new Objects("v1", "Pod").update("first", "{spec:{nodeName:'n'}}");
+    var pod = new ManagedObject("v1", "Pod").update("first", "{spec:{nodeName:'n'}}");
     history.forEach(step -> take(pod, step));
     var before = pod.live();
     try {
@@ -87,7 +87,7 @@ final class ApplyPropertiesTest {
 
   @Property(tries = 1000)
   void garbage_is_refused_or_tracked(@ForAll("garbage") ObjectNode live, @ForAll("garbage") ObjectNode object) {
-    var pod = new Objects("v1", "Pod");
+    var pod = new ManagedObject("v1", "Pod");
     pod.update("a", live.toString()).update("b", object.toString());
     pod.store(pod.complete(live.toString()));
     var desired = pod.complete(object.toString());
@@ -101,10 +101,10 @@ final class ApplyPropertiesTest {
   @Property(tries = 1)
   void a_configuration_nested_too_deeply_is_refused() {
     var deep = "{spec:".repeat(900) + "1" + "}".repeat(900);
-    assertThrows(Refusal.class, () -> new Objects("v1", "Pod").apply("a", deep));
+    assertThrows(Refusal.class, () -> new ManagedObject("v1", "Pod").apply("a", deep));
   }
 
-  private static void take(Objects pod, Step step) {
+  private static void take(ManagedObject pod, Step step) {
     if (step.apply()) {
       pod.force(step.manager(), step.pod());
     } else {

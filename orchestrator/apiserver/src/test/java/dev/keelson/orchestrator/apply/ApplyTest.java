@@ -14,34 +14,34 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class ApplyTest {
-  private final Objects map = new Objects("v1", "ConfigMap");
-  private final Objects pod = new Objects("v1", "Pod");
+  private final ManagedObject map = new ManagedObject("v1", "ConfigMap");
+  private final ManagedObject pod = new ManagedObject("v1", "Pod");
 
   @Test
   void an_apply_creates_and_owns_what_it_says() {
     map.at(7).apply("a", "{metadata:{labels:{l:'1'}}, data:{k:'v'}}");
     assertEquals("[a:A@07{f:data:{f:k:},f:metadata:{f:labels:{f:l:}}}]", map.managers());
-    assertEquals(Objects.json("{metadata:{labels:{l:'1'}}, data:{k:'v'}}"), map.content());
+    assertEquals(ManagedObject.json("{metadata:{labels:{l:'1'}}, data:{k:'v'}}"), map.content());
   }
 
   @Test
   void what_the_applier_drops_goes_and_what_it_never_had_stays() {
     map.apply("a", "{data:{x:'1', y:'2'}}").update("u", "{data:{x:'1', y:'2', z:'3'}}").apply("a", "{data:{x:'1'}}");
-    assertEquals(Objects.json("{data:{x:'1', z:'3'}}"), map.content());
+    assertEquals(ManagedObject.json("{data:{x:'1', z:'3'}}"), map.content());
     assertEquals("[a:A@00{f:data:{f:x:}}, u:U@00{f:data:{f:z:}}]", map.managers());
   }
 
   @Test
   void what_another_applier_has_too_stays() {
     map.apply("a", "{data:{x:'1', y:'2'}}").apply("b", "{data:{y:'2'}}").apply("a", "{data:{x:'1'}}");
-    assertEquals(Objects.json("{data:{x:'1', y:'2'}}"), map.content());
+    assertEquals(ManagedObject.json("{data:{x:'1', y:'2'}}"), map.content());
     assertEquals("[a:A@00{f:data:{f:x:}}, b:A@00{f:data:{f:y:}}]", map.managers());
   }
 
   @Test
   void an_applier_that_drops_everything_is_gone_and_so_are_its_fields() {
     map.apply("a", "{data:{x:'1'}}").apply("b", "{metadata:{labels:{l:'1'}}}").apply("a", "{}");
-    assertEquals(Objects.json("{metadata:{labels:{l:'1'}}}"), map.content());
+    assertEquals(ManagedObject.json("{metadata:{labels:{l:'1'}}}"), map.content());
     assertEquals("[b:A@00{f:metadata:{f:labels:{f:l:}}}]", map.managers());
   }
 
@@ -80,7 +80,7 @@ final class ApplyTest {
   @Test
   void force_takes_the_field_from_its_owner() {
     map.at(1).update("u", "{data:{a:'1', b:'1'}}").at(2).force("z", "{data:{a:'2'}}");
-    assertEquals(Objects.json("{data:{a:'2', b:'1'}}"), map.content());
+    assertEquals(ManagedObject.json("{data:{a:'2', b:'1'}}"), map.content());
     assertEquals("[z:A@02{f:data:{f:a:}}, u:U@01{f:data:{.:,f:b:}}]", map.managers());
   }
 
@@ -131,7 +131,8 @@ final class ApplyTest {
     pod.update("u", "{spec:{containers:[{name:'c', ports:[{containerPort:80, protocol:'TCP'},"
         + " {containerPort:80, protocol:'UDP'}]}]}}")
         .apply("a", "{spec:{containers:[{name:'c', ports:[{containerPort:80, name:'web'}]}]}}");
-    assertEquals(Objects.json("{spec:{containers:[{name:'c', ports:[{containerPort:80, protocol:'TCP', name:'web'},"
+    assertEquals(ManagedObject.json(
+        "{spec:{containers:[{name:'c', ports:[{containerPort:80, protocol:'TCP', name:'web'},"
         + " {containerPort:80, protocol:'UDP'}]}]}}"), pod.content());
     assertTrue(pod.managers().contains(
         "a:A@00{f:spec:{f:containers:{k:{\\name\\:\\c\\}:{.:,f:name:,f:ports:{"
@@ -141,9 +142,9 @@ final class ApplyTest {
   @Test
   void a_set_is_a_union_and_gives_back_what_its_applier_drops() {
     map.update("u", "{metadata:{finalizers:['a/a']}}").apply("x", "{metadata:{finalizers:['b/b', 'c/c']}}");
-    assertEquals(Objects.json("{metadata:{finalizers:['a/a', 'b/b', 'c/c']}}"), map.content());
+    assertEquals(ManagedObject.json("{metadata:{finalizers:['a/a', 'b/b', 'c/c']}}"), map.content());
     map.apply("x", "{metadata:{finalizers:['c/c']}}");
-    assertEquals(Objects.json("{metadata:{finalizers:['a/a', 'c/c']}}"), map.content());
+    assertEquals(ManagedObject.json("{metadata:{finalizers:['a/a', 'c/c']}}"), map.content());
     assertTrue(map.managers().startsWith("[x:A@00{f:metadata:{f:finalizers:{v:\\c/c\\:}}}"), map.managers());
   }
 
@@ -151,7 +152,7 @@ final class ApplyTest {
   void atomic_lists_and_maps_are_replaced_and_owned_whole() {
     pod.apply("a", "{spec:{nodeSelector:{a:'1'}, tolerations:[{key:'k'}]}}")
         .apply("a", "{spec:{nodeSelector:{b:'1'}, tolerations:[{key:'l'}]}}");
-    assertEquals(Objects.json("{spec:{nodeSelector:{b:'1'}, tolerations:[{key:'l'}]}}"), pod.content());
+    assertEquals(ManagedObject.json("{spec:{nodeSelector:{b:'1'}, tolerations:[{key:'l'}]}}"), pod.content());
     assertEquals("[a:A@00{f:spec:{f:nodeSelector:,f:tolerations:}}]", pod.managers());
     var refusal = assertThrows(Refusal.class, () -> pod.apply("b", "{spec:{nodeSelector:{b:'1', c:'1'}}}"));
     assertEquals("Apply failed with 1 conflict: conflict with \"a\": .spec.nodeSelector", refusal.text());
@@ -163,7 +164,7 @@ final class ApplyTest {
         + "requiredDuringSchedulingIgnoredDuringExecution:{nodeSelectorTerms:[]}}}}}");
     assertEquals("[a:A@00{f:spec:{f:affinity:{f:nodeAffinity:{f:requiredDuringSchedulingIgnoredDuringExecution:}},"
         + "f:imagePullSecrets:{k:{\\name\\:\\s\\}:}}}]", pod.managers());
-    var volume = new Objects("v1", "PersistentVolume").apply("a", "{spec:{claimRef:{name:'n', namespace:'ns'}}}");
+    var volume = new ManagedObject("v1", "PersistentVolume").apply("a", "{spec:{claimRef:{name:'n', namespace:'ns'}}}");
     assertEquals("[a:A@00{f:spec:{f:claimRef:{f:name:,f:namespace:}}}]", volume.managers());
   }
 
@@ -172,10 +173,10 @@ final class ApplyTest {
     pod.apply("a", "{spec:{containers:[{name:'c', image:'1'}, {name:'d', image:'2', env:[{name:'E', value:'1'}]}]}}")
         .apply("b", "{spec:{containers:[{name:'d', workingDir:'/'}]}}")
         .apply("a", "{spec:{containers:[{name:'c', image:'1'}]}}");
-    assertEquals(Objects.json("{spec:{containers:[{name:'c', image:'1'}, {name:'d', workingDir:'/'}]}}"),
+    assertEquals(ManagedObject.json("{spec:{containers:[{name:'c', image:'1'}, {name:'d', workingDir:'/'}]}}"),
         pod.content());
     pod.apply("b", "{}");
-    assertEquals(Objects.json("{spec:{containers:[{name:'c', image:'1'}]}}"), pod.content());
+    assertEquals(ManagedObject.json("{spec:{containers:[{name:'c', image:'1'}]}}"), pod.content());
   }
 
   @Test

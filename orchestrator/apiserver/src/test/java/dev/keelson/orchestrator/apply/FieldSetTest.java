@@ -54,7 +54,7 @@ final class FieldSetTest {
 
   @Property(tries = 300)
   void any_json_is_a_set_or_malformed(@ForAll("texts") String text) {
-    var fields = Objects.json("{}");
+    var fields = ManagedObject.json("{}");
     fields.putObject("f:a").putObject(text);
     try {
       var set = FieldsV1.decode(fields);
@@ -79,12 +79,12 @@ final class FieldSetTest {
   @Test
   void a_number_is_the_same_however_it_was_read() {
     assertEquals(Scalars.canonical(IntNode.valueOf(80)), Scalars.canonical(LongNode.valueOf(80)));
-    assertEquals(Scalars.canonical(Objects.json("{a:80.0}").get("a")), Scalars.canonical(LongNode.valueOf(80)));
+    assertEquals(Scalars.canonical(ManagedObject.json("{a:80.0}").get("a")), Scalars.canonical(LongNode.valueOf(80)));
   }
 
   @Test
   void keys_are_read_in_any_order_and_sorted_by_number() throws FieldsV1.Malformed {
-    var fields = Objects.json("""
+    var fields = ManagedObject.json("""
         {'k:{"protocol":"TCP","containerPort":443}':{}, 'k:{"containerPort":80,"protocol":"TCP"}':{'f:x':null},
          'v:10':{}, 'v:9':{}, 'f:z':{}, 'f:a':{}, 'i:2':{}, 'x:what':{}}""");
     assertEquals("""
@@ -96,14 +96,14 @@ final class FieldSetTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "f", "fa", "k:", "k:{", "k:3", "v:", "v:1 2", "i:", "i:1.5"})
   void what_is_no_element_is_malformed(String element) {
-    var fields = Objects.json("{}");
+    var fields = ManagedObject.json("{}");
     fields.putObject(element);
     assertThrows(FieldsV1.Malformed.class, () -> FieldsV1.decode(fields));
   }
 
   @Test
   void a_set_nested_too_deeply_is_malformed() {
-    var deep = Objects.json("{}");
+    var deep = ManagedObject.json("{}");
     var at = deep;
     for (var i = 0; i < 100_000; i++) {
       at = at.putObject("f:a");

@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 final class UpdateTest {
   private static final String CREATED = "{metadata:{}, data:{a:'1'}}";
 
-  private final Objects map = new Objects("v1", "ConfigMap");
+  private final ManagedObject map = new ManagedObject("v1", "ConfigMap");
 
   /** Recorded from kube-apiserver 1.20.2. */
   @Test
   void a_created_object_has_one_entry_as_kubernetes_writes_it() {
     map.at(30).update("probe", CREATED);
-    assertEquals(Objects.json("""
+    assertEquals(ManagedObject.json("""
         {e:[{manager:'probe', operation:'Update', apiVersion:'v1', time:'1970-01-01T00:00:30Z',
           fieldsType:'FieldsV1', fieldsV1:{'f:data':{'.':{}, 'f:a':{}}}}]}""").get("e").toString(),
         map.live().path("metadata").path("managedFields").toString());
@@ -35,7 +35,7 @@ final class UpdateTest {
    */
   @Test
   void a_created_pod_is_owned_leaf_by_leaf() {
-    var pod = new Objects("v1", "Pod").update("kcm", """
+    var pod = new ManagedObject("v1", "Pod").update("kcm", """
         {metadata:{generateName:'my-', labels:{inovex:'class'},
           ownerReferences:[{apiVersion:'apps/v1', kind:'ReplicaSet', name:'r', uid:'u'}]},
          spec:{containers:[{name:'n', image:'i', ports:[{containerPort:80, protocol:'TCP'}], resources:{}}],
@@ -71,7 +71,7 @@ final class UpdateTest {
 
   @Test
   void a_manager_has_an_entry_for_each_subresource() {
-    var pod = new Objects("v1", "Pod").at(1).update("m", "{spec:{nodeName:'a'}, status:{}}")
+    var pod = new ManagedObject("v1", "Pod").at(1).update("m", "{spec:{nodeName:'a'}, status:{}}")
         .at(2).update("m", "status", "{spec:{nodeName:'a'}, status:{phase:'Running'}}");
     assertEquals("[m:U@01{f:spec:{f:nodeName:}}, m:U@02{f:status:{f:phase:}}]", pod.managers());
     assertEquals("status", pod.live().at("/metadata/managedFields/1/subresource").asText());
@@ -79,7 +79,7 @@ final class UpdateTest {
 
   @Test
   void the_status_is_not_owned_through_the_object_nor_the_spec_through_the_status() {
-    var pod = new Objects("v1", "Pod").update("m", "{spec:{nodeName:'a'}, status:{phase:'Running'}}")
+    var pod = new ManagedObject("v1", "Pod").update("m", "{spec:{nodeName:'a'}, status:{phase:'Running'}}")
         .update("s", "status", "{spec:{nodeName:'b'}, status:{phase:'Failed'}}");
     assertEquals("[m:U@00{f:spec:{f:nodeName:}}, s:U@00{f:status:{f:phase:}}]", pod.managers());
   }
@@ -87,7 +87,7 @@ final class UpdateTest {
   @Test
   void an_empty_list_or_an_empty_entry_clears_the_account_and_nothing_is_tracked_until_an_apply() {
     for (var reset : new String[] {"[]", "[{}]", "[{operation:'', time:null}]"}) {
-      var cleared = new Objects("v1", "ConfigMap").update("one", CREATED)
+      var cleared = new ManagedObject("v1", "ConfigMap").update("one", CREATED)
           .update("two", "{metadata:{managedFields:" + reset + "}, data:{a:'2'}}");
       assertFalse(cleared.live().path("metadata").has("managedFields"));
       assertFalse(cleared.update("three", CREATED).live().path("metadata").has("managedFields"));
@@ -100,7 +100,7 @@ final class UpdateTest {
         + " time:'1970-01-01T00:00:05Z', fieldsV1:{'f:data':{'f:a':{}}}}]}, data:{a:'1'}}";
     map.update("one", CREATED).update("two", edited);
     assertEquals("[x:A@05{f:data:{f:a:}}]", map.managers());
-    var other = new Objects("v1", "ConfigMap").update("one", CREATED).update("two", "scale", edited);
+    var other = new ManagedObject("v1", "ConfigMap").update("one", CREATED).update("two", "scale", edited);
     assertEquals("[one:U@00{f:data:{.:,f:a:}}]", other.managers());
   }
 
@@ -116,7 +116,7 @@ final class UpdateTest {
       "{manager:'x', operation:'Apply', apiVersion:'v1', fieldsType:'FieldsV1', fieldsV1:{'i:x':{}}}",
       "{manager:'x', operation:'Apply', apiVersion:'v1', fieldsType:'FieldsV1', fieldsV1:[]}",
     }) {
-      var object = new Objects("v1", "ConfigMap").update("one", CREATED)
+      var object = new ManagedObject("v1", "ConfigMap").update("one", CREATED)
           .update("two", "{metadata:{managedFields:[" + wrong + "]}, data:{a:'1'}}");
       assertEquals("[one:U@00{f:data:{.:,f:a:}}]", object.managers(), wrong);
     }
@@ -154,7 +154,7 @@ final class UpdateTest {
 
   @Test
   void items_that_look_the_same_are_owned_together() {
-    var pod = new Objects("v1", "Pod")
+    var pod = new ManagedObject("v1", "Pod")
         .at(1).update("one", "{spec:{containers:[{name:'a', env:[{name:'E', value:'1'}, {name:'E', value:'2'}]}]}}")
         .at(2).update("two", "{spec:{containers:[{name:'a', env:[{name:'E', value:'1'}, {name:'E', value:'3'}]}]}}");
     assertTrue(pod.managers().endsWith("two:U@02{f:spec:{f:containers:{k:{\\name\\:\\a\\}:{f:env:{"

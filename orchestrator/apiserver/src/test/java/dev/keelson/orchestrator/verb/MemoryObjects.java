@@ -2,14 +2,14 @@ package dev.keelson.orchestrator.verb;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.registry.Objects;
+import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.status.Refusals;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /** Objects in a map, with one counter of versions. A rival may write between a read and the write that follows. */
-final class MemoryObjects implements Objects {
+final class MemoryObjects implements ObjectRegistry {
   private final Map<String, ObjectNode> stored = new HashMap<>();
   private long revision;
   private Runnable rival = () -> { };

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.custom.Converter;
 import dev.keelson.orchestrator.custom.StructuralDefaults;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.registry.Objects;
+import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.resource.Custom;
 import dev.keelson.orchestrator.resource.Resource;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Optional;
  * Custom resources in the store. Defaults that were added to the definition after an object was written are set when it
  * is read.
  */
-public record CustomObjects(Objects stored, Resource resource, Converter converter) implements Objects {
+public record CustomObjects(ObjectRegistry stored, Resource resource, Converter converter) implements ObjectRegistry {
   @Override
   public Optional<ObjectNode> find(String namespace, String name) {
     var custom = resource.custom().orElseThrow();

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.cache.WatchCache;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.call.Messages;
-import dev.keelson.orchestrator.registry.Objects;
+import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.request.Acceptance;
 import dev.keelson.orchestrator.resource.Custom;
 import dev.keelson.orchestrator.resource.RemovedVersions;
@@ -24,7 +24,7 @@ import dev.keelson.orchestrator.user.User;
  * @param objects for writes, and reads that writes begin with; in the version in which writes are decided
  * @param cache for reads
  */
-public record Served(Resource resource, Resource stored, Versions versions, Objects objects, WatchCache cache) {
+public record Served(Resource resource, Resource stored, Versions versions, ObjectRegistry objects, WatchCache cache) {
   /** The row in whose version writes are decided: the stored one of built-in kinds, the client's own of custom ones. */
   public Resource decided() {
     return resource.isCustom() ? resource : stored;

@@ -1,14 +1,14 @@
 package dev.keelson.orchestrator.endpoint.served;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.registry.Objects;
+import dev.keelson.orchestrator.registry.ObjectRegistry;
 import java.util.Optional;
 
 /**
  * Custom resources in a version other than the stored one. The schema of the client's version applies to writes. As in
  * Kubernetes, fields that the stored version does not have are lost.
  */
-public record VersionedObjects(Objects stored, Versions versions) implements Objects {
+public record VersionedObjects(ObjectRegistry stored, Versions versions) implements ObjectRegistry {
   private ObjectNode toStored(ObjectNode object) {
     return versions.toStored(object.deepCopy());
   }

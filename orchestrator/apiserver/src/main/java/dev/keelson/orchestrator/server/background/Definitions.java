@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.custom.Establishment;
 import dev.keelson.orchestrator.custom.VersionOrder;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.registry.Objects;
+import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
@@ -59,7 +59,7 @@ public final class Definitions implements Observer {
     this.clock = clock;
   }
 
-  private Objects stored() {
+  private ObjectRegistry stored() {
     return catalog.stored(Definition.GROUP, Definition.PLURAL).orElseThrow().objects();
   }
 

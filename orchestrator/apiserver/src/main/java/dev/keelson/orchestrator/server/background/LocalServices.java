@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.discovery.Priority;
 import dev.keelson.orchestrator.endpoint.CatalogLookup;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.registry.Objects;
+import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.Resource;
@@ -51,7 +51,7 @@ public final class LocalServices {
     return version.version() + "." + version.group();
   }
 
-  private void create(Objects objects, GroupVersion version, Registry registry) {
+  private void create(ObjectRegistry objects, GroupVersion version, Registry registry) {
     boolean custom = registry.of(version).stream().anyMatch(Resource::isCustom);
     var priority = Priority.of(version, registry);
     var service = JsonNodeFactory.instance.objectNode()

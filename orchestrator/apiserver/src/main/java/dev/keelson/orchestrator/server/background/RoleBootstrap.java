@@ -8,7 +8,7 @@ import dev.keelson.orchestrator.authz.Reconciliation;
 import dev.keelson.orchestrator.authz.Reconciliation.Step;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.registry.Objects;
+import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.verb.SystemFields;
@@ -56,7 +56,7 @@ public final class RoleBootstrap {
   }
 
   /** Another server may be faster. */
-  private void create(Objects objects, ObjectNode desired) {
+  private void create(ObjectRegistry objects, ObjectNode desired) {
     var object = desired.deepCopy();
     systemFields.identify(object);
     try {

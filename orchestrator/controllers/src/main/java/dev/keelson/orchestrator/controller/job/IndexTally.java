@@ -84,9 +84,9 @@ record IndexTally(IndexSet before, IndexSet succeeded, Optional<IndexSet> failed
   }
 
   /** The pause before an index is tried again; by its own failures only. */
-  Backoff backoff(int index) {
+  JobBackoff backoff(int index) {
     return Optional.ofNullable(awaiting.get(index))
-        .map(pod -> new Backoff(failures(pod) + 1, pod.endedAt()))
-        .orElse(new Backoff(0, Instant.EPOCH));
+        .map(pod -> new JobBackoff(failures(pod) + 1, pod.endedAt()))
+        .orElse(new JobBackoff(0, Instant.EPOCH));
   }
 }

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class JobMemory {
   private final Map<ObjectKey, ObjectNode> written = new ConcurrentHashMap<>();
   private final Map<ObjectKey, Set<String>> released = new ConcurrentHashMap<>();
-  private final Map<ObjectKey, Backoff> backoffs = new ConcurrentHashMap<>();
+  private final Map<ObjectKey, JobBackoff> backoffs = new ConcurrentHashMap<>();
   private final Set<ObjectKey> trusted = ConcurrentHashMap.newKeySet();
 
   /**
@@ -58,11 +58,11 @@ final class JobMemory {
     return Set.copyOf(known);
   }
 
-  Backoff backoff(ObjectKey job) {
-    return backoffs.getOrDefault(job, Backoff.NONE);
+  JobBackoff backoff(ObjectKey job) {
+    return backoffs.getOrDefault(job, JobBackoff.NONE);
   }
 
-  void backoff(ObjectKey job, Backoff backoff) {
+  void backoff(ObjectKey job, JobBackoff backoff) {
     backoffs.put(job, backoff);
   }
 

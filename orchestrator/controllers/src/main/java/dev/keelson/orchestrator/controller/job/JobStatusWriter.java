@@ -37,7 +37,7 @@ final class JobStatusWriter {
    * @param cached the job as it was when the pass began; each write names the version before it
    * @return why some pod could not be released
    */
-  Optional<RuntimeException> close(ObjectNode cached, JobStatusDraft draft, Backoff backoff) {
+  Optional<RuntimeException> close(ObjectNode cached, JobStatusDraft draft, JobBackoff backoff) {
     var key = ObjectKey.of(cached);
     var job = write(cached, draft.status());
     memory.backoff(key, backoff);

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * @param backoff as of the pods that were counted before
  * @param caughtUp whether {@code pods} shows everything that earlier passes created and deleted
  */
-record Observed(Job job, List<JobPod> pods, Set<String> released, Backoff backoff, boolean caughtUp, Instant now) {
+record Observed(Job job, List<JobPod> pods, Set<String> released, JobBackoff backoff, boolean caughtUp, Instant now) {
   Observed {
     pods = List.copyOf(pods);
     released = Set.copyOf(released);

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * @param backoff with the pods that have ended since
  */
 record Tally(
-    List<JobPod> active, int terminating, int succeeded, int failed, IndexTally indexes, Backoff backoff) {
+    List<JobPod> active, int terminating, int succeeded, int failed, IndexTally indexes, JobBackoff backoff) {
   static Tally of(Observed observed) {
     var job = observed.job();
     var uncounted = observed.uncounted();

@@ -60,7 +60,7 @@ final class JobFixtures {
   }
 
   static Observed observed(Job job, JobPod... pods) {
-    return new Observed(job, List.of(pods), Set.of(), Backoff.NONE, true, NOW);
+    return new Observed(job, List.of(pods), Set.of(), JobBackoff.NONE, true, NOW);
   }
 
   /** What was decided, in a line. */

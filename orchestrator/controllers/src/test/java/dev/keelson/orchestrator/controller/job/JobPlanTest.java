@@ -73,8 +73,8 @@ class JobPlanTest {
   @Test
   void the_pause_has_an_end() {
     var last = JobFixtures.NOW.minusSeconds(1);
-    assertEquals(Duration.ofSeconds(599), new Backoff(40, last).remaining(JobFixtures.NOW));
-    assertEquals(Duration.ofSeconds(319), new Backoff(6, last).remaining(JobFixtures.NOW));
+    assertEquals(Duration.ofSeconds(599), new JobBackoff(40, last).remaining(JobFixtures.NOW));
+    assertEquals(Duration.ofSeconds(319), new JobBackoff(6, last).remaining(JobFixtures.NOW));
   }
 
   @Test
@@ -162,7 +162,7 @@ class JobPlanTest {
   @Test
   void nothing_is_created_while_earlier_work_is_not_seen_yet() {
     var job = job("parallelism: 2", "");
-    var observed = new Observed(job, List.of(), Set.of(), Backoff.NONE, false, JobFixtures.NOW);
+    var observed = new Observed(job, List.of(), Set.of(), JobBackoff.NONE, false, JobFixtures.NOW);
     var plan = JobPlan.of(observed, Tally.of(observed));
     assertTrue(plan.creations().isEmpty());
     assertFalse(plan.managed());

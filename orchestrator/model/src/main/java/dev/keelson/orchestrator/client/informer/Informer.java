@@ -44,7 +44,7 @@ public final class Informer implements AutoCloseable {
   private final Selection selection;
   private final RandomGenerator random;
   private final Consumer<ObjectNode> trimming;
-  private final Objects objects = new Objects();
+  private final IndexedObjects objects = new IndexedObjects();
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
   private final ReentrantLock notifying = new ReentrantLock();
   private final CompletableFuture<Void> synced = new CompletableFuture<>();

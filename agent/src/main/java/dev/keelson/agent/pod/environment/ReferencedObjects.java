@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  * when it is needed, because a pod must see everything that was written before it. If the API server does not respond,
  * the last known version is used, so containers can restart without it. Any thread.
  */
-public final class Objects {
+public final class ReferencedObjects {
   public static final ResourceType RUNTIME_CLASSES =
       new ResourceType("node.k8s.io", "v1", "runtimeclasses", "RuntimeClass");
 
@@ -55,7 +55,7 @@ public final class Objects {
   private final ReentrantLock fetching = new ReentrantLock();
   private volatile boolean outage;
 
-  public Objects(ApiClient client) {
+  public ReferencedObjects(ApiClient client) {
     this.client = client;
   }
 

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  * @param failures since the last success
  * @param lastFailure meaningless without failures
  */
-record Backoff(int failures, Instant lastFailure) {
-  static final Backoff NONE = new Backoff(0, Instant.EPOCH);
+record JobBackoff(int failures, Instant lastFailure) {
+  static final JobBackoff NONE = new JobBackoff(0, Instant.EPOCH);
 
   private static final Duration FIRST = Duration.ofSeconds(10);
   private static final Duration MOST = Duration.ofMinutes(10);
@@ -22,13 +22,13 @@ record Backoff(int failures, Instant lastFailure) {
   private static final int DOUBLINGS_MAX = 6;
 
   /** With pods that have ended since, in the order in which they did. */
-  Backoff after(List<JobPod> succeeded, List<JobPod> failed) {
+  JobBackoff after(List<JobPod> succeeded, List<JobPod> failed) {
     var ended = Stream.concat(succeeded.stream(), failed.stream())
         .sorted(Comparator.comparing(JobPod::endedAt))
         .toList();
     var backoff = this;
     for (var pod : ended) {
-      backoff = pod.hasSucceeded() ? NONE : new Backoff(backoff.failures + 1, pod.endedAt());
+      backoff = pod.hasSucceeded() ? NONE : new JobBackoff(backoff.failures + 1, pod.endedAt());
     }
     return backoff;
   }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 
 /** The stored objects of one resource. Callers own the trees that they pass in or get. */
-public interface Objects {
+public interface ObjectRegistry {
   /**
    * As of now: not older than this call.
    *

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /** The objects of an informer with indexes by namespace, owner and node, guarded by one lock. */
-final class Objects implements Indexer {
+final class IndexedObjects implements Indexer {
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<ObjectKey, Held> byKey = new HashMap<>();
   private final Map<String, Map<ObjectKey, Held>> byNamespace = new HashMap<>();
@@ -146,7 +146,7 @@ final class Objects implements Indexer {
   }
 
   private static Stream<String> owners(ObjectNode object) {
-    return references(object).map(Objects::uid);
+    return references(object).map(IndexedObjects::uid);
   }
 
   private static Stream<JsonNode> references(ObjectNode object) {

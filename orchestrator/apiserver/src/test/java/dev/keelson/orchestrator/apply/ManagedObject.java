@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** One object, and those who write it, at a time that the test sets. JSON has single quotes and bare names. */
-public final class Objects {
+public final class ManagedObject {
   static final Schema SCHEMA = Schema.load();
 
   private static final JsonMapper LENIENT = JsonMapper.builder()
@@ -25,7 +25,7 @@ public final class Objects {
   private long seconds;
   private Optional<ObjectNode> live = Optional.empty();
 
-  Objects(String apiVersion, String kind) {
+  ManagedObject(String apiVersion, String kind) {
     this.apiVersion = apiVersion;
     shape = SCHEMA.kind(apiVersion, kind).orElseThrow().shape();
   }
@@ -47,28 +47,28 @@ public final class Objects {
   }
 
   /** Also the time of entries. */
-  Objects at(long nowSeconds) {
+  ManagedObject at(long nowSeconds) {
     seconds = nowSeconds;
     return this;
   }
 
   /** Replaces the object; metadata.managedFields comes along unless the text has some. */
-  Objects update(String manager, String text) {
+  ManagedObject update(String manager, String text) {
     return update(manager, "", text);
   }
 
-  Objects update(String manager, String subresource, String text) {
+  ManagedObject update(String manager, String subresource, String text) {
     var object = complete(text);
     fields.update(live, object, shape, new Writer(manager, apiVersion, subresource));
     live = Optional.of(object);
     return this;
   }
 
-  public Objects apply(String manager, String text) {
+  public ManagedObject apply(String manager, String text) {
     return apply(manager, text, false);
   }
 
-  Objects force(String manager, String text) {
+  ManagedObject force(String manager, String text) {
     return apply(manager, text, true);
   }
 
@@ -77,7 +77,7 @@ public final class Objects {
     return fields.apply(live, desired, shape, writer, force);
   }
 
-  Objects store(ObjectNode object) {
+  ManagedObject store(ObjectNode object) {
     live = Optional.of(object);
     return this;
   }
@@ -104,7 +104,7 @@ public final class Objects {
     return content;
   }
 
-  private Objects apply(String manager, String text, boolean force) {
+  private ManagedObject apply(String manager, String text, boolean force) {
     live = Optional.of(applied(new Writer(manager, apiVersion, ""), complete(text), force));
     return this;
   }

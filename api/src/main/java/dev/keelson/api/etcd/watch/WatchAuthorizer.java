@@ -8,9 +8,9 @@ import java.util.function.Function;
 
 /** Checks whether a caller may watch a range. Called on event loops and on the hub's loop; must not block. */
 @FunctionalInterface
-public interface Admission {
+public interface WatchAuthorizer {
   /** Allows everything. */
-  Admission ALL = (_, _) -> _ -> Optional.empty();
+  WatchAuthorizer ALL = (_, _) -> _ -> Optional.empty();
 
   /** For one stream: says why keys may not be watched, or nothing. */
   Function<KeyRange, Optional<String>> of(Metadata headers, Attributes connection);
