@@ -1,5 +1,6 @@
 package dev.keelson.bench.proxy;
 
+import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.agent.network.proxy.Backend;
@@ -39,7 +40,11 @@ final class Kernel implements AutoCloseable {
   }
 
   @Override
-  public void close() throws Exception {
-    Tools.HERE.run("ip", "netns", "del", name);
+  public void close() throws ToolFailure {
+    try {
+      Tools.HERE.run("ip", "netns", "del", name);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 }
