@@ -145,8 +145,21 @@ public final class LogFiles {
         case SegmentScan.Ending.Damaged(long offset) -> next = giveUp(segments, segment, offset, next, durable);
       }
     }
+    if (!segments.isEmpty() && next <= durable.index()) {
+      discard(segments, durable);
+      next = 0;
+    }
     forceAll();
     return new Contents(next, entryBytesMax.get(), origins);
+  }
+
+  /**
+   * The member stopped after it had installed a checkpoint, but before Ratis removed the older log. Ratis would keep
+   * the last segment open, and refuse every new entry because of the gap.
+   */
+  private static void discard(List<SegmentFile> segments, LogPosition durable) throws IOException {
+    LOG.info("Removing the Raft log, which ends before the stored state (entry {})", durable.index());
+    remove(segments);
   }
 
   /** Passes on the entries from {@code first} to {@code last}, after {@link #recover} has checked them. */

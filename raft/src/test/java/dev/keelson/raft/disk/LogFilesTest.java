@@ -215,6 +215,16 @@ final class LogFilesTest {
     assertEquals(7, recover(4).next());
   }
 
+  @Test
+  void a_log_that_ends_before_the_state_is_removed() throws Exception {
+    Files.write(directory.resolve("log_0-4"), segment(0, 5));
+    Files.write(directory.resolve("log_inprogress_5"), segment(5, 2));
+    assertEquals(7, recover(6).next());
+    assertEquals(2, SegmentFile.in(directory).size());
+    assertEquals(0, recover(7).next());
+    assertEquals(List.of(), SegmentFile.in(directory));
+  }
+
   private LogFiles.Contents recover(long durable) throws IOException {
     return files.recover(at(durable));
   }

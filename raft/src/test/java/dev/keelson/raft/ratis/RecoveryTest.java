@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -94,6 +95,28 @@ final class RecoveryTest {
       cluster.awaitSame(1);
       assertEquals(1, back.replica().figures().checkpointsReceived());
       assertTrue(Files.notExists(directory.resolve(Long.toHexString(away)).resolve("checkpoints").resolve("outgoing")));
+    }
+  }
+
+  /** Ratis removes the old log some time after the checkpoint is in place, so a stop can come in between. */
+  @Test
+  void a_member_that_stopped_right_after_installing_a_checkpoint_catches_up() throws Exception {
+    try (TestCluster cluster = TestCluster.calm(3, directory, SNAPSHOT_ENTRIES)) {
+      cluster.putOnAll(cluster.leader(), "before", "1");
+      long away = leaveBehind(cluster);
+      Path oldSegment = Collections.max(segments(away), Comparator.comparingLong(RecoveryTest::firstIndex));
+      byte[] oldEntries = Files.readAllBytes(oldSegment);
+      TestCluster.Running back = cluster.start(away);
+      Await.until("a checkpoint came", () -> back.replica().figures().checkpointsReceived() > 0);
+      cluster.awaitSame(1);
+      cluster.stop(away);
+
+      for (Path segment : segments(away)) {
+        Files.delete(segment);
+      }
+      Files.write(oldSegment, oldEntries);
+      cluster.start(away);
+      cluster.putOnAll(cluster.leader(), "after", "1");
     }
   }
 
