@@ -7,6 +7,7 @@ set -euo pipefail
 directory=$(realpath -m "$1") needs=$2 others=("${@:3}")
 root=$directory/root
 state=$({ cat "$0" && echo "${*:2}"; } | sha256sum)
+exec 9>"$directory.lock" && flock 9 # test classes that share a disk run side by side
 [[ $(cat "$directory/made" 2>/dev/null) != "$state" ]] || exit 0
 
 echo 'building the disk of a Debian 13 guest; this takes a few minutes ...' >&2
