@@ -75,6 +75,9 @@
     <cel.version>0.15.0</cel.version>
     <re2j.version>1.8</re2j.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <commons-codec.version>1.22.0</commons-codec.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commons-lang3.version>3.20.0</commons-lang3.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <kubernetes-client-java.version>27.0.0</kubernetes-client-java.version>
     <jetcd.version>0.8.6</jetcd.version>
@@ -262,6 +265,22 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <!-- Needed by commons-compress. Pinned, so that the product and the acceptance tests have the same versions. -->
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons-lang3.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.ratis</groupId>
