@@ -68,7 +68,7 @@ public final class PodLifecycle<S extends TrackedPod> {
     var tracked = podByUid.get(uid(pod));
     if (tracked != null) {
       // After a restore of the store, the API has an older status than the one that was reported.
-      tracked.overruled |= Report.isOverruled(pod) || version(pod) < version(tracked.pod);
+      tracked.overruled |= Report.isOverruled(pod) || version(pod) < version(tracked.pod) || isUndone(tracked, pod);
       tracked.pod = pod;
       runtime.changed(tracked);
       handle(tracked, new Signal.SpecChanged(PodSpec.of(pod)));
@@ -82,6 +82,15 @@ public final class PodLifecycle<S extends TrackedPod> {
       known.ifPresent(_ -> runtime.adopt(place));
       take(place, first);
     });
+  }
+
+  /**
+   * Whether the API had the last report and has lost it. A write that timed out can still arrive after a newer one,
+   * because the kernel keeps sending what a closed connection holds.
+   */
+  private static boolean isUndone(TrackedPod tracked, ObjectNode pod) {
+    return !Coverage.agreeOnContainers(pod.path("status"), tracked.reported)
+        && Coverage.agreeOnContainers(tracked.pod.path("status"), tracked.reported);
   }
 
   /** Called on the loop. If the API has removed the pod since, the signal is ignored. */

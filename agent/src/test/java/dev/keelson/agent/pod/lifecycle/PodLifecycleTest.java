@@ -66,9 +66,13 @@ final class PodLifecycleTest {
   }
 
   private void change(String name, int version) {
+    change(name, version, "{}");
+  }
+
+  private void change(String name, int version, String status) {
     lifecycle.podChanged(Optional.empty(), Optional.of(FakeApi.json(("{'metadata': {'name': '%1$s', 'namespace': 'ns',"
-        + " 'uid': '%1$s', 'resourceVersion': '%2$d'}, 'spec': {'containers': [{'name': 'c', 'image': 'i'}]}}")
-        .formatted(name, version))));
+        + " 'uid': '%1$s', 'resourceVersion': '%2$d'}, 'spec': {'containers': [{'name': 'c', 'image': 'i'}]},"
+        + " 'status': %3$s}").formatted(name, version, status))));
   }
 
   @Test
@@ -88,6 +92,24 @@ final class PodLifecycleTest {
     assertEquals(List.of("p"), reported);
 
     change("p", 15);
+    lifecycle.flush();
+    assertEquals(List.of("p", "p"), reported);
+  }
+
+  @Test
+  void the_status_is_written_again_when_an_older_write_arrives_after_it() {
+    var current = "{'containerStatuses': [{'name': 'c', 'restartCount': 0, 'state': {'waiting': {}}}]}";
+    var older = "{'containerStatuses': [{'name': 'c', 'restartCount': 0, 'state': {'terminated': {}}}]}";
+    change("p", 1);
+    lifecycle.flush();
+    change("p", 2, older); // in order: the report is still on its way
+    change("p", 3, current);
+    lifecycle.flush();
+    assertEquals(List.of("p"), reported);
+
+    change("p", 4, older);
+    lifecycle.flush();
+    change("p", 5, current);
     lifecycle.flush();
     assertEquals(List.of("p", "p"), reported);
   }
