@@ -38,6 +38,8 @@ final class PathProbe implements AutoCloseable {
   private static final Duration PERIOD_PER_PEER = Duration.ofMillis(200);
   private static final Duration ATTEMPT = Duration.ofMillis(150);
   private static final int ATTEMPTS = 4;
+  /** On a busy machine, the thread that receives direct packets can be seconds behind the one for the tunnel. */
+  private static final int ATTEMPTS_BEFORE_LEAVING_DIRECT = 24;
   /** One response is not enough: the peer may have started just after the last direct request. */
   private static final int TUNNEL_RESPONSES_MIN = 2;
   private static final byte REQUEST = 1;
@@ -202,7 +204,7 @@ final class PathProbe implements AutoCloseable {
       target.tunnelResponses.set(0);
     });
     var pending = new ArrayList<>(due);
-    for (int attempt = 0; attempt < ATTEMPTS && !pending.isEmpty(); attempt++) {
+    for (int attempt = 0; !pending.isEmpty(); attempt++) {
       for (var target : pending) {
         send(target, Path.DIRECT, REQUEST, nonce);
         if (attempt > 0) {
@@ -210,9 +212,15 @@ final class PathProbe implements AutoCloseable {
         }
       }
       Thread.sleep(ATTEMPT);
-      pending.removeIf(target -> target.directResponse);
+      int sent = attempt + 1;
+      pending.removeIf(target -> target.directResponse || sent >= attempts(target));
     }
     due.forEach(this::decide);
+  }
+
+  private static int attempts(Target target) {
+    boolean wouldLeaveDirect = target.path.equals(Optional.of(Path.DIRECT)) && target.tunnelResponses.get() > 0;
+    return wouldLeaveDirect ? ATTEMPTS_BEFORE_LEAVING_DIRECT : ATTEMPTS;
   }
 
   private void decide(Target target) {
