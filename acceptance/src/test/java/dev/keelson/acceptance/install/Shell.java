@@ -6,17 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.acceptance.cluster.Await;
 import dev.keelson.acceptance.cluster.Expectation;
-import dev.keelson.acceptance.cluster.OutOfTime;
+import dev.keelson.acceptance.cluster.Ran;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs commands of bash on one machine.
@@ -27,14 +24,6 @@ import java.util.concurrent.TimeUnit;
 record Shell(String name, List<String> prefix, Map<String, String> environment, Duration patience) {
   private static final String LOGS = "journalctl --no-pager -o cat -n 25 -u keelson-server; "
       + "journalctl --no-pager -o cat -n 25 -u keelson-agent";
-
-  /** How a command ended. */
-  record Ran(String out, String err, int exit) {
-    @Override
-    public String toString() {
-      return "exit code " + exit + "\nstandard output:\n" + out + "\nstandard error:\n" + err;
-    }
-  }
 
   /** A shell in which these commands run before each script. */
   Shell after(String commands) {
@@ -60,30 +49,9 @@ record Shell(String name, List<String> prefix, Map<String, String> environment, 
   Ran run(String script) {
     var words = new ArrayList<>(prefix);
     words.addAll(List.of("bash", "-eo", "pipefail", "-c", script));
-    try {
-      var out = Files.createTempFile("keelson-shell-", ".out");
-      var err = Files.createTempFile("keelson-shell-", ".err");
-      var builder = new ProcessBuilder(words).redirectOutput(out.toFile()).redirectError(err.toFile());
-      builder.environment().putAll(environment);
-      var process = builder.start();
-      process.getOutputStream().close();
-      if (!process.waitFor(patience.toSeconds(), TimeUnit.SECONDS)) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
-        throw new OutOfTime(name + ": " + script + " does not end:\n" + take(out) + take(err));
-      }
-      return new Ran(take(out), take(err), process.exitValue());
-    } catch (IOException failed) {
-      throw new UncheckedIOException("cannot run " + script, failed);
-    } catch (InterruptedException hurried) {
-      throw new IllegalStateException("interrupted while running " + script, hurried);
-    }
-  }
-
-  private static String take(Path file) throws IOException {
-    var text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-    Files.delete(file);
-    return text;
+    var builder = new ProcessBuilder(words);
+    builder.environment().putAll(environment);
+    return Ran.of(builder, patience, name + ": " + script);
   }
 
   /** Returns the standard output. */

@@ -2,7 +2,7 @@ package dev.keelson.acceptance.localcluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.acceptance.localcluster.ThreeNodes.Ran;
+import dev.keelson.acceptance.cluster.Ran;
 import org.junit.jupiter.api.Test;
 
 /** {@code keelson up}, {@code ssh} and {@code ip} on nodes that run. They find them by KEELSON_RUN. */

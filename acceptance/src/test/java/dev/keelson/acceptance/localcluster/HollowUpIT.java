@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.keelson.acceptance.cluster.Ports;
 import dev.keelson.acceptance.cluster.Program;
-import dev.keelson.acceptance.localcluster.ThreeNodes.Ran;
+import dev.keelson.acceptance.cluster.Ran;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -6,17 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.acceptance.cluster.Await;
 import dev.keelson.acceptance.cluster.Expectation;
 import dev.keelson.acceptance.cluster.Expectation.Kind;
-import dev.keelson.acceptance.cluster.OutOfTime;
 import dev.keelson.acceptance.cluster.Ports;
+import dev.keelson.acceptance.cluster.Ran;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** What {@code ./dev up} starts, in a run directory, on ports and in a network of its own. */
@@ -48,14 +46,6 @@ final class ThreeNodes implements AutoCloseable {
   private final Path checkout = findCheckout();
   private final String run;
   private final Map<String, String> environment;
-
-  /** How a command ended. */
-  record Ran(String out, String err, int exit) {
-    @Override
-    public String toString() {
-      return "exit code " + exit + "\nstandard output:\n" + out + "\nstandard error:\n" + err;
-    }
-  }
 
   private ThreeNodes(String run, Map<String, String> environment) {
     this.run = run;
@@ -115,33 +105,11 @@ final class ThreeNodes implements AutoCloseable {
 
   /** In bash with {@code pipefail}, in the checkout, with kubectl as administrator. */
   Ran run(String command) {
-    try {
-      var out = Files.createTempFile("keelson-nodes-", ".out");
-      var err = Files.createTempFile("keelson-nodes-", ".err");
-      var builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", QUICK_KUBECTL + command)
-          .directory(checkout.toFile()).redirectOutput(out.toFile()).redirectError(err.toFile());
-      builder.environment().putAll(environment);
-      builder.environment().putAll(Map.of("KEELSON_RUN", run, "KEELSON_PRODUCT_BUILT", "yes",
-          "KUBECONFIG", checkout.resolve(run).resolve("m1.kubeconfig").toString()));
-      var process = builder.start();
-      process.getOutputStream().close();
-      if (!process.waitFor(COMMAND_MAX.toSeconds(), TimeUnit.SECONDS)) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
-        throw new OutOfTime(command + " does not end:\n" + take(out) + take(err));
-      }
-      return new Ran(take(out), take(err), process.exitValue());
-    } catch (IOException failed) {
-      throw new UncheckedIOException("cannot run " + command, failed);
-    } catch (InterruptedException hurried) {
-      throw new IllegalStateException("interrupted while running " + command, hurried);
-    }
-  }
-
-  private static String take(Path file) throws IOException {
-    var text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-    Files.delete(file);
-    return text;
+    var builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", QUICK_KUBECTL + command);
+    builder.environment().putAll(environment);
+    builder.environment().putAll(Map.of("KEELSON_RUN", run, "KEELSON_PRODUCT_BUILT", "yes",
+        "KUBECONFIG", checkout.resolve(run).resolve("m1.kubeconfig").toString()));
+    return Ran.of(builder.directory(checkout.toFile()), COMMAND_MAX, command);
   }
 
   /** Returns the standard output. */
