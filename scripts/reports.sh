@@ -26,6 +26,7 @@ outcomes() {
     /^  <testcase / { end_case(); outcome = "passed"; method = attribute("name"); cases++ }
     /^    <(failure|error)[ >]/ {
       late = attribute("type") ~ timeouts || attribute("message") ~ /^DEADLINE_EXCEEDED/ ||
+        attribute("message") ~ /^replay with -Dseed=[-0-9]+: [a-z.]+OutOfTime: / ||
         client_timed_out(attribute("message"))
       outcome = late && outcome != "failed" ? "timeout" : "failed"
       reason = substr(attribute("type") " " attribute("message"), 1, 400)

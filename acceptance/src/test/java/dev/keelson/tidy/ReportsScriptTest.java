@@ -62,6 +62,19 @@ final class ReportsScriptTest {
   }
 
   @Test
+  void a_timeout_is_recognized_behind_the_seed_of_its_test() throws Exception {
+    var failure = """
+          <testcase name="case">
+            <failure message="replay with -Dseed=-7: %s: not there" type="java.lang.AssertionError"/>
+          </testcase>
+        """;
+    report("a.PodsIT", failure.formatted(TIMEOUT));
+    assertEquals("a.PodsIT\nexit 0\n", run("timed_out_classes start"));
+    report("a.PodsIT", failure.formatted(WRONG_ANSWER));
+    assertEquals("exit 0\n", run("timed_out_classes start"));
+  }
+
+  @Test
   void a_client_that_gave_up_is_a_timeout_unless_that_was_expected() throws Exception {
     report("a.GoldenIT", comparison("OK", "Error: context deadline exceeded"));
     assertEquals("a.GoldenIT\nexit 0\n", run("timed_out_classes start"));
