@@ -28,12 +28,12 @@ final class EveryKindIT {
   private static final List<String> VERBS =
       List.of("create", "get", "list", "watch", "update", "patch", "delete", "deletecollection");
   private static final String HEAD = """
-      # What the API serves
+      # API resources
 
-      Each resource with the status that its verbs are answered with, for an object that is valid; `-` where a verb does
-      not exist, as with Kubernetes; `collection` deletes a collection. Subresources: the statuses of get, update and
-      patch, or of create. `EveryKindIT` asks all of them and holds this page against the answers; `KubectlIT` and
-      `NodeIT` show exec, attach, port-forward, logs and proxies.
+      The table shows the HTTP status of each verb for a valid object. `-` marks a verb that the resource lacks, as
+      in Kubernetes, and `collection` is deletecollection. For subresources, it shows the status of create, or of get,
+      update and patch. exec, attach, port-forward, logs and proxies are also supported. This page is generated from the
+      responses of a running server; see [testing.md](testing.md).
 
       | version | kind | create | get | list | watch | update | patch | delete | collection | subresources |
       |---|---|---|---|---|---|---|---|---|---|---|
