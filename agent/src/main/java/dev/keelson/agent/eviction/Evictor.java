@@ -2,8 +2,8 @@ package dev.keelson.agent.eviction;
 
 import dev.keelson.agent.eviction.PodEviction.Eviction;
 import dev.keelson.agent.node.Pressure;
-import dev.keelson.orchestrator.client.queue.Backoff;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
+import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;

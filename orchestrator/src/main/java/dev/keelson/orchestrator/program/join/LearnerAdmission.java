@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.program.join.AdmissionPlan.Step;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.local.StoreMembers;
+import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -20,11 +21,11 @@ import org.slf4j.LoggerFactory;
 final class LearnerAdmission {
   private static final Logger LOG = LoggerFactory.getLogger(LearnerAdmission.class);
 
-  /** A slow machine needs half a minute to start. A learner that is removed too early joins again by itself. */
-  private static final Duration DOWN_MAX = Duration.ofMinutes(1);
-
-  /** Slow servers that wait for each other must not keep removing each other, so each removal doubles the limit. */
-  private static final int DOUBLINGS_MAX = 3;
+  /**
+   * How long a learner may be down. A slow machine needs half a minute to start, and a learner that is removed too
+   * early joins again by itself. Each removal doubles the limit, so that slow servers do not keep removing each other.
+   */
+  private static final Backoff DOWN_MAX = new Backoff(Duration.ofMinutes(1), Duration.ofMinutes(8));
 
   private final StoreMembers members;
   private final int learnersMax;
@@ -92,7 +93,7 @@ final class LearnerAdmission {
         .toList();
     var now = clock.instant();
     downSince.keySet().retainAll(down);
-    var limit = DOWN_MAX.multipliedBy(1L << Math.min(removals, DOUBLINGS_MAX));
+    var limit = DOWN_MAX.after(removals + 1);
     var abandoned = down.stream().filter(id -> !downSince.computeIfAbsent(id, _ -> now).plus(limit).isAfter(now))
         .collect(Collectors.toSet());
     return new AdmissionPlan(all, connected, abandoned, learnersMax);

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.client.join.JoinTokens;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +19,7 @@ public final class TokenRegistration {
   private static final Logger LOG = LoggerFactory.getLogger(TokenRegistration.class);
 
   private static final Duration NODE_TOKEN_LIFETIME = Duration.ofDays(1);
-  private static final Duration PAUSE_MIN = Duration.ofMillis(100);
-  private static final Duration PAUSE_MAX = Duration.ofMinutes(1);
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofMinutes(1));
 
   private final Path certDir;
   private final Optional<ServerTokens> serverTokens;
@@ -58,16 +58,12 @@ public final class TokenRegistration {
 
   private void registerUntilDone() {
     try {
-      for (var pause = PAUSE_MIN; !register(); pause = longer(pause)) {
-        Thread.sleep(pause);
+      for (int failures = 1; !register(); failures++) {
+        Thread.sleep(BACKOFF.after(failures));
       }
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private static Duration longer(Duration pause) {
-    return pause.multipliedBy(2).compareTo(PAUSE_MAX) < 0 ? pause.multipliedBy(2) : PAUSE_MAX;
   }
 
   private synchronized boolean register() {

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.controller.daemon;
 
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -13,23 +14,22 @@ import java.util.concurrent.ConcurrentHashMap;
  * May be lost. Used only by the worker of the set's key; contains no more entries than pods that failed recently.
  */
 final class FailureMemory {
-  private static final Duration FIRST = Duration.ofSeconds(1);
-  private static final Duration MOST = Duration.ofMinutes(15);
+  private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(15));
 
   private final Map<ObjectKey, Map<String, Pause>> sets = new ConcurrentHashMap<>();
 
-  private record Pause(Duration length, Instant since) {
+  private record Pause(int failures, Instant since) {
     Instant end() {
-      return since.plus(length);
+      return since.plus(BACKOFF.after(failures));
     }
 
     /** After twice the maximum delay without a failure, the entry is dropped. */
     boolean isForgotten(Instant now) {
-      return since.plus(MOST.multipliedBy(2)).isBefore(now);
+      return since.plus(BACKOFF.max().multipliedBy(2)).isBefore(now);
     }
   }
 
-  /** How long until a failed pod on the node may be replaced; zero for now, and then the next one waits longer. */
+  /** The time until a failed pod on the node may be replaced. Returning zero counts the failure. */
   Duration waiting(ObjectKey set, String node, Instant now) {
     var pauses = sets.computeIfAbsent(set, _ -> new HashMap<>());
     pauses.values().removeIf(pause -> pause.isForgotten(now));
@@ -38,8 +38,7 @@ final class FailureMemory {
     if (left.isPresent()) {
       return left.get();
     }
-    var next = pause.map(it -> it.length().multipliedBy(2)).orElse(FIRST);
-    pauses.put(node, new Pause(next.compareTo(MOST) < 0 ? next : MOST, now));
+    pauses.put(node, new Pause(pause.map(Pause::failures).orElse(0) + 1, now));
     return Duration.ZERO;
   }
 

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.controller.job;
 
+import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -15,13 +16,9 @@ import java.util.stream.Stream;
 record JobBackoff(int failures, Instant lastFailure) {
   static final JobBackoff NONE = new JobBackoff(0, Instant.EPOCH);
 
-  private static final Duration FIRST = Duration.ofSeconds(10);
-  private static final Duration MOST = Duration.ofMinutes(10);
+  private static final Backoff DELAY = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
 
-  /** More doublings than this are beyond the longest pause. */
-  private static final int DOUBLINGS_MAX = 6;
-
-  /** With pods that have ended since, in the order in which they did. */
+  /** Adds the pods that have terminated since, in the order of their termination. */
   JobBackoff after(List<JobPod> succeeded, List<JobPod> failed) {
     var ended = Stream.concat(succeeded.stream(), failed.stream())
         .sorted(Comparator.comparing(JobPod::endedAt))
@@ -38,8 +35,7 @@ record JobBackoff(int failures, Instant lastFailure) {
     if (failures == 0) {
       return Duration.ZERO;
     }
-    var pause = FIRST.multipliedBy(1L << Math.min(failures - 1, DOUBLINGS_MAX));
-    var left = Duration.between(now, lastFailure.plus(pause.compareTo(MOST) < 0 ? pause : MOST));
+    var left = Duration.between(now, lastFailure.plus(DELAY.after(failures)));
     return left.isPositive() ? left : Duration.ZERO;
   }
 }

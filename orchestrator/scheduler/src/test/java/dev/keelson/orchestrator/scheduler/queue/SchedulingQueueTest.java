@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.scheduler.plugin.resource.FitScore;
 import dev.keelson.orchestrator.scheduler.plugin.resource.NodeResourcesFit;
 import dev.keelson.orchestrator.scheduler.plugin.resource.WeightedResource;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
+import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,0 +1,30 @@
+package dev.keelson.orchestrator.value;
+
+import java.time.Duration;
+
+/**
+ * The delay after consecutive failures, which doubles each time.
+ *
+ * @param first the delay after the first failure
+ * @param max the longest delay
+ */
+public record Backoff(Duration first, Duration max) {
+  /** The per-item delay of client-go's default rate limiter. */
+  public static final Backoff USUAL = new Backoff(Duration.ofMillis(5), Duration.ofSeconds(1000));
+
+  /** Keeps the factor within a long. A millisecond doubled this often is 35 years. */
+  private static final int DOUBLINGS_MAX = 40;
+
+  /**
+   * The delay before the next attempt.
+   *
+   * @param failures the number of consecutive failures; fewer than one count as one
+   */
+  public Duration after(int failures) {
+    int doublings = Math.clamp(failures - 1L, 0, DOUBLINGS_MAX);
+    if (max.dividedBy(1L << doublings).compareTo(first) < 0) {
+      return max;
+    }
+    return first.multipliedBy(1L << doublings);
+  }
+}
