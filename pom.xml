@@ -6,7 +6,7 @@
   <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Keelson</name>
-  <description>A replicated key-value store that speaks etcd's APIs.</description>
+  <description>A replicated key-value store with etcd's APIs, and a Kubernetes cluster built on it.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -52,8 +52,8 @@
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
     <jdk.range>[25,26)</jdk.range>
-    <!-- Maven may run on an older Java. Where it does not, as with ./dev, a compiler in its own process is warm after the
-         first modules; .mvn/jvm.config opens it to Error Prone. -->
+    <!-- Maven may run on an older Java. ./dev runs it on Java 25 and compiles inside Maven's process, where the
+         compiler is warm after the first modules; .mvn/jvm.config opens the compiler to Error Prone. -->
     <compiler.fork>true</compiler.fork>
 
     <ratis.version>3.3.0</ratis.version>
@@ -93,14 +93,14 @@
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
 
-    <!-- The JUnit tag that a plain run leaves out; ./dev test with the flag soak includes it. -->
+    <!-- JUnit tags that a plain run excludes; ./dev test has a flag for each. -->
     <tests.excluded>soak,machines</tests.excluded>
     <!-- Three modules are built at a time. Each further process loads and compiles a module's classes again, so only
-         modules whose tests wait much have more than one. -->
+         modules whose tests mostly wait have more than one. -->
     <tests.processes>1</tests.processes>
     <tests.processes.integration>4</tests.processes.integration>
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
-    <!-- Tests are over before Java's thorough compiler pays: without it those of a module take a quarter less. Classes
+    <!-- Tests finish before C2 pays off: without it, a module's tests take a quarter less time. Classes
          are verified where the product runs, in the acceptance tests. -->
     <tests.jvm.flags>${jvm.flags} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm.flags>
   </properties>
@@ -347,7 +347,7 @@
         <artifactId>cel</artifactId>
         <version>${cel.version}</version>
         <exclusions>
-          <!-- gRPC's and ours are as good to it. -->
+          <!-- It also works with the versions that gRPC and Keelson use. -->
           <exclusion>
             <groupId>com.google.guava</groupId>
             <artifactId>guava</artifactId>
@@ -507,7 +507,7 @@
           <configuration>
             <argLine>${tests.jvm.flags} -Dkeelson.fork=${surefire.forkNumber}</argLine>
             <forkCount>${tests.processes}</forkCount>
-            <!-- A test that waits for ever fails, instead of holding up the run. -->
+            <!-- A test that hangs fails, instead of blocking the run. -->
             <systemPropertyVariables>
               <junit.jupiter.execution.timeout.default>5m</junit.jupiter.execution.timeout.default>
             </systemPropertyVariables>
@@ -522,7 +522,7 @@
           <configuration>
             <argLine>${tests.jvm.flags} -Dkeelson.fork=${surefire.forkNumber}</argLine>
             <forkCount>${tests.processes.integration}</forkCount>
-            <!-- By package, and not as the disk lists them: the last classes are short, so no process ends long before
+            <!-- Alphabetical instead of file system order: the last classes are short, so no process ends long before
                  the others. -->
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
@@ -605,7 +605,7 @@
   </build>
 
   <profiles>
-    <!-- Names the jars of the compiler's checkers, for scripts/maven.sh. -->
+    <!-- Lists the jars of Error Prone and NullAway, for scripts/maven.sh. -->
     <profile>
       <id>checkers</id>
       <dependencies>

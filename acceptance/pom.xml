@@ -56,7 +56,7 @@
       <artifactId>kubernetes-client</artifactId>
       <scope>test</scope>
       <exclusions>
-        <!-- Its Vert.x is not jetcd's. -->
+        <!-- It needs another version of Vert.x than jetcd does. -->
         <exclusion>
           <groupId>io.fabric8</groupId>
           <artifactId>kubernetes-httpclient-vertx-5</artifactId>
@@ -73,7 +73,7 @@
       <artifactId>client-java</artifactId>
       <scope>test</scope>
       <exclusions>
-        <!-- The product's own is enough for it, and stays the version that it is. -->
+        <!-- The product's version is sufficient, and must not be overridden. -->
         <exclusion>
           <groupId>org.yaml</groupId>
           <artifactId>snakeyaml</artifactId>

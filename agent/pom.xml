@@ -8,9 +8,9 @@
   </parent>
   <artifactId>keelson-agent</artifactId>
   <name>Keelson agent</name>
-  <description>Nodes: what they report of themselves and of their pods.</description>
+  <description>The node agent: runs pods, provides their network and volumes, and reports node and pod status.</description>
   <properties>
-    <!-- Its tests wait for sockets and the kernel. -->
+    <!-- Its tests mostly wait for sockets and the kernel, so they run in parallel processes. -->
     <tests.processes>2</tests.processes>
   </properties>
   <dependencies>
@@ -40,7 +40,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- To a runtime over a unix socket. -->
+      <!-- Connects to the container runtime over a Unix socket. -->
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
     </dependency>

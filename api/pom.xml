@@ -9,7 +9,7 @@
   <artifactId>keelson-api</artifactId>
   <name>Keelson api</name>
   <properties>
-    <!-- Its tests wait for elections. -->
+    <!-- Its tests mostly wait for elections, so they run in parallel processes. -->
     <tests.processes>2</tests.processes>
   </properties>
   <dependencies>

@@ -83,8 +83,8 @@
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
-          <!-- RocksDB's jar holds natives for ten platforms (92 MB). Only Linux's go along, beside the jars, so that no
-               start has to unpack them to /tmp: java.library.path points there, and RocksDB looks there first. -->
+          <!-- RocksDB's jar holds natives for ten platforms (92 MB). Only those for Linux are shipped, in lib/native,
+               so that no start has to unpack them to /tmp: RocksDB looks in java.library.path first. -->
           <execution>
             <id>rocksdb-natives</id>
             <phase>package</phase>
@@ -111,8 +111,8 @@
               <markersDirectory>${project.build.directory}/unpacked/classes</markersDirectory>
             </configuration>
           </execution>
-          <!-- BouncyCastle's jars are signed: Java reads 2 MB of digests before it loads their first class, and takes none
-               of them into the start caches. Clients did not wait that long for their first password. -->
+          <!-- BouncyCastle's jars are signed: Java reads 2 MB of digests before it loads their first class, and cannot
+               put them into the AOT caches. The first password check then took so long that clients timed out. -->
           <execution>
             <id>bouncycastle-classes</id>
             <phase>package</phase>
@@ -193,7 +193,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The part of etcdctl that is in C, and the start caches: tests start hundreds of processes, and with these the
+      <!-- The part of etcdctl that is in C, and the AOT caches: tests start hundreds of processes, and with these the
            product starts in half the time. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -224,7 +224,7 @@
               <executable>bash</executable>
               <arguments>
                 <argument>-c</argument>
-                <argument>"$0/lib/train.sh" >target/training.log 2>&amp;1 || echo "no start caches: see dist/target/training.log"</argument>
+                <argument>"$0/lib/train.sh" >target/training.log 2>&amp;1 || echo "no AOT caches: see dist/target/training.log"</argument>
                 <argument>${keelson.home}</argument>
               </arguments>
             </configuration>

@@ -39,7 +39,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.children="append">
-            <!-- Else Java makes a class at each start of etcdctl for the first text that is put together. -->
+            <!-- Otherwise the first string concatenation generates a class at each start of etcdctl. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>keelson-gotext</artifactId>
   <name>Keelson Go text</name>
-  <description>Texts as Go writes them: durations, times, quotes, JSON.</description>
+  <description>Go's text formats: durations, times, quoted strings and JSON.</description>
   <dependencies>
     <dependency>
       <groupId>net.jqwik</groupId>
@@ -23,7 +23,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.children="append">
-            <!-- Else Java makes a class at each start of etcdctl for the first text that is put together. -->
+            <!-- Otherwise the first string concatenation generates a class at each start of etcdctl. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>

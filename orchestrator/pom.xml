@@ -8,7 +8,7 @@
   </parent>
   <artifactId>keelson-orchestrator</artifactId>
   <name>Keelson orchestrator</name>
-  <description>The programs: API server, controllers and scheduler, alone or together.</description>
+  <description>The control plane commands: API server, controllers and scheduler, separately or in one process.</description>
   <dependencies>
     <dependency>
       <groupId>dev.keelson</groupId>

@@ -9,7 +9,7 @@
   <artifactId>keelson-raft</artifactId>
   <name>Keelson raft</name>
   <properties>
-    <!-- Its tests wait for elections. -->
+    <!-- Its tests mostly wait for elections, so they run in parallel processes. -->
     <tests.processes>3</tests.processes>
   </properties>
   <dependencies>

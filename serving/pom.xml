@@ -82,7 +82,7 @@
   </dependencies>
   <build>
     <plugins>
-      <!-- What the tests of api use too. Made even where tests are not compiled, because Maven asks for it there. -->
+      <!-- Test helpers for the api module. Built even when tests are skipped, because Maven still resolves it. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

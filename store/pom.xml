@@ -9,7 +9,7 @@
   <artifactId>keelson-store</artifactId>
   <name>Keelson store</name>
   <properties>
-    <!-- Its tests wait for the disk, and most other modules wait for them. -->
+    <!-- Its tests mostly wait for the disk and hold up most other modules, so they run in parallel processes. -->
     <tests.processes>2</tests.processes>
   </properties>
   <dependencies>

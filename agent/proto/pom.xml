@@ -34,7 +34,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Generated code only: the checkers have nothing to tell anybody here. -->
+          <!-- Generated code only, so Error Prone and NullAway are off. -->
           <compilerArgs combine.self="override"/>
           <annotationProcessorPaths combine.self="override"/>
           <proc>none</proc>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>keelson-discovery</artifactId>
   <name>Keelson discovery</name>
-  <description>Finds members of etcd by DNS, for members, the gateway and etcdctl.</description>
+  <description>DNS discovery of etcd members, used by members, the gateway and etcdctl.</description>
   <build>
     <plugins>
       <plugin>
@@ -17,7 +17,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.children="append">
-            <!-- Else Java makes a class at each start of etcdctl for the first text that is put together. -->
+            <!-- Otherwise the first string concatenation generates a class at each start of etcdctl. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>

@@ -9,8 +9,8 @@
   </parent>
   <artifactId>keelson-picocli</artifactId>
   <name>Keelson picocli</name>
-  <description>Picocli's sources, compiled for our release: Java's start caches refuse the class files of its own jar, which
-    are those of Java 5, and a command line is mostly start.</description>
+  <description>Picocli's sources, recompiled for our Java release: AOT caches reject the Java 5 class files of its
+    published jar, and startup dominates the run time of a command.</description>
   <properties>
     <picocli.sources>${project.build.directory}/generated-sources/picocli</picocli.sources>
   </properties>
@@ -46,7 +46,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Not our code: the checkers have nothing to tell anybody here. -->
+          <!-- Third-party code, so Error Prone and NullAway are off. -->
           <compilerArgs combine.self="override"/>
           <annotationProcessorPaths combine.self="override"/>
           <proc>none</proc>

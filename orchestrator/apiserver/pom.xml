@@ -9,7 +9,7 @@
   </parent>
   <artifactId>keelson-apiserver</artifactId>
   <name>Keelson API server</name>
-  <description>A Kubernetes API server on any store that speaks etcd's v3 API.</description>
+  <description>A Kubernetes API server on any store with etcd's v3 API.</description>
   <dependencies>
     <dependency>
       <groupId>dev.keelson</groupId>
@@ -53,7 +53,7 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <!-- Read by the build for the descriptions in it, as a file; never shipped, never on a classpath of ours. -->
+      <!-- The build reads API descriptions from this file. It is not shipped and is on no class path. -->
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-api</artifactId>
       <scope>provided</scope>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>keelson-controllers</artifactId>
   <name>Keelson controllers</name>
-  <description>The control loops: each brings what is there closer to what is wanted.</description>
+  <description>The Kubernetes controllers, which reconcile actual state with desired state.</description>
   <dependencies>
     <dependency>
       <groupId>dev.keelson</groupId>

@@ -9,10 +9,10 @@
   </parent>
   <artifactId>keelson-integration</artifactId>
   <name>Keelson integration tests</name>
-  <description>Tests of store, API server, controllers and scheduler together in one process. Nothing waits for them, so
-    the product is assembled meanwhile.</description>
+  <description>Tests of store, API server, controllers and scheduler together in one process. No module depends on
+    them, so the product is assembled while they run.</description>
   <properties>
-    <!-- Its tests wait for servers. -->
+    <!-- Its tests mostly wait for servers, so they run in parallel processes. -->
     <tests.processes>2</tests.processes>
     <jar.skipIfEmpty>true</jar.skipIfEmpty>
   </properties>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>keelson-model</artifactId>
   <name>Keelson object model</name>
-  <description>What objects are, and how a client asks for them: schema, values, defaults, rules, codecs, client, informers.</description>
+  <description>The Kubernetes object model and API client: schema, values, defaults, validation, codecs, informers.</description>
   <dependencies>
     <dependency>
       <groupId>dev.keelson</groupId>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>keelson-scheduler</artifactId>
   <name>Keelson scheduler</name>
-  <description>Decides on which node a pod runs.</description>
+  <description>The Kubernetes scheduler, which assigns pods to nodes.</description>
   <dependencies>
     <dependency>
       <groupId>dev.keelson</groupId>

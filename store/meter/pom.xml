@@ -9,5 +9,5 @@
   </parent>
   <artifactId>keelson-meter</artifactId>
   <name>Keelson meter</name>
-  <description>Histograms of durations, for the store and for servers that do not know the store.</description>
+  <description>Histograms of durations, for the store and for servers that do not depend on the store.</description>
 </project>
