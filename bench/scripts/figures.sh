@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# ./dev bench nodes: how soon pods run on nodes with containers, and what these nodes take. Sourced by ./dev, after cluster.sh.
-# It starts a cluster of its own below the checkout and ends it, so that ./run and what is in it stay as they are.
+# ./dev bench nodes: pod start times and resource use of real nodes. Sourced by ./dev, after cluster.sh.
+# It starts and stops a separate cluster inside the checkout, so ./run is not affected.
 
 # shellcheck source=bench/scripts/install-figures.sh
 source bench/scripts/install-figures.sh
@@ -14,14 +14,14 @@ figure() { printf '| %-56s | %-12s | %-8s |\n' "$1" "$2" "$3"; }
 
 bench_nodes() {
   local why
-  command -v kubectl >/dev/null || die "kubectl is missing: https://kubernetes.io/docs/tasks/tools has it"
+  command -v kubectl >/dev/null || die "kubectl is not installed: see https://kubernetes.io/docs/tasks/tools"
   is_built || build
-  why=$(nodes_possible) || die "no nodes with containers: $why"
+  why=$(nodes_possible) || die "cannot start real nodes: $why"
   [[ -n ${KEELSON_RUN:-} ]] || exec env KEELSON_RUN=target/bench KEELSON_NETWORK="${KEELSON_NETWORK:-172.30}" \
     KEELSON_PORT_BASE="${KEELSON_PORT_BASE:-28500}" KEELSON_REGISTRIES=none ./dev bench nodes
   trap 'machines down; cluster_down --wipe' EXIT
-  say "about ten minutes from here on"
-  figure work figure bar
+  say "this takes about ten minutes"
+  figure measurement result target
   printf '|%s|%s|%s|\n' "$(printf '%58s' | tr ' ' -)" "$(printf '%14s' | tr ' ' -)" "$(printf '%10s' | tr ' ' -)"
   first_page
   web_servers
@@ -46,7 +46,7 @@ first_page() {
   kube create deployment web --image=nginx --replicas=3 >/dev/null
   kube expose deployment web --port=80 --type=NodePort >/dev/null
   until page_of 0; do sleep 0.1; done
-  figure "./dev up on a built tree, until a web page answers" "$(since "$began")" '30 s'
+  figure "./dev up on a built tree, until a web page is served" "$(since "$began")" '30 s'
 }
 
 web_servers() {
@@ -67,7 +67,7 @@ one_by_one() {
     since "$began"
     echo
   done | sort -n)
-  figure "one pod Ready, median of $single_pods, with two starts of kubectl" "$(sed -n "$((single_pods / 2 + 1))p" <<<"$times")" '1 s'
+  figure "one pod Ready, median of $single_pods, including two kubectl runs" "$(sed -n "$((single_pods / 2 + 1))p" <<<"$times")" '1 s'
   kube delete deployments,pods --all --grace-period=1 >/dev/null
 }
 
@@ -100,7 +100,7 @@ many_at_once() {
   figure "$((2 * pods_per_half)) pods Running, half of them on one node" "$(since "$began")" '40 s'
 }
 
-# Of the first node.
+# The agent of the first node.
 agent_pid() {
   local pid
   for pid in $(group_pids "$cluster-${nodes[0]}"); do
@@ -112,12 +112,12 @@ agent_with_pods() {
   local agent pods before
   agent=$(agent_pid)
   pods=$(kube get pods --all-namespaces --field-selector "spec.nodeName=${nodes[0]},status.phase=Running" -o name | wc -l)
-  figure "an agent that has just started $pods pods, resident" "$(resident "$agent")" '150 MB'
+  figure "agent RSS right after starting $pods pods" "$(resident "$agent")" '150 MB'
   sleep "$idle_seconds"
   before=$(ticks "$agent")
   sleep "$idle_seconds"
-  figure "the same at rest, share of a core" "$(share $(($(ticks "$agent") - before)))" '2 %'
-  figure "the same at rest, resident" "$(resident "$agent")" '150 MB'
+  figure "idle agent with these pods, CPU (% of a core)" "$(share $(($(ticks "$agent") - before)))" '2 %'
+  figure "idle agent with these pods, RSS" "$(resident "$agent")" '150 MB'
   kube delete deployment here there --cascade=foreground >/dev/null
 }
 
@@ -128,7 +128,7 @@ all_pids() {
   for name in "${nodes[@]}"; do group_pids "$cluster-$name"; done
 }
 
-# ticks PID...: hundredths of a second that these processes have had, with the programs that they ran to their end.
+# ticks PID...: CPU time of these processes and their exited children, in hundredths of a second.
 ticks() {
   local pid
   for pid; do sed 's/.*) //' "/proc/$pid/stat" 2>/dev/null || true; done |
@@ -140,15 +140,15 @@ share() { awk -v ticks="$1" -v time="$idle_seconds" 'BEGIN { printf "%.1f %%", t
 
 at_rest() {
   local agent agent_before before pids pid megabytes
-  say "waiting until the nodes are at rest ..."
+  say "waiting until the nodes are idle ..."
   sleep "$settle_seconds"
   agent=$(agent_pid)
   mapfile -t pids < <(all_pids)
   agent_before=$(ticks "$agent") before=$(ticks "${pids[@]}")
   sleep "$idle_seconds"
-  figure "an agent without pods, share of a core" "$(share $(($(ticks "$agent") - agent_before)))" '2 %'
-  figure "the idle cluster of three nodes, share of a core" "$(share $(($(ticks "${pids[@]}") - before)))" '10 %'
+  figure "idle agent without pods, CPU (% of a core)" "$(share $(($(ticks "$agent") - agent_before)))" '2 %'
+  figure "idle cluster of three nodes, CPU (% of a core)" "$(share $(($(ticks "${pids[@]}") - before)))" '10 %'
   megabytes=$(for pid in $(all_pids); do awk '/^Pss:/ { print $2 }' "/proc/$pid/smaps_rollup" 2>/dev/null || true; done |
     awk '{ all += $1 } END { print int(all / 1024) }')
-  figure "the same, memory of all its processes" "$megabytes MB" '1,200 MB'
+  figure "idle cluster of three nodes, PSS of all processes" "$megabytes MB" '1,200 MB'
 }

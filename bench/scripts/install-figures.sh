@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The last part of ./dev bench nodes: what a user waits for who installs the package. Sourced by figures.sh.
+# The last part of ./dev bench nodes: how long a cluster takes to set up from the package. Sourced by figures.sh.
 # The machines are namespaces that share this machine's processors. Cold is without AOT caches, as right after the
 # installation.
 
@@ -35,7 +35,7 @@ time_installation() {
   ticket=$(on 1 'keelson init' | sed -n 's/.*keelson join --as=server //p')
   on 1 '/mnt/kubectl create deployment web --image=nginx:1.27; /mnt/kubectl create service nodeport web --tcp=80 --node-port=30080
     timeout 300 sh -c "until curl -fs -m 1 10.0.0.1:30080; do sleep 0.1; done"' >/dev/null
-  figure "keelson init, until a web page answers, $1" "$(since "$began")" '15 s'
+  figure "keelson init, until a web page is served, $1" "$(since "$began")" '15 s'
 
   boot_new 2
   began=$EPOCHREALTIME
@@ -54,7 +54,7 @@ time_installation() {
 installation() {
   need_packages /lib/systemd/systemd:systemd zstd:zstd
   install_template
-  figure "the .deb" "$(stat -c %s $site/share/*.deb | awk '{ printf "%.0f MB", $1 / 1e6 }')" '120 MB'
+  figure "size of the .deb" "$(stat -c %s $site/share/*.deb | awk '{ printf "%.0f MB", $1 / 1e6 }')" '120 MB'
   time_installation cold
   machines up 9
   on 9 /usr/lib/keelson/lib/train.sh >/dev/null 2>&1

@@ -47,7 +47,7 @@ final class Arguments {
   private static <T extends Enum<T>> T part(Class<T> parts, String name) {
     var all = EnumSet.allOf(parts);
     return all.stream().filter(part -> part.name().equalsIgnoreCase(name)).findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("--only: there is no " + name + ", only "
+        .orElseThrow(() -> new IllegalArgumentException("--only: unknown name " + name + "; choose from "
             + all.stream().map(part -> part.name().toLowerCase(Locale.ROOT)).collect(Collectors.joining(", "))));
   }
 

@@ -33,20 +33,32 @@ record Options(Plan plan, Optional<Path> json, Optional<Path> markdown) {
              bench fleet [--nodes=N] [--pods=N] [--keelson=PROGRAM]
              bench proxy [--services=N]
 
-      Runs the same load on three members of Keelson and on three of etcd, in turn, and prints the ratios.
+      Without a command, runs the same workloads on three Keelson members and then on three etcd members, and prints
+      the ratios.
 
-        api          loads the Kubernetes API and prints its figures beside what they should be; with --kube-apiserver
-                     also those of Kubernetes' own server, on our store and on etcd
-        growth       time and memory with more and more keys, watchers and objects
-        profile      where settled members spend their processor time under one load: put-1000, another one of --only,
-                     creates, of the Kubernetes API; pods, the roll-out of fleet; or upstream, the store under a real
-                     kube-apiserver
-        fleet        deployments roll out on hollow nodes
-        proxy        services change on one node, beside whole rewrites as kube-proxy makes them
+      Commands:
+        api          Load the Kubernetes API and print the results next to their targets. With --kube-apiserver, also
+                     measure that server on Keelson's store and on etcd.
+        growth       Measure time and memory with growing numbers of keys, watchers and objects.
+        profile      Show where warmed-up members spend CPU time under the workload that --only names: a store
+                     workload (default: put-1000), creates (Kubernetes API), pods (the rollout of fleet), or upstream
+                     (the store under kube-apiserver).
+        fleet        Roll out Deployments on hollow nodes (default: 1,000 nodes and 10,000 pods).
+        proxy        Measure Service updates on one node, compared with full rewrites as kube-proxy does them
+                     (default: 10,000 Services).
 
-        --quick      one short round of each, on members half a minute old: about two minutes. Otherwise members are
-                     measured in their first half minute, and again when Java's compilers have become idle
-        --only       of %s
+      Options:
+        --quick      Run one short round after 30 s of warm-up; takes about two minutes. By default, members are
+                     measured in their first 30 s, and again when the JIT compilers are idle.
+        --rounds     Number of rounds (default: 2, or 1 with --quick).
+        --seconds    Duration of each measurement (default: 5, or 3 with --quick; 15 for profile).
+        --keelson, --etcd, --kube-apiserver
+                     Paths of the programs to measure.
+        --data       Directory in which the members' data directories are created.
+        --json, --markdown
+                     Also write the results to this file.
+        --only       Workloads to run (default: all). Without a command, choose from:
+                     %s
       """;
 
   static Options parse(List<String> words) {
@@ -84,7 +96,8 @@ record Options(Plan plan, Optional<Path> json, Optional<Path> markdown) {
     var names = new HashSet<>(Arrays.asList(list.split(",", -1)));
     var known = known();
     names.stream().filter(n -> !known.contains(n)).findFirst().ifPresent(unknown -> {
-      throw new IllegalArgumentException("--only: there is no " + unknown + ", only " + String.join(", ", known));
+      throw new IllegalArgumentException(
+          "--only: unknown name " + unknown + "; choose from " + String.join(", ", known));
     });
     return names;
   }

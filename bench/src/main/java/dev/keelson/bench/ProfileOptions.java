@@ -29,7 +29,7 @@ record ProfileOptions(Path program, Path under, String workload, Optional<Path> 
         : Path.of(arguments.value("--keelson").orElse("dist/target/keelson/bin/etcd"));
     var apiserver = arguments.value("--kube-apiserver").map(Path::of);
     if (apiserver.isPresent() != workload.equals(UPSTREAM)) {
-      throw new IllegalArgumentException("--only=upstream and --kube-apiserver=PROGRAM need each other");
+      throw new IllegalArgumentException("--only=upstream and --kube-apiserver=PROGRAM must be specified together");
     }
     var options = new ProfileOptions(
         program, arguments.data(), workload, apiserver, Duration.ofSeconds(arguments.number("--seconds", 15)));
@@ -51,7 +51,7 @@ record ProfileOptions(Path program, Path under, String workload, Optional<Path> 
     }
     var all = Workloads.all();
     return bench.of(all.stream().filter(each -> each.name().equals(workload)).findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("--only: there is no " + workload + ", only "
+        .orElseThrow(() -> new IllegalArgumentException("--only: unknown name " + workload + "; choose from "
             + all.stream().map(Workload::name).collect(Collectors.joining(", ")) + ", "
             + String.join(", ", CREATES, PODS, UPSTREAM))));
   }

@@ -44,7 +44,7 @@ public final class Settling {
     var busiest = pass(target);
     while (busiest.compilersShare() > IDLE && time.nanos() - began < LONGEST.toNanos()) {
       busiest = pass(target);
-      progress.accept("%-8s    settling for %3d s: %,.0f/s, cpu %.1f us/op, compilers take %.0f %% of it"
+      progress.accept("%-8s    warming up for %3d s: %,.0f/s, cpu %.1f us/op, %.0f %% of it in JIT compilers"
           .formatted(peer,
           Duration.ofNanos(time.nanos() - began).toSeconds(), busiest.operationsPerSecond(),
           busiest.cpuMicrosPerOperation(), busiest.compilersShare() * 100));

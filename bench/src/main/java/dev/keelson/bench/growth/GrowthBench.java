@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 
 /** One member with more and more of one thing. Where growth is linear, the time for one of them stays the same. */
 public final class GrowthBench {
-  private static final List<String> HEAD = List.of("work", "how many", "seconds", "us for one", "RSS MB");
+  private static final List<String> HEAD = List.of("workload", "count", "seconds", "us each", "RSS MB");
   private static final Window WINDOW = new Window(Duration.ofSeconds(3), Duration.ofSeconds(5));
   private static final int KEYS_BETWEEN_PROGRESS = 1_000_000;
   private static final Cluster.Arguments NO_QUOTA =
@@ -76,11 +76,11 @@ public final class GrowthBench {
           progress.accept("%,d of %,d keys".formatted(written, keys));
         }
         seconds += time.secondsSince(began);
-        add("keys: write them", keys, seconds, cluster.target());
+        add("keys: write", keys, seconds, cluster.target());
         add("keys: kill -9 to ready", keys, cluster.killAndRestart().toNanos() / 1e9, cluster.target());
         began = time.nanos();
         Workloads.count(store.name(), cluster.target(), keys);
-        add("keys: count them", keys, time.secondsSince(began), cluster.target());
+        add("keys: count", keys, time.secondsSince(began), cluster.target());
       }
     }
   }
@@ -89,7 +89,7 @@ public final class GrowthBench {
     try (var cluster = Cluster.start(store, 1, under, time)) {
       for (int watchers : sizes.watchers()) {
         var outcome = Workloads.watch(watchers).run(cluster.target(), WINDOW).orFail("watching");
-        add("watchers: one event for each", watchers, watchers / outcome.operationsPerSecond(), outcome.rssBytesMax());
+        add("watchers: one event each", watchers, watchers / outcome.operationsPerSecond(), outcome.rssBytesMax());
       }
     }
   }
@@ -102,9 +102,9 @@ public final class GrowthBench {
         var began = time.nanos();
         loads.fill(objects);
         seconds += time.secondsSince(began);
-        add("ConfigMaps: create them", objects, seconds, cluster.target());
+        add("ConfigMaps: create", objects, seconds, cluster.target());
         var lists = loads.lists().run(cluster.target(), WINDOW).orFail("listing");
-        add("ConfigMaps: list them", objects, lists.p50Micros() / 1e6, lists.rssBytesMax());
+        add("ConfigMaps: list", objects, lists.p50Micros() / 1e6, lists.rssBytesMax());
       }
     }
   }

@@ -70,7 +70,7 @@ public final class ApiLoads {
     of("defining", servers, INSTALLERS,
         _ -> Scripts.fills(defined, Definitions.COUNT, Definitions.PATH, Definitions::json))
         .runOut(servers.target(), FILL_MAX);
-    of("waiting for the definitions", servers, 1, _ -> Scripts.awaits(Definitions.COUNT, Definitions::objectsPath))
+    of("waiting for the CRDs", servers, 1, _ -> Scripts.awaits(Definitions.COUNT, Definitions::objectsPath))
         .runOut(servers.target(), FILL_MAX);
   }
 

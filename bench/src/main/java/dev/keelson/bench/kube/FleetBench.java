@@ -76,7 +76,7 @@ public final class FleetBench {
 
   private void measure(KubeCluster cluster, HollowNodes fleet, ApiClient client, Observer observer)
       throws IOException, InterruptedException {
-    idle("idle at first", cluster, fleet);
+    idle("idle without pods", cluster, fleet);
     var census = new PodCensus(time, progress);
     try (var informer = Informer.start(client, ResourceTypes.PODS, Selection.of("default"), new SplittableRandom())) {
       informer.listen(census::changed);
@@ -91,7 +91,7 @@ public final class FleetBench {
       census.await(0, ROLL_OUT_MAX);
       rollOut(client, census);
       idle("idle with these pods", cluster, fleet);
-      add(Line.ofMegabytes("memory of the server", cluster.target().usage().get().rssBytesMax(), "-"));
+      add(Line.ofMegabytes("server RSS", cluster.target().usage().get().rssBytesMax(), "-"));
       scaleAll(client, census, 0);
       observer.observe(cluster.members(), () -> rollOutAgain(cluster, fleet, client, census));
     }
@@ -103,9 +103,9 @@ public final class FleetBench {
       client.create(ResourceTypes.DEPLOYMENTS, "default", deployment("load-" + i, pods / DEPLOYMENTS));
     }
     census.await(pods / DEPLOYMENTS * DEPLOYMENTS, ROLL_OUT_MAX);
-    add(Line.ofSeconds("%,d pods by %d deployments, all Running".formatted(pods, DEPLOYMENTS),
+    add(Line.ofSeconds("%,d pods in %d Deployments, all Running".formatted(pods, DEPLOYMENTS),
         time.secondsSince(began), "60 s for 10,000"));
-    add(Line.of("pods bound meanwhile", "%,.0f/s".formatted(census.boundPerSecond()), "-"));
+    add(Line.of("pods bound during the rollout", "%,.0f/s".formatted(census.boundPerSecond()), "-"));
   }
 
   /** The first time, the server's code was new to Java's compilers. */
@@ -115,7 +115,7 @@ public final class FleetBench {
     long agent = fleet.usage().cpuNanos();
     var began = time.nanos();
     int all = scaleAll(client, census, pods / DEPLOYMENTS);
-    add(Line.of("the same pods once more, until Running", "%,.0f/s".formatted(all / time.secondsSince(began)),
+    add(Line.of("second rollout, pods reaching Running", "%,.0f/s".formatted(all / time.secondsSince(began)),
         "520/s"));
     add(perPod("server", cluster.target().usage().get().cpuNanos() - server, all));
     add(perPod("nodes", fleet.usage().cpuNanos() - agent, all));
@@ -123,7 +123,7 @@ public final class FleetBench {
   }
 
   private static Line perPod(String who, long cpuNanos, int pods) {
-    return Line.of("processor time for one of them: " + who, "%.2f ms".formatted(cpuNanos / 1e6 / pods), "-");
+    return Line.of("CPU time per pod: " + who, "%.2f ms".formatted(cpuNanos / 1e6 / pods), "-");
   }
 
   /** Returns how many pods run then. */
@@ -165,7 +165,7 @@ public final class FleetBench {
   }
 
   private static Line share(String title, long cpuNanos) {
-    return Line.of(title, "%.1f %% of a core".formatted(cpuNanos * 100.0 / IDLE.toNanos()), "25 % together");
+    return Line.of(title, "%.1f %% of a core".formatted(cpuNanos * 100.0 / IDLE.toNanos()), "25 % in total");
   }
 
   private void add(Line line) {

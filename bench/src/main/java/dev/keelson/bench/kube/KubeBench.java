@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Benchmarks of the API server, one after the other: on members in their first half minute only if there is no time to
+ * Benchmarks of the API server, one after the other: on members in their first 30 s only if there is no time to
  * let them settle, except for creates on three members, which are measured on both.
  */
 public final class KubeBench {
@@ -83,16 +83,16 @@ public final class KubeBench {
       var loads = ApiLoads.prepare(cluster);
       settle("one member", cluster, loads);
       if (wants(Part.IDLE)) {
-        idle("idle, alone", cluster);
+        idle("idle, one member", cluster);
       }
       if (wants(Part.GETS)) {
         measure("GET of one object, token and RBAC", cluster, loads.gets(Scripts.JSON), "8,000/s");
-        measure("the same in protobuf", cluster, loads.gets(Scripts.PROTOBUF), "1.5 times that");
+        measure("the same in protobuf", cluster, loads.gets(Scripts.PROTOBUF), "1.5 times JSON");
       }
       if (wants(Part.LIST)) {
         var title = "list of %,d ConfigMaps, one client".formatted(loads.fill(OBJECTS));
         measure(title, cluster, loads.lists(Scripts.JSON), "p50 350 ms; 700 MB");
-        measure("the same in protobuf", cluster, loads.lists(Scripts.PROTOBUF), "1.5 times that");
+        measure("the same in protobuf", cluster, loads.lists(Scripts.PROTOBUF), "1.5 times JSON");
       }
       if (wants(Part.CREATES)) {
         measure("creates of 600 bytes, one member", cluster, loads.creates(), "4,000/s");
@@ -107,7 +107,7 @@ public final class KubeBench {
   private void threeMembers() throws IOException, InterruptedException {
     try (var cluster = KubeCluster.start(choice.program(), 3, choice.under(), time)) {
       var loads = ApiLoads.prepare(cluster);
-      measure("creates of 600 bytes, three members, first half minute", cluster, loads.creates(), "-");
+      measure("creates of 600 bytes, three members, first 30 s", cluster, loads.creates(), "-");
       if (choice.settled()) {
         settle("three members", cluster, loads);
         measure("creates of 600 bytes, three members", cluster, loads.creates(), "3,600/s");
@@ -124,20 +124,20 @@ public final class KubeBench {
       long before = cluster.target().usage().get().rssBytesMax();
       var began = time.nanos();
       loads.define();
-      add(Line.ofSeconds(Definitions.COUNT + " definitions of 200 KB, three members",
+      add(Line.ofSeconds(Definitions.COUNT + " CRDs of 200 KB, three members",
           time.secondsSince(began), "-"));
       measure("discovery", cluster, loads.discovery(), "p50 50 ms");
       var last = measure("OpenAPI v3 of a group, 5 MB", cluster, loads.openApi(), "p50 50 ms");
-      add(Line.ofMegabytes("growth of a member's memory", last.rssBytesMax() - before, "300 MB"));
-      add(Line.of("longest pause of a member", pauses.longest().toMillis() + " ms", "-"));
-      add(Line.of("changes of the leader", Long.toString(cluster.members().leadersSeen() - leaders), "0"));
+      add(Line.ofMegabytes("RSS growth of a member", last.rssBytesMax() - before, "300 MB"));
+      add(Line.of("longest JVM pause of a member", pauses.longest().toMillis() + " ms", "-"));
+      add(Line.of("leader changes", Long.toString(cluster.members().leadersSeen() - leaders), "0"));
     }
   }
 
   private void upstream(Upstream upstream) throws IOException, InterruptedException {
     var onEtcd = createsOfUpstream(upstream.apiserver(), upstream.etcd());
     var onOurs = createsOfUpstream(upstream.apiserver(), upstream.ours());
-    add(Line.of("kube-apiserver: on our store, to on etcd",
+    add(Line.of("kube-apiserver: throughput ratio, Keelson to etcd",
         "%.2f".formatted(onOurs.operationsPerSecond() / onEtcd.operationsPerSecond()), "1.2"));
   }
 

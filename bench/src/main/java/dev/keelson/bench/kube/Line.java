@@ -6,11 +6,11 @@ import java.util.List;
 /**
  * One line of the report.
  *
- * @param bar what it should be, in words
+ * @param bar the target, as text
  */
 record Line(String work, String figure, String p50, String p99, String cpu, String rss, String bar) {
   private static final String NONE = "-";
-  static final List<String> HEAD = List.of("work", "figure", "p50 ms", "p99 ms", "cpu us/op", "RSS MB", "bar");
+  static final List<String> HEAD = List.of("workload", "result", "p50 ms", "p99 ms", "cpu us/op", "RSS MB", "target");
 
   static Line of(String work, Outcome outcome, String bar) {
     var figure = outcome.errors() > 0

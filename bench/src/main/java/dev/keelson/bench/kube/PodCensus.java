@@ -83,7 +83,7 @@ final class PodCensus {
         report += BETWEEN_REPORTS.toNanos();
       }
       if (time.nanos() > deadline) {
-        throw new IOException("not " + expected + " pods after " + max.toSeconds() + " s: " + count());
+        throw new IOException("expected " + expected + " pods after " + max.toSeconds() + " s, found " + count());
       }
       time.pause(PAUSE);
     }

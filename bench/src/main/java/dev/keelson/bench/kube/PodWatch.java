@@ -92,14 +92,14 @@ record PodWatch(String name, String title, int watchers, Duration pause, Supplie
     @Override
     public void answered(int status, int bodyBytes, Consumer<byte[]> connected) {
       if (status >= REFUSED) {
-        tally.failed("the writer was answered " + status);
+        tally.failed("a write failed with status " + status);
       }
     }
 
     @Override
     public void broken(String why) {
       if (tally.running()) {
-        tally.failed("the writer: " + why);
+        tally.failed("a write failed: " + why);
       }
     }
   }
@@ -142,13 +142,13 @@ record PodWatch(String name, String title, int watchers, Duration pause, Supplie
 
     @Override
     public void answered(int status, int bodyBytes, Consumer<byte[]> wire) {
-      tally.failed("a watch ended with " + status);
+      tally.failed("a watch ended with status " + status);
     }
 
     @Override
     public void broken(String why) {
       if (tally.running()) {
-        tally.failed("a watcher: " + why);
+        tally.failed("a watch failed: " + why);
       }
     }
   }

@@ -25,7 +25,7 @@ final class Readiness {
     for (var endpoint : endpoints) {
       while (!isOpen(endpoint)) {
         if (time.nanos() > deadline) {
-          throw new IOException("no API server at " + endpoint + " after " + MAX.toSeconds() + " s");
+          throw new IOException("the API server at " + endpoint + " was not ready after " + MAX.toSeconds() + " s");
         }
         time.pause(PAUSE);
       }

@@ -55,6 +55,6 @@ final class Setup {
         return true;
       }
     };
-    ApiLoads.of("making the reader's role", servers, 1, _ -> script).runOut(servers.target(), SETUP_MAX);
+    ApiLoads.of("creating the reader's role", servers, 1, _ -> script).runOut(servers.target(), SETUP_MAX);
   }
 }

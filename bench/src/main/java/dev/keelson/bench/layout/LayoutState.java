@@ -88,7 +88,7 @@ public class LayoutState {
       case "current" -> CurrentLayout.together(of);
       case "families" -> CurrentLayout.apart(of);
       case "revision" -> new RevisionLayout(of);
-      default -> throw new IllegalArgumentException("there is no layout " + layout);
+      default -> throw new IllegalArgumentException("unknown layout " + layout);
     };
   }
 

@@ -59,7 +59,7 @@ final class Caller extends ClientCall.Listener<byte[]> {
     if (!status.isOk()) {
       fail(status.toString());
     } else if (!accepted()) {
-      fail("a wrong answer of " + answer.length + " bytes");
+      fail("unexpected response of " + answer.length + " bytes");
     } else {
       tally.answered(tookNanos);
       ask();

@@ -52,7 +52,7 @@ final class WatchStream extends ClientCall.Listener<byte[]> implements WatchRead
     try {
       WatchReader.read(message, this);
     } catch (IOException e) {
-      tally.failed("a watch response that cannot be read: " + e.getMessage());
+      tally.failed("malformed watch response: " + e.getMessage());
     }
   }
 

@@ -54,7 +54,7 @@ final class WaveWriter extends ClientCall.Listener<byte[]> {
   /** A watcher has got the present put. Any event loop; reading the counter first makes the put's start visible. */
   void delivered() {
     if (missing.get() <= 0) {
-      tally.failed("an event came twice");
+      tally.failed("received a duplicate event");
       return;
     }
     tally.answered(time.nanos() - putNanos);

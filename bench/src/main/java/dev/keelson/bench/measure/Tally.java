@@ -57,7 +57,7 @@ public final class Tally {
   /** Counts it as an error if {@code busy} has not reached zero in time. */
   public void awaitEnd(CountDownLatch busy, Duration atMost) throws InterruptedException {
     if (!busy.await(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
-      failed(busy.getCount() + " requests had no answer after " + atMost.toSeconds() + " s");
+      failed(busy.getCount() + " requests had no response after " + atMost.toSeconds() + " s");
     }
   }
 

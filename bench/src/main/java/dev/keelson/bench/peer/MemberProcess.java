@@ -67,10 +67,10 @@ final class MemberProcess {
     try {
       return Duration.ofNanos(readyNanos.get(READY_MAX.toSeconds(), TimeUnit.SECONDS) - startedNanos);
     } catch (ExecutionException e) {
-      throw new IOException("no member: it ended before it was ready; its output is in " + log, e);
+      throw new IOException("the member exited before it was ready; its output is in " + log, e);
     } catch (TimeoutException e) {
       throw new IOException(
-          "no member: it was not ready after " + READY_MAX.toSeconds() + " s; its output is in " + log, e);
+          "the member was not ready after " + READY_MAX.toSeconds() + " s; its output is in " + log, e);
     }
   }
 

@@ -35,6 +35,6 @@ public final class Pauses {
       all.append(Files.readString(log));
     }
     return Duration.ofNanos(TOTAL.matcher(all).results().mapToLong(pause -> Long.parseLong(pause.group(1))).max()
-        .orElseThrow(() -> new IOException("Java has logged no pause at all in " + logs)));
+        .orElseThrow(() -> new IOException("no JVM pauses were logged in " + logs)));
   }
 }

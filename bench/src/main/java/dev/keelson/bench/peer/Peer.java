@@ -9,7 +9,7 @@ public record Peer(String name, Path program) {
   public Peer {
     if (!Files.isExecutable(program)) {
       throw new IllegalArgumentException(
-          name + ": " + program + " is not a program; build it or name another one with --" + name + "=PATH");
+          name + ": " + program + " is not executable; build it, or set --" + name + "=PATH");
     }
   }
 }

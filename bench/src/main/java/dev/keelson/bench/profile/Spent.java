@@ -45,7 +45,7 @@ record Spent(Map<String, Long> byThread, Map<String, Long> byStage) {
 
   /** Java's threads alone; the samples stand for their time. */
   Table stages() {
-    return table("what Java's threads do", byStage, 0, byStage.values().stream().mapToLong(Long::longValue).sum());
+    return table("stage (Java threads only)", byStage, 0, byStage.values().stream().mapToLong(Long::longValue).sum());
   }
 
   private static Table table(String title, Map<String, Long> parts, long operations, long all) {

@@ -17,21 +17,21 @@ final class Stages {
       Pattern.compile("dev\\.keelson\\.orchestrator\\.(object|pod|schema|selector|value)\\.");
 
   static {
-    BY_PREFIX.put("org.rocksdb.", "RocksDB, as far as callers wait for it");
+    BY_PREFIX.put("org.rocksdb.", "RocksDB: foreground calls");
     BY_PREFIX.put("dev.keelson.store.", "store: applying commands, reading");
     BY_PREFIX.put("dev.keelson.orchestrator.cache.", "Kubernetes API: watch cache");
     BY_PREFIX.put("dev.keelson.orchestrator.codec.", "Kubernetes API: decoding, encoding");
     BY_PREFIX.put("dev.keelson.orchestrator.apply.", "Kubernetes API: managed fields");
-    BY_PREFIX.put("dev.keelson.orchestrator.client.", "clients of the API: informers, requests");
+    BY_PREFIX.put("dev.keelson.orchestrator.client.", "API clients: informers, requests");
     BY_PREFIX.put("dev.keelson.orchestrator.controller.", "controllers");
     BY_PREFIX.put("dev.keelson.orchestrator.scheduler.", "scheduler");
-    BY_PREFIX.put("dev.keelson.orchestrator.", "Kubernetes API: the rest");
+    BY_PREFIX.put("dev.keelson.orchestrator.", "Kubernetes API: other");
     BY_PREFIX.put("io.netty.handler.ssl.", "TLS");
     BY_PREFIX.put("dev.keelson.serving.grpc.", "gRPC");
     BY_PREFIX.put("io.netty.handler.codec.http2.", "HTTP");
     BY_PREFIX.put("dev.keelson.serving.", "HTTP");
     BY_PREFIX.put("dev.keelson.api.", "etcd's services");
-    BY_PREFIX.put("org.apache.ratis.server.raftlog.", "log: writing and forcing to disk");
+    BY_PREFIX.put("org.apache.ratis.server.raftlog.", "Raft log: write and fsync");
     BY_PREFIX.put("dev.keelson.raft.", "replication");
     BY_PREFIX.put("org.apache.ratis.", "replication");
     BY_PREFIX.put("io.netty.", "Netty: sockets, buffers");

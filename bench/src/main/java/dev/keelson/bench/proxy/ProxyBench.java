@@ -23,7 +23,7 @@ public final class ProxyBench {
       if (argument.matches("--services=[1-9]\\d{0,4}")) {
         count = Integer.parseInt(argument.substring("--services=".length()));
       } else if (!argument.equals("proxy")) {
-        System.err.println("bench proxy: unknown " + argument + "; there is --services=COUNT (default 10000)");
+        System.err.println("bench proxy: invalid argument " + argument + "; use --services=COUNT (default: 10000)");
         System.exit(2);
       }
     }
@@ -31,12 +31,13 @@ public final class ProxyBench {
   }
 
   private static void run(int count) throws Exception {
-    System.out.printf("%-52s %10s %12s %8s%n", count + " services with 2 endpoints", "ours", "kube-proxy's", "ratio");
+    System.out.printf("%-52s %10s %12s %8s%n",
+        count + " services with 2 endpoints", "Keelson", "full rewrite", "ratio");
     var half = new Services(count / 2 + 1).all().services();
     for (int i = 0; i < WARM_ROUNDS; i++) {
       Rules.all(half, Services.PLACE, Family.IPV4);
     }
-    row("rule set of half of them built, ms (bar 50)",
+    row("build rules for half of them, ms (target 50)",
         median(ROUNDS, _ -> Rules.all(half, Services.PLACE, Family.IPV4)), 0);
 
     long empty = memory();
@@ -52,14 +53,14 @@ public final class ProxyBench {
       var chains = kernel.iptables();
       chains.apply(services.all());
       double part = median(ROUNDS, round -> chains.apply(services.change(one, round + 1)));
-      row("all from nothing, nftables, ms (bar 5000)", first, whole);
-      row("one endpoint changed, nftables, ms (bar 50)", change, whole);
-      row("one endpoint changed, iptables, ms (bar 500)", part, whole);
-      row("memory of services and rules, MB (bar 100)", megabytes, 0);
+      row("initial sync, nftables, ms (target 5000)", first, whole);
+      row("one endpoint changed, nftables, ms (target 50)", change, whole);
+      row("one endpoint changed, iptables, ms (target 500)", part, whole);
+      row("memory of services and rules, MB (target 100)", megabytes, 0);
     }
     var names = Names.run(services, count, Math.min(100_000, count * 1_000));
-    row("DNS, questions in a second of one core (bar 20000)", names.perSecondOfProcessor(), 0);
-    row("DNS, p99, ms (bar 3)", names.p99Millis(), 0);
+    row("DNS, queries per CPU second (target 20000)", names.perSecondOfProcessor(), 0);
+    row("DNS, p99, ms (target 3)", names.p99Millis(), 0);
   }
 
   private static void row(String title, double ours, double theirs) {

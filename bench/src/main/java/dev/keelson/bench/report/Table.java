@@ -11,7 +11,7 @@ public record Table(List<String> head, List<List<String>> rows) {
   private static final String NONE = "-";
 
   public static Table ofWorkloads(Comparison comparison) {
-    var head = List.of("workload", "ours/s", "etcd/s", "ratio", "p50 ms", "etcd", "ratio", "p99 ms", "etcd", "ratio",
+    var head = List.of("workload", "Keelson/s", "etcd/s", "ratio", "p50 ms", "etcd", "ratio", "p99 ms", "etcd", "ratio",
         "cpu us/op", "etcd", "RSS MB", "etcd");
     return new Table(head, comparison.rows().stream().map(Table::cells).toList());
   }
@@ -21,7 +21,7 @@ public record Table(List<String> head, List<List<String>> rows) {
         .map(f -> List.of(f.title() + ", " + f.unit(), cell("%,.1f", f.ours()), cell("%,.1f", f.theirs()),
             cell("%.2f", f.ratio())))
         .toList();
-    return new Table(List.of("scenario (less is better)", "ours", "etcd", "ratio"), rows);
+    return new Table(List.of("scenario (lower is better)", "Keelson", "etcd", "ratio"), rows);
   }
 
   private static List<String> cells(Row row) {

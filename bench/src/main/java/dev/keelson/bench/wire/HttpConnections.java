@@ -111,7 +111,7 @@ public final class HttpConnections implements AutoCloseable {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-      listener.broken("the server hung up");
+      listener.broken("the server closed the connection");
     }
 
     @Override
