@@ -1,20 +1,20 @@
 # shellcheck shell=bash
 # ./dev up, status, node, images and down. Sourced by ./dev, in the root of the checkout.
-# The work is done by `keelson up` and `keelson down`. What is here installs and builds first, or has to work without a build.
+# `keelson up` and `keelson down` do the work. This file installs and builds first, and has what must work without a build.
 
 : "${product:?is set by ./dev}"
-# Tests have theirs elsewhere below the checkout.
+# Tests set KEELSON_RUN to another directory inside the checkout.
 readonly run=${KEELSON_RUN:-run}
 readonly nodes=(node1 node2 node3)
 readonly images=dist/target/images
 readonly node_packages=(containerd:containerd runc:runc docker-registry:docker-registry nft:nftables ip:iproute2
   iptables:iptables conntrack:conntrack nginx:nginx-light busybox:busybox-static catatonit:catatonit stress:stress
   redis-server:redis-server redis-cli:redis-tools /usr/lib/cni/bridge:containernetworking-plugins)
-# In the name of every namespace, cgroup and interface of the cluster.
+# Part of the name of every namespace, cgroup and interface of the cluster.
 cluster=k$(printf %s "$PWD/$run" | sha256sum | head -c 5)
 readonly cluster
 
-# Later commands find the cluster where `up` was told to put it.
+# Later commands use the ports and the network that `up` was started with.
 if [[ -z ${KEELSON_PORT_BASE+set} && -r $run/port-base ]]; then KEELSON_PORT_BASE=$(<"$run/port-base"); fi
 if [[ -z ${KEELSON_NETWORK+set} && -r $run/network ]]; then KEELSON_NETWORK=$(<"$run/network"); fi
 
@@ -25,7 +25,7 @@ client_url() {
 
 node_address() { echo "${KEELSON_NETWORK:-10.89}.0.$((11 + $1))"; }
 
-# The process of NAME.pid, if it runs: a pid file may outlive its process, and the number may be another's by now.
+# Prints the pid in NAME.pid if that process is running. A pid file may outlive its process, and pids are reused.
 pid_of() {
   local pid
   pid=$(cat "$run/$1.pid" 2>/dev/null) && grep -qsF -- "$PWD/$run" "/proc/$pid/cmdline" && echo "$pid"
@@ -42,32 +42,32 @@ any_runs() {
   return 1
 }
 
-# Installs what nodes need. Prints why there can be none here; succeeds when there can.
+# Installs the packages that real nodes need. Fails and prints the reason if this machine cannot run them.
 nodes_possible() {
   if ((EUID != 0)); then
-    echo "only root may make them (sudo ./dev up)"
+    echo "they require root (run with sudo)"
     return 1
   fi
   (need_packages "${node_packages[@]}") >&2 || {
-    echo "programs are missing that they need"
+    echo "required packages are missing"
     return 1
   }
-  (need_packages crun:crun) >&2 || say "nodes make containers with runc, which takes longer"
+  (need_packages crun:crun) >&2 || say "crun is not available; nodes will use runc, which starts containers more slowly"
 }
 
-# Three nodes with containers, or where there can be none, three members and hollow nodes.
+# Starts three real nodes or, if that is not possible, three members and hollow nodes.
 cluster_up() {
   if [[ $* =~ ^(--hollow\ [1-9][0-9]*)?$ ]] && { all_run m1 m2 m3 || { all_run "${nodes[@]}" forwarder && [[ -s $run/join ]]; }; } &&
     { (($# == 0)) || all_run hollow; }; then
-    die "everything runs already: ./dev status shows it, ./dev down ends it"
+    die "the cluster is already running: ./dev status shows it, ./dev down stops it"
   fi
   nodes_up --or-hollow "$@"
 }
 
-# Becomes `keelson up`, so that nothing goes on after this process was killed.
+# Uses exec, so that killing this process also stops `keelson up`.
 nodes_up() {
   need_packages curl:curl
-  [[ $* =~ (^| )--hollow[=\ ][1-9] ]] || any_runs m1 m2 m3 || nodes_possible >/dev/null || true # up says what is missing
+  [[ $* =~ (^| )--hollow[=\ ][1-9] ]] || any_runs m1 m2 m3 || nodes_possible >/dev/null || true # up reports what is missing
   is_built || build
   need_jdk
   [[ $* == *kubeconfig* ]] || set -- --no-kubeconfig "$@"
@@ -92,7 +92,7 @@ cluster_status() {
 
 # Any build that has `keelson down` will do, so sources that do not compile are no obstacle.
 cluster_down() {
-  [[ $# == 0 || ($# == 1 && $1 == --wipe) ]] || die "down knows only --wipe; ./dev help"
+  [[ $# == 0 || ($# == 1 && $1 == --wipe) ]] || die "down accepts only --wipe; see ./dev help"
   if ! compgen -G "$product/lib/keelson-localcluster-*.jar" >/dev/null; then
     if ! any_runs "${nodes[@]}" m1 m2 m3 hollow && ! compgen -G "/run/netns/$cluster-*" >/dev/null; then
       (($# == 0)) || wipe
@@ -108,29 +108,29 @@ wipe() {
   rm -rf "${run:?}"/{m,node}[123]{,.etcd,.log,.pid,.kubeconfig} "${run:?}"/{registry,forwarder,hollow}.* \
     "${run:?}"/{pki,images,join,node.sh,contexts,network,port-base,up.conf,.lock,.draft,.stopping,.wiping}
   rmdir "$run" 2>/dev/null || true
-  say "removed their data"
+  say "removed the cluster's data"
 }
 
 stop_nodes() { any_runs m1 m2 m3 || cluster_down "$@"; }
 
 images() {
-  (($# == 0)) || die "images takes nothing; ./dev help"
+  (($# == 0)) || die "images takes no arguments; see ./dev help"
   need_packages "${node_packages[@]}"
   is_built || build
   need_jdk
   "$product/bin/keelson" images --storage "$images"
 }
 
-# node NUMBER [COMMAND...]: in the node, as if logged in there. Starts no Java, because scripts call it in loops.
+# node NUMBER [COMMAND...]: runs a command or a shell in the node. Starts no Java, because scripts call it in loops.
 node() {
   local name=node${1:-}
-  [[ $name =~ ^node[123]$ ]] || die "which node? ./dev node 1 opens a shell in the first, ./dev node 1 COMMAND... runs one"
+  [[ $name =~ ^node[123]$ ]] || die "expected a node number (1, 2 or 3): ./dev node N [COMMAND ...]"
   shift
   KEELSON_UP='./dev up' exec sh localcluster/src/main/resources/dev/keelson/localcluster/plan/enter.sh \
     "$PWD/$run" "$cluster" "$PWD/$product" "$name" "$@"
 }
 
-# The processes in the cgroup of a node, in version 2 or 1.
+# The processes in the cgroup of a node, with cgroup v2 or v1.
 group_pids() {
   local directory
   for directory in /sys/fs/cgroup{,/pids}/"$1"; do

@@ -72,8 +72,8 @@ summary() {
     $1 == "skipped" { skipped++; print "skipped: " $2 " " $3 ": " $4 }
     END {
       forbidden = skipped && ci == "true"
-      if (status != 0) print "the build failed before or beside the tests: see the first ERROR above"
-      else if (NR == 0) print "no test ran: is the name right? Tests that take long need --soak"
+      if (status != 0) print "the build failed outside of the tests: see the first ERROR above"
+      else if (NR == 0) print "no test ran: check the name; long tests need --soak, and Guest*IT needs --machines"
       if (forbidden) print "with CI=true, a skipped test is a failure: run as root, and install what it needs"
       printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped
       exit (failed > 0 || NR == 0 || forbidden) }'

@@ -6,7 +6,7 @@
 # shellcheck source=scripts/reports.sh
 source scripts/reports.sh
 
-readonly reruns_max=10 # more classes than this do not fail by accident
+readonly reruns_max=10 # more timeouts than this are not flakiness
 
 run_tests() {
   local options=() names=() started status=0
@@ -21,7 +21,7 @@ run_tests() {
         ((${#names[@]})) || names=(-Dtest=none '-Dit.test=Guest*IT')
         ;;
       -D*) options+=("$1") ;;
-      -*) die "test does not know $1; ./dev help" ;;
+      -*) die "unknown option $1 for test; see ./dev help" ;;
       # A name given to Surefire would make it run integration tests too, before the product is assembled.
       *) names=("-Dtest=$1,!*IT" "-Dit.test=$1") ;;
     esac
@@ -33,7 +33,7 @@ run_tests() {
     busybox:busybox-static zstd:zstd wg:wireguard-tools wireguard-go:wireguard-go
   # Tests that run side by side would otherwise install these at the same time.
   ((EUID != 0)) || need_packages "${node_packages[@]:?}" crun:crun /lib/systemd/systemd:systemd
-  ((${#names[@]})) || lint_scripts || die "shellcheck found faults: see above"
+  ((${#names[@]})) || lint_scripts || die "shellcheck found problems: see above"
   need_maven
   started=$(mktemp)
   maven_tests -T3 --builder smart "${options[@]}" "${names[@]}" || status=$?
@@ -44,27 +44,27 @@ run_tests() {
   return $status
 }
 
-# A failed test does not end the run, so that the modules that stand on the failed one are tested too. What cannot be
-# compiled does, and so does a test's JVM that crashes.
+# A failed test does not end the run, so that dependent modules are tested too. A compile error or a crashed test JVM
+# does end it.
 maven_tests() {
   compiling_maven verify -fae -Dmaven.test.failure.ignore=true -DfailIfNoTests=false \
     -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false "$@"
 }
 
-# try_again STARTED OPTION...: the acceptance tests that ran out of time since then, in new JVMs.
+# try_again STARTED OPTION...: reruns the acceptance tests that timed out since STARTED, in new JVMs.
 try_again() {
   local started=$1 late class status=0
   shift
   mapfile -t late < <(timed_out_classes "$started")
   ((${#late[@]})) || return 0
   if ((${#late[@]} > reruns_max)); then
-    say "${#late[@]} test classes ran out of time: too many for an accident, so none is tried again"
+    say "${#late[@]} test classes timed out; not retrying, because that is more than $reruns_max"
     return 0
   fi
-  say "ran out of time, trying again alone: ${late[*]}"
+  say "timed out, retrying one at a time: ${late[*]}"
   maven_tests "$@" -Dtests.processes.integration=1 -Dtest=none "-Dit.test=$(IFS=, && echo "${late[*]}")" || status=$?
   for class in "${late[@]}"; do
-    grep -qxF "$class" <(failed_classes "$started") || echo "flaky, passed when tried again alone: $class"
+    grep -qxF "$class" <(failed_classes "$started") || echo "flaky, passed on retry: $class"
   done
   return $status
 }
