@@ -29,7 +29,7 @@ command -v dpkg-deb >/dev/null || die "dpkg-deb is missing; install the package 
 case $(uname -m) in
   x86_64) architecture=amd64 foreign=(librocksdbjni-linux-aarch64.so) ;;
   aarch64) architecture=arm64 foreign=(librocksdbjni-linux64.so) ;;
-  *) die "there are packages for x86_64 and aarch64, not for $(uname -m)" ;;
+  *) die "unsupported architecture $(uname -m); packages can be built for x86_64 and aarch64" ;;
 esac
 
 # The date of all files is that of the files in the jars.
@@ -73,7 +73,7 @@ help_page() {
 write_manual() {
   local pages=$tree/share/man/man1
   run_class dev.keelson.dist.manual.Manual "$tree/share" "$date"
-  help_page etcd "key-value store that speaks etcd's APIs" >"$pages/keelson-etcd.1"
+  help_page etcd "key-value store with etcd's APIs" >"$pages/keelson-etcd.1"
   help_page etcdctl "command-line client for etcd's APIs" >"$pages/keelson-etcdctl.1"
   help_page etcdutl "work on snapshots and on the data of stopped members" >"$pages/keelson-etcdutl.1"
   gzip -9n "$pages"/*.1

@@ -1,13 +1,13 @@
 # Finds Java and the AOT caches, for the programs in bin/, which set $home first. Uses shell builtins where it can: a
 # process that is not started saves two milliseconds.
 
-# With less inlining and fewer passes over loops, Java's thorough compiler is done in half the time
+# With less inlining and fewer passes over loops, C2 finishes in half the time
 # (docs/decisions/0006-launcher.md).
 # shellcheck disable=SC2034 # for the programs that read this
 quick_to_settle='-XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800 -XX:LoopOptsCount=5
   -XX:-PartialPeelLoop -XX:LoopUnrollLimit=0 -XX:-UseLoopPredicate -XX:-UseProfiledLoopPredicate'
 
-# The release file tells a JDK's version without starting it (starting costs 40 ms).
+# The release file gives a JDK's version without starting it (starting costs 40 ms).
 is_java_25() {
   [ -x "$1/bin/java" ] && [ -r "$1/release" ] && while IFS= read -r line; do
     case $line in
@@ -17,7 +17,7 @@ is_java_25() {
   return 1
 }
 
-# find_java PROGRAM: sets java_home, or ends PROGRAM with a sentence.
+# find_java PROGRAM: sets java_home, or prints an error and exits.
 find_java() {
   for candidate in "${KEELSON_JAVA_HOME:-}" "$home/runtime" "${JAVA_HOME:-}" \
     /usr/lib/jvm/*25* /usr/local/lib/jvm/*25* /opt/java/* /opt/*jdk*25*; do

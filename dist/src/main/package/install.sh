@@ -40,7 +40,7 @@ done
 [ -n "$prefix" ] || die "--prefix needs a directory, such as --prefix=/usr/local"
 prefix=$(readlink -m -- "$prefix")
 case $prefix in
-  *[:\"\'\\\$%\|\&]*) die "the prefix $prefix has one of : \" ' \\ \$ % | &, which Java or systemd cannot use; choose another" ;;
+  *[:\"\'\\\$%\|\&]*) die "the prefix $prefix contains one of : \" ' \\ \$ % | &, which Java or systemd cannot use; choose another" ;;
   "$source"/*) die "the prefix $prefix is inside the unpacked archive; choose another" ;;
 esac
 prefix=${prefix%/}

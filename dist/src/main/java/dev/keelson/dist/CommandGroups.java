@@ -9,8 +9,8 @@ import picocli.CommandLine.Help;
 final class CommandGroups {
   private static final List<Group> GROUPS = List.of(
       new Group("Start a cluster", List.of("init", "join", "check", "up")),
-      new Group("Operate it", List.of("status", "token", "remove", "reset")),
-      new Group("Use the cluster of \"keelson up\"", List.of("down", "ssh", "ip", "images")),
+      new Group("Operate a cluster", List.of("status", "token", "remove", "reset")),
+      new Group("Use the local cluster of \"keelson up\"", List.of("down", "ssh", "ip", "images")),
       new Group("Run one component",
           List.of("server", "agent", "apiserver", "controllers", "scheduler", "hollow")));
 

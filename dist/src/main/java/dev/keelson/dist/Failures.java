@@ -35,7 +35,7 @@ final class Failures {
       case UncheckedIOException _, CompletionException _ ->
           Optional.ofNullable(failure.getCause()).flatMap(Failures::sentence);
       case Unreachable _ -> Optional.of("cannot reach " + failure.getMessage()
-          + (String.valueOf(failure.getMessage()).contains(";") ? "" : "; check that the server runs"));
+          + (String.valueOf(failure.getMessage()).contains(";") ? "" : "; check that the server is running"));
       case Refusal refusal -> Optional.of(refusal.text() + remedy(refusal));
       // Checks of flags throw exactly this class. Its subclasses, such as NumberFormatException, come from bugs.
       default -> Optional.ofNullable(failure.getMessage())

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
     name = "keelson",
     mixinStandardHelpOptions = true,
     versionProvider = Versions.class,
-    description = "Sets up and runs a Kubernetes cluster and the replicated store under it.",
+    description = "Sets up and runs a Kubernetes cluster and its replicated, etcd-compatible store.",
     commandListHeading = "",
     subcommands = {
         UpCommand.class,
@@ -64,9 +64,9 @@ import picocli.CommandLine.Spec;
     },
     footer = {
         "",
-        "First machine:     sudo keelson init",
-        "Further machines:  sudo keelson join TOKEN@https://10.0.0.1:6443",
-        "Or, on this one:   sudo keelson up",
+        "First machine:       sudo keelson init",
+        "Other machines:      sudo keelson join TOKEN@https://10.0.0.1:6443",
+        "Local test cluster:  sudo keelson up",
         "",
         "\"keelson help COMMAND\" lists the flags of a command."
     })

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
     description = "Lists and loads images, so that pods can use them without a registry.",
     footer = {
         "",
-        "It works on the local cluster, or on the node of a machine that was set up by init or join.",
+        "Acts on the local cluster of \"keelson up\", or on this machine's node if it was set up by init or join.",
         "",
         "Example: docker save myapp:dev | sudo keelson images load -"
     })
@@ -57,7 +57,7 @@ public final class ImagesCommand implements Callable<Integer> {
   }
 
   @Command(name = "list", aliases = "ls", mixinStandardHelpOptions = true,
-      description = "Lists the images that nodes get without a network (the default).")
+      description = "Lists the images that are available to nodes offline (the default command).")
   void list(@Mixin DirectoryOption own) throws IOException {
     var target = Targets.find(chosen(own));
     if (target.isEmpty()) {
@@ -70,10 +70,10 @@ public final class ImagesCommand implements Callable<Integer> {
   }
 
   @Command(name = "load", mixinStandardHelpOptions = true,
-      description = "Loads images from archives into every node. An image replaces the one with its name and tag.")
+      description = "Loads images from archives into every node, replacing images with the same name and tag.")
   void load(@Mixin DirectoryOption own,
       @Parameters(paramLabel = "FILE", arity = "1..*",
-          description = "Archive of \"docker save\" or OCI archive, also compressed; - for standard input.")
+          description = "OCI archive or output of \"docker save\", optionally compressed; - for standard input.")
       List<String> files) throws IOException, InterruptedException {
     loader(own).load(files, System.in);
   }
