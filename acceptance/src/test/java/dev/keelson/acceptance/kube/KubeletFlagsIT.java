@@ -69,7 +69,7 @@ final class KubeletFlagsIT {
         "--kubelet-client-key=" + one.key());
     refuses("tls: private key does not match public key: " + other.key() + ", " + one.certificate(),
         "--kubelet-client-certificate=" + one.certificate(), "--kubelet-client-key=" + other.key());
-    refuses("--kubelet-client-certificate and --kubelet-client-key go together: give both or none",
+    refuses("--kubelet-client-certificate and --kubelet-client-key must be specified together",
         "--kubelet-client-certificate=" + one.certificate());
     refuses(one.key() + ": data does not contain any valid RSA or ECDSA certificates",
         "--kubelet-certificate-authority=" + one.key());

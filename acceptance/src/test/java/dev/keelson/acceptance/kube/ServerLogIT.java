@@ -23,6 +23,7 @@ final class ServerLogIT {
     assertEquals(1, ended.exit(), ended.output());
     var lines = Files.readAllLines(log);
     assertEquals(1, lines.size(), lines::toString);
-    assertTrue(lines.getFirst().contains("go together") && !lines.getFirst().startsWith("{"), lines::toString);
+    assertTrue(lines.getFirst().contains("must be specified together") && !lines.getFirst().startsWith("{"),
+        lines::toString);
   }
 }

@@ -24,101 +24,107 @@ import picocli.CommandLine.Option;
 /** The supported flags of kube-apiserver. */
 final class ApiFlags {
   @Option(names = "--bind-address", paramLabel = "IP", defaultValue = "0.0.0.0",
-      description = "Where the API is served (default: ${DEFAULT-VALUE}).")
+      description = "IP address on which to serve the Kubernetes API (default: ${DEFAULT-VALUE}).")
   String bindAddress = "0.0.0.0";
 
   @Option(names = "--secure-port", paramLabel = "PORT", defaultValue = "6443",
-      description = "The port of the API, always with TLS (default: ${DEFAULT-VALUE}).")
+      description = "HTTPS port of the Kubernetes API (default: ${DEFAULT-VALUE}).")
   int securePort = 6443;
 
   @Option(names = "--advertise-address", paramLabel = "IP",
-      description = "The address that members of the cluster reach this server at (default: of this host).")
+      description = "IP address to advertise to the cluster's nodes and other servers (default: an address of this"
+          + " host).")
   @Nullable String advertiseAddress;
 
   @Option(names = "--cert-dir", paramLabel = "DIR",
-      description = "Keys and certificates; what is missing is made (default: pki in the data directory).")
+      description = "Directory for keys and certificates; missing ones are generated (default: pki in the data"
+          + " directory, or ./keelson-pki for keelson apiserver).")
   @Nullable Path certDir;
 
   @Option(names = "--write-kubeconfig", paramLabel = "FILE",
-      description = "The administrator's kubeconfig for this server (default: admin.conf beside the keys).")
+      description = "Path to which the administrator's kubeconfig is written (default: admin.conf in --cert-dir).")
   @Nullable Path kubeconfig;
 
   @Option(names = "--client-ca-file", paramLabel = "FILE",
-      description = "Who signs users' certificates (default: an authority of our own).")
+      description = "CA bundle for verifying client certificates (default: the cluster's CA in --cert-dir).")
   @Nullable Path clientCaFile;
 
-  @Option(names = "--tls-cert-file", paramLabel = "FILE", description = "The server's certificate.")
+  @Option(names = "--tls-cert-file", paramLabel = "FILE",
+      description = "Serving certificate of the API server (default: generated in --cert-dir).")
   @Nullable Path tlsCertFile;
 
-  @Option(names = "--tls-private-key-file", paramLabel = "FILE", description = "The server's key.")
+  @Option(names = "--tls-private-key-file", paramLabel = "FILE", description = "Private key for --tls-cert-file.")
   @Nullable Path tlsPrivateKeyFile;
 
   @Option(names = "--service-account-key-file", paramLabel = "FILE",
-      description = "Verifies tokens of service accounts; may come again.")
+      description = "Keys for verifying service account tokens; may be repeated (default: generated in --cert-dir).")
   List<Path> serviceAccountKeyFiles = new ArrayList<>();
 
   @Option(names = "--service-account-signing-key-file", paramLabel = "FILE",
-      description = "Signs tokens of service accounts.")
+      description = "Private key for signing service account tokens (default: generated in --cert-dir).")
   @Nullable Path serviceAccountSigningKeyFile;
 
   @Option(names = "--service-account-issuer", paramLabel = "URL",
       defaultValue = "https://kubernetes.default.svc.cluster.local",
-      description = "Names this cluster in tokens (default: ${DEFAULT-VALUE}).")
+      description = "Issuer (iss claim) of service account tokens (default: ${DEFAULT-VALUE}).")
   String serviceAccountIssuer = "https://kubernetes.default.svc.cluster.local";
 
   @Option(names = "--token-auth-file", paramLabel = "FILE",
-      description = "Static tokens, a line each: token,user,uid,\"group1,group2\".")
+      description = "CSV file of static bearer tokens, one per line: token,user,uid,\"group1,group2\".")
   @Nullable Path tokenAuthFile;
 
   @Option(names = "--anonymous-auth", paramLabel = "BOOL", arity = "0..1", defaultValue = "true",
       fallbackValue = "true",
-      description = "Whether requests without credentials are system:anonymous's (default: ${DEFAULT-VALUE}).")
+      description = "Accept requests without credentials as the user system:anonymous (default: ${DEFAULT-VALUE}).")
   boolean anonymousAuth = true;
 
   @Option(names = "--authorization-mode", paramLabel = "MODE", split = ",", defaultValue = "Node,RBAC",
-      description = "Who decides, in order: Node, RBAC, ABAC, AlwaysAllow, AlwaysDeny (default: ${DEFAULT-VALUE}).")
+      description = "Ordered list of authorizers: Node, RBAC, ABAC, AlwaysAllow, AlwaysDeny (default:"
+          + " ${DEFAULT-VALUE}).")
   List<String> authorizationModes = List.of("Node", "RBAC");
 
-  @Option(names = "--authorization-policy-file", paramLabel = "FILE", description = "The policy of ABAC.")
+  @Option(names = "--authorization-policy-file", paramLabel = "FILE",
+      description = "Policy file for --authorization-mode=ABAC.")
   @Nullable Path authorizationPolicyFile;
 
   @Option(names = "--enable-admission-plugins", paramLabel = "NAME", split = ",",
-      description = "Plugins to add to those that are on by default.")
+      description = "Admission plugins to enable in addition to the default ones.")
   List<String> enabledPlugins = new ArrayList<>();
 
   @Option(names = "--disable-admission-plugins", paramLabel = "NAME", split = ",",
-      description = "Plugins to take away from those that are on by default.")
+      description = "Default admission plugins to disable.")
   List<String> disabledPlugins = new ArrayList<>();
 
   @Option(names = "--service-cluster-ip-range", paramLabel = "CIDR", defaultValue = "10.96.0.0/12",
-      description = "Addresses of services; after a comma, those of the other IP family (default: ${DEFAULT-VALUE}).")
+      description = "IP range for the cluster IPs of Services; for dual-stack, two ranges separated by a comma"
+          + " (default: ${DEFAULT-VALUE}).")
   String serviceRange = "10.96.0.0/12";
 
   @Option(names = "--service-node-port-range", paramLabel = "FROM-TO", defaultValue = "30000-32767",
-      description = "Ports of services on nodes (default: ${DEFAULT-VALUE}).")
+      description = "Port range for NodePort Services (default: ${DEFAULT-VALUE}).")
   String nodePortRange = "30000-32767";
 
   @Option(names = "--proxy-to-loopback", paramLabel = "BOOL", arity = "0..1", defaultValue = "false",
       fallbackValue = "true",
-      description = "Whether proxies of nodes, pods and services reach what listens on this machine alone: for a"
-          + " cluster that tests run on one machine (default: ${DEFAULT-VALUE}).")
+      description = "Allow the node, pod and service proxies of the API to connect to loopback addresses; for test"
+          + " clusters on one machine (default: ${DEFAULT-VALUE}).")
   boolean proxyToLoopback;
 
   @Option(names = "--runtime-config", paramLabel = "NAME=BOOL", split = ",",
-      description = "Built-in versions and resources to serve or not: api/all, api/ga, api/beta, GROUP/VERSION,"
-          + " GROUP/VERSION/RESOURCE (default: all).")
+      description = "Enable or disable built-in APIs. NAME is api/all, api/ga, api/beta, GROUP/VERSION or"
+          + " GROUP/VERSION/RESOURCE (default: all enabled).")
   List<String> runtimeConfig = new ArrayList<>();
 
   @Option(names = "--enable-bootstrap-token-auth", paramLabel = "BOOL", arity = "0..1", defaultValue = "true",
       fallbackValue = "true",
-      description = "Whether nodes may join with a token (default: ${DEFAULT-VALUE}).")
+      description = "Allow nodes to join with a bootstrap token (default: ${DEFAULT-VALUE}).")
   boolean bootstrapTokens = true;
 
-  /** Manifests of kubeadm have it. A namespace's own rules say more than one switch for the whole cluster. */
+  /** Accepted because kubeadm's manifests set it. Pod Security admission controls this for each namespace. */
   @Option(names = "--allow-privileged", paramLabel = "BOOL", arity = "0..1", defaultValue = "true",
       fallbackValue = "true",
-      description = "Has no effect, and must be true: labels of a namespace forbid privileged containers"
-          + " (pod-security.kubernetes.io/enforce).")
+      description = "Has no effect, and must be true. To forbid privileged containers, set the namespace label"
+          + " pod-security.kubernetes.io/enforce.")
   boolean allowPrivileged = true;
 
   @Mixin

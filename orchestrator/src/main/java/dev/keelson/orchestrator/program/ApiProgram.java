@@ -124,7 +124,7 @@ final class ApiProgram {
       var server = "https://" + host() + ":" + flags.securePort;
       var admin = CertificateForm.client("kubernetes-admin", List.of("system:masters"), PkiLimits.LIFETIME);
       directory.ensureKubeconfig(file, server, keys, admin);
-      LOG.atInfo().addKeyValue("kubeconfig", file.toAbsolutePath()).log("the administrator's kubeconfig");
+      LOG.atInfo().addKeyValue("kubeconfig", file.toAbsolutePath()).log("Kubeconfig for the administrator is ready");
       // For those who run these programs by themselves.
       for (var program : List.of("controller-manager", "scheduler")) {
         directory.ensureKubeconfig(certDir.resolve(program + ".conf"), server, keys,

@@ -19,21 +19,22 @@ import picocli.CommandLine.Option;
     name = "apiserver",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Serves the Kubernetes API; objects are in an etcd, or in a keelson that runs elsewhere.",
+    description = "Runs only the Kubernetes API server, with an external etcd or Keelson store.",
     footer = {"", "Example: keelson apiserver --etcd-servers=http://127.0.0.1:2379 --cert-dir=/etc/keelson/pki"})
 public final class ApiServerCommand implements Callable<Integer> {
   @Option(names = "--etcd-servers", paramLabel = "URL", split = ",", required = true,
-      description = "The store's client URLs.")
+      description = "Client URLs of the store, separated by commas.")
   List<String> etcdServers = List.of();
 
   @Option(names = "--etcd-cafile", paramLabel = "FILE",
-      description = "Who signs the store's certificates (default: the authorities that this machine knows).")
+      description = "CA bundle for verifying the store's certificates (default: the system's trusted CAs).")
   @Nullable File etcdAuthority;
 
-  @Option(names = "--etcd-certfile", paramLabel = "FILE", description = "Shown to the store.")
+  @Option(names = "--etcd-certfile", paramLabel = "FILE",
+      description = "Client certificate for connections to the store.")
   @Nullable File etcdCertificate;
 
-  @Option(names = "--etcd-keyfile", paramLabel = "FILE", description = "The key of that certificate.")
+  @Option(names = "--etcd-keyfile", paramLabel = "FILE", description = "Private key for --etcd-certfile.")
   @Nullable File etcdKey;
 
   @Mixin
@@ -48,7 +49,7 @@ public final class ApiServerCommand implements Callable<Integer> {
 
   private Optional<ClientCertificate> etcdClient() {
     if ((etcdCertificate == null) != (etcdKey == null)) {
-      throw new IllegalArgumentException("--etcd-certfile and --etcd-keyfile go together: give both or none");
+      throw new IllegalArgumentException("--etcd-certfile and --etcd-keyfile must be specified together");
     }
     return etcdCertificate == null || etcdKey == null
         ? Optional.empty() : Optional.of(new ClientCertificate(etcdCertificate, etcdKey));

@@ -27,8 +27,9 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-        "Runs the controllers against an API server. Of several such programs one works, the others wait.",
-        "keelson server has them inside: --controllers=-* there leaves the work to this."
+        "Runs only the controllers, like kube-controller-manager.",
+        "Several instances elect a leader. Start keelson server with --controllers=-* to disable its built-in"
+            + " controllers."
     },
     footer = {"", "Example, with the keys of an API server:",
         "keelson controllers --kubeconfig=pki/controller-manager.conf --cluster-signing-cert-file=pki/ca.crt"
@@ -38,27 +39,27 @@ public final class ControllersCommand implements Callable<Integer> {
   private static final int PORT = 10_257;
 
   @Option(names = "--kubeconfig", paramLabel = "FILE", split = ",", required = true,
-      description = "Where the API server is, and who this is there; of several, the next is asked when one does not"
-          + " answer.")
+      description = "Path to a kubeconfig file. With several, separated by commas, the next is used when an API server"
+          + " is unavailable.")
   List<Path> kubeconfigs = List.of();
 
   @Option(names = "--leader-elect", paramLabel = "BOOL", arity = "0..1", defaultValue = "true", fallbackValue = "true",
-      description = "Wait for being elected (default: ${DEFAULT-VALUE}).")
+      description = "Run the controllers only while this instance is the elected leader (default: ${DEFAULT-VALUE}).")
   boolean leaderElect = true;
 
   @Option(names = "--use-service-account-credentials", paramLabel = "BOOL", arity = "0..1", defaultValue = "true",
       fallbackValue = "true",
-      description = "Each controller acts as its own service account of kube-system, and otherwise as the kubeconfig's"
-          + " user (default: ${DEFAULT-VALUE}).")
+      description = "Run each controller as its own service account in kube-system, instead of as the kubeconfig's user"
+          + " (default: ${DEFAULT-VALUE}).")
   boolean ownAccounts = true;
 
   @Option(names = "--service-cluster-ip-range", paramLabel = "CIDR", defaultValue = "",
-      description = "Addresses of services, as kube-apiserver has them: no node gets a part of them for its pods.")
+      description = "IP range of Services, as set on the API server; it is excluded from the pod CIDRs of nodes.")
   String serviceRange = "";
 
-  /** Manifests of kubeadm have it. */
+  /** Accepted because kubeadm's manifests set it. Only cloud providers use it. */
   @Option(names = "--cluster-name", paramLabel = "NAME", defaultValue = "kubernetes",
-      description = "Has no effect: only clouds name routes and load balancers after it.")
+      description = "Has no effect; accepted for compatibility with kube-controller-manager.")
   String clusterName = "kubernetes";
 
   @Mixin

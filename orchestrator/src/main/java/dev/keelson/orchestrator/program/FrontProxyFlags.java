@@ -11,47 +11,49 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The flags of kube-apiserver for servers that pass on requests and say whose they are. */
+/** The flags of kube-apiserver for authenticating proxies and the aggregation layer. */
 final class FrontProxyFlags {
   @Option(names = "--requestheader-client-ca-file", paramLabel = "FILE",
-      description = "Who signs the certificates of proxies that name the user of a request in headers (default: no"
-          + " such proxy is believed).")
+      description = "CA bundle for verifying authenticating proxies, which pass the user in request headers (default:"
+          + " no proxy is trusted).")
   @Nullable Path callerAuthorities;
 
   @Option(names = "--requestheader-allowed-names", paramLabel = "NAME", split = ",",
-      description = "The common names of these certificates (default: any).")
+      description = "Common names allowed in the client certificates of authenticating proxies (default: any).")
   List<String> proxies = List.of();
 
   @Option(names = "--requestheader-username-headers", paramLabel = "NAME", split = ",", defaultValue = "X-Remote-User",
-      description = "The headers with the user's name (default: ${DEFAULT-VALUE}).")
+      description = "Request headers that contain the user name (default: ${DEFAULT-VALUE}).")
   List<String> users = ProxyHeaders.USUAL.users();
 
   @Option(names = "--requestheader-group-headers", paramLabel = "NAME", split = ",", defaultValue = "X-Remote-Group",
-      description = "The headers with the user's groups (default: ${DEFAULT-VALUE}).")
+      description = "Request headers that contain the user's groups (default: ${DEFAULT-VALUE}).")
   List<String> groups = ProxyHeaders.USUAL.groups();
 
   @Option(names = "--requestheader-extra-headers-prefix", paramLabel = "PREFIX", split = ",",
       defaultValue = "X-Remote-Extra-",
-      description = "How headers with more about the user begin (default: ${DEFAULT-VALUE}).")
+      description = "Prefixes of request headers that contain extra user attributes (default: ${DEFAULT-VALUE}).")
   List<String> extraPrefixes = ProxyHeaders.USUAL.extraPrefixes();
 
   @Option(names = "--proxy-client-cert-file", paramLabel = "FILE",
-      description = "Shown to aggregated servers (default: one of an authority of our own).")
+      description = "Client certificate for connections to aggregated API servers (default: generated, with a separate"
+          + " CA).")
   @Nullable Path certificate;
 
-  @Option(names = "--proxy-client-key-file", paramLabel = "FILE", description = "The key of that certificate.")
+  @Option(names = "--proxy-client-key-file", paramLabel = "FILE",
+      description = "Private key for --proxy-client-cert-file.")
   @Nullable Path key;
 
   /**
-   * Refuses to let everybody be anybody.
+   * Rejects settings with which any user could impersonate any other.
    *
-   * @throws IOException when each user's certificate is one of a proxy
+   * @throws IOException if every user's certificate would be accepted as a proxy's
    */
   void check(ClusterKeys keys) throws IOException {
     boolean isShared = !Collections.disjoint(keys.clientAuthorities(), keys.frontProxy().callerAuthorities());
     if (isShared && headers().proxies().isEmpty()) {
-      throw new IOException("--requestheader-client-ca-file has an authority that signs users' certificates, so each of"
-          + " them could act as any other: give one that signs for proxies only, or --requestheader-allowed-names");
+      throw new IOException("--requestheader-client-ca-file contains a CA that also signs users' certificates, so any"
+          + " user could impersonate any other: use a separate CA for proxies, or set --requestheader-allowed-names");
     }
   }
 

@@ -28,7 +28,8 @@ final class IdentityFiles implements Supplier<Identity> {
     try {
       current = Identity.read(certificate, key);
     } catch (IOException unreadable) {
-      LOG.warn("the former certificate stays in use: {}", unreadable.getMessage());
+      LOG.warn("Failed to reload the certificate {}; keeping the previous one: {}", certificate,
+          unreadable.getMessage());
     }
     return current;
   }

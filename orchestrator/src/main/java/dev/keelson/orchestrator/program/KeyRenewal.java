@@ -50,7 +50,7 @@ final class KeyRenewal implements AutoCloseable {
     try {
       display.show(source.keys());
     } catch (IOException | RuntimeException failed) {
-      LOG.warn("cannot look after this server's keys; the next round will", failed);
+      LOG.warn("Failed to check and renew this server's certificates; will retry at the next check", failed);
     }
   }
 

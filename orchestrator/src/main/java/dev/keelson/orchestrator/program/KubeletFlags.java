@@ -16,26 +16,28 @@ final class KubeletFlags {
       Set.of("Hostname", "InternalDNS", "InternalIP", "ExternalDNS", "ExternalIP");
 
   @Option(names = "--kubelet-client-certificate", paramLabel = "FILE",
-      description = "Shown to the agents of nodes (default: one that the cluster's authority signs).")
+      description = "Client certificate for connections to node agents (default: generated, signed by the cluster's"
+          + " CA).")
   @Nullable Path clientCertificate;
 
-  @Option(names = "--kubelet-client-key", paramLabel = "FILE", description = "The key of that certificate.")
+  @Option(names = "--kubelet-client-key", paramLabel = "FILE",
+      description = "Private key for --kubelet-client-certificate.")
   @Nullable Path clientKey;
 
   @Option(names = "--kubelet-certificate-authority", paramLabel = "FILE",
-      description = "CA that must have signed the certificates of all nodes' agents (default: the cluster's CA,"
-          + " checked only for nodes that have a certificate of it).")
+      description = "CA bundle for verifying the serving certificates of all node agents (default: the cluster's CA,"
+          + " and only nodes with a certificate from it are verified).")
   @Nullable Path certificateAuthority;
 
   @Option(names = "--kubelet-preferred-address-types", paramLabel = "TYPE", split = ",",
       defaultValue = "InternalIP,ExternalIP,Hostname",
-      description = "Which of a node's addresses to use, in order: Hostname, InternalDNS, InternalIP, ExternalDNS,"
-          + " ExternalIP (default: ${DEFAULT-VALUE}).")
+      description = "Node address types for connections to node agents, in order of preference: Hostname, InternalDNS,"
+          + " InternalIP, ExternalDNS, ExternalIP (default: ${DEFAULT-VALUE}).")
   List<String> addressTypes = NodeTrust.ADDRESS_TYPES;
 
   NodeTrust trust() throws IOException {
     if ((clientCertificate == null) != (clientKey == null)) {
-      throw new IOException("--kubelet-client-certificate and --kubelet-client-key go together: give both or none");
+      throw new IOException("--kubelet-client-certificate and --kubelet-client-key must be specified together");
     }
     for (var type : addressTypes) {
       if (!ADDRESS_TYPES.contains(type)) {

@@ -29,8 +29,9 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-        "Schedules pods against an API server. Of several such programs one works, the others wait.",
-        "keelson server has it inside: --scheduler=false there leaves the work to this."
+        "Runs only the scheduler, like kube-scheduler.",
+        "Several instances elect a leader. Start keelson server with --scheduler=false to disable its built-in"
+            + " scheduler."
     },
     footer = {"", "Example: keelson scheduler --kubeconfig=/var/lib/keelson/pki/scheduler.conf"})
 public final class SchedulerCommand implements Callable<Integer> {
@@ -39,16 +40,17 @@ public final class SchedulerCommand implements Callable<Integer> {
   private static final int PORT = 10_259;
 
   @Option(names = "--kubeconfig", paramLabel = "FILE", split = ",",
-      description = "Where the API server is, and who this is there; of several, the next is asked when one does not"
-          + " answer (default: what the configuration says).")
+      description = "Path to a kubeconfig file. With several, separated by commas, the next is used when an API server"
+          + " is unavailable (default: clientConnection.kubeconfig in --config).")
   List<Path> kubeconfigs = List.of();
 
   @Option(names = "--config", paramLabel = "FILE",
-      description = "A KubeSchedulerConfiguration (default: one profile with the usual plugins).")
+      description = "Path to a KubeSchedulerConfiguration file (default: one profile with the default plugins).")
   @Nullable Path config;
 
   @Option(names = "--leader-elect", paramLabel = "BOOL", arity = "0..1", fallbackValue = "true",
-      description = "Wait for being elected (default: what the configuration says, or true).")
+      description = "Schedule pods only while this instance is the elected leader (default: leaderElection.leaderElect"
+          + " in --config, or true).")
   @Nullable Boolean leaderElect;
 
   @Mixin
@@ -79,7 +81,8 @@ public final class SchedulerCommand implements Callable<Integer> {
       return kubeconfigs;
     }
     return List.of(Path.of(configuration.kubeconfig().orElseThrow(
-        () -> new IOException("say where the API server is: --kubeconfig=FILE"))));
+        () -> new IOException("no kubeconfig is specified: set --kubeconfig=FILE, or clientConnection.kubeconfig in"
+            + " --config"))));
   }
 
   private static SchedulerConfiguration configuration(SettingsFile source) throws IOException {

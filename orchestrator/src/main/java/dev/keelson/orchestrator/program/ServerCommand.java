@@ -48,16 +48,16 @@ import picocli.CommandLine.Unmatched;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-        "Runs a member of the store, serves the Kubernetes API on it, runs controllers and scheduler.",
-        "Takes etcd's flags too (etcd --help): --data-dir, --name, --initial-cluster and so on. Members speak TLS to",
-        "each other unless their URLs begin with http://. Further servers are added with --join."
+        "Runs a control plane server: a member of the store, the API server, the controllers and the scheduler.",
+        "Also accepts etcd's flags, such as --data-dir, --name and --initial-cluster (see etcd --help). Traffic between"
+            + " members uses TLS unless their peer URLs begin with http://. Add more servers with --join."
     },
     footer = {"", "Example: keelson server --data-dir=/var/lib/keelson --listen-client-urls=http://127.0.0.1:2379"})
 public final class ServerCommand implements Callable<Integer> {
   @Option(names = "--join", paramLabel = "TOKEN@URL", defaultValue = "${env:KEELSON_JOIN}",
-      description = "Join this cluster at the first start, as \"keelson token --as=server\" prints it. Also read from"
-          + " the variable KEELSON_JOIN. --name then defaults to the host name, and peer URLs to port 2380 of the"
-          + " advertised address.")
+      description = "Join an existing cluster on the first start, with the value that \"keelson token --as=server\""
+          + " prints. Also read from the variable KEELSON_JOIN. --name then defaults to the host name, and peer URLs to"
+          + " port 2380 of the advertised address.")
   @Nullable String join;
 
   @Mixin
@@ -67,13 +67,14 @@ public final class ServerCommand implements Callable<Integer> {
   ControllerFlags controllerFlags = new ControllerFlags();
 
   @Option(names = "--scheduler", paramLabel = "BOOL", arity = "0..1", defaultValue = "true", fallbackValue = "true",
-      description = "Whether pods are scheduled by this process, when it is elected (default: ${DEFAULT-VALUE}).")
+      description = "Run the built-in scheduler, which is active on the elected server (default: ${DEFAULT-VALUE}).")
   boolean scheduler = true;
 
   @Option(names = "--insecure-client-urls", paramLabel = "BOOL", arity = "0..1", defaultValue = "false",
       fallbackValue = "true",
-      description = "Allow other machines everything on http:// client URLs: keys under /registry, including Secrets,"
-          + " snapshots, members and users. This bypasses the permissions of Kubernetes (default: ${DEFAULT-VALUE}).")
+      description = "Give other machines full access through http:// client URLs: keys under /registry (including"
+          + " Secrets), snapshots, members and users. This bypasses Kubernetes authorization (default:"
+          + " ${DEFAULT-VALUE}).")
   boolean insecureClientUrls;
 
   @Option(names = "--api-virtual-address", paramLabel = "IP",
@@ -83,14 +84,14 @@ public final class ServerCommand implements Callable<Integer> {
 
   @Option(names = "--replace-cluster-keys", paramLabel = "BOOL", arity = "0..1", defaultValue = "false",
       fallbackValue = "true",
-      description = "Make this server's CA and service account key the cluster's, for example after the cluster's were"
-          + " lost. Use it for one start (default: ${DEFAULT-VALUE}).")
+      description = "Replace the cluster's CA and service account key with this server's, for example after they were"
+          + " lost. Use it for one start only (default: ${DEFAULT-VALUE}).")
   boolean replacesKeys;
 
   @Option(names = "--replace-cluster-settings", paramLabel = "BOOL", arity = "0..1", defaultValue = "false",
       fallbackValue = "true",
       description = "Change the flags that all servers share, such as --load-balancer-pool, to the values given here."
-          + " Use it for one start (default: ${DEFAULT-VALUE}).")
+          + " Use it for one start only (default: ${DEFAULT-VALUE}).")
   boolean replacesSettings;
 
   @Spec

@@ -34,23 +34,23 @@ record StoreExposure(Settings settings) {
     var warnings = new ArrayList<String>();
     reached(settings.client().places(), false).ifPresent(plain -> warnings.add("--listen-client-urls has http://"
         + plain + (accepted
-            ? ": whoever reaches it reads and changes all objects of the cluster, Secrets too, past all rights of"
-                + " Kubernetes"
-            : ": other machines are refused keys under /registry, snapshots, compaction, and changes of members and"
-                + " users there; use https:// with --trusted-ca-file, or allow everything with"
+            ? ": anyone who can connect can read and change all objects of the cluster, including Secrets, without"
+                + " Kubernetes authorization"
+            : ": on this URL, other machines are denied access to keys under /registry, snapshots, compaction, and"
+                + " member and user changes; use https:// with --trusted-ca-file, or allow full access with"
                 + " --insecure-client-urls")));
     var anonymous = reached(settings.client().places(), true);
     if (anonymous.isPresent() && !asksForCertificates(settings.client().tls())) {
-      warnings.add("--listen-client-urls has https://" + anonymous.get() + " without --trusted-ca-file: whoever reaches"
-          + " it reads and changes all objects of the cluster, unless users are enabled in the store");
+      warnings.add("--listen-client-urls has https://" + anonymous.get() + " without --trusted-ca-file: anyone who can"
+          + " connect can read and change all objects of the cluster, unless the store's authentication is enabled");
     }
-    var strangers = ": whoever reaches it, and has heard the ids of the cluster and of a member, can take part and gets"
-        + " all data; ";
+    var strangers = ": anyone who can connect and knows the cluster ID and a member ID can act as a member and read all"
+        + " data; ";
     reached(settings.member().peerPlaces(), false).ifPresent(peers -> warnings.add("--listen-peer-urls has http://"
-        + peers + strangers + "https:// peer URLs need no further flags"));
+        + peers + strangers + "use https:// peer URLs, which need no other flags"));
     if (!asksForCertificates(settings.member().peerTls())) {
       reached(settings.member().peerPlaces(), true).ifPresent(peers -> warnings.add("--listen-peer-urls has https://"
-          + peers + " without --peer-trusted-ca-file" + strangers + "give that flag, or no --peer-… flags at all"));
+          + peers + " without --peer-trusted-ca-file" + strangers + "set that flag, or remove all --peer-* flags"));
     }
     return warnings;
   }
@@ -59,7 +59,7 @@ record StoreExposure(Settings settings) {
     return tls.clients().proveThemselves() || !tls.clients().authorities().isEmpty();
   }
 
-  /** The first that other machines reach. */
+  /** The first address that other machines can connect to. */
   private static Optional<String> reached(List<TcpAddress> places, boolean secure) {
     return places.stream().filter(place -> place.secure() == secure).map(TcpAddress::address)
         .filter(address -> address.isUnresolved() || !address.getAddress().isLoopbackAddress())

@@ -38,7 +38,7 @@ final class FrontProxyAuthorityTest {
     flags.callerAuthorities = directory.resolve("ca.crt");
     var keys = keys("ca.crt");
     var refused = assertThrows(IOException.class, () -> flags.check(keys));
-    assertTrue(String.valueOf(refused.getMessage()).contains("could act as any other"), refused::toString);
+    assertTrue(String.valueOf(refused.getMessage()).contains("could impersonate any other"), refused::toString);
     flags.check(keys("front-proxy-ca.crt"));
     flags.proxies = List.of("gate");
     flags.check(keys);

@@ -32,10 +32,10 @@ final class StoreExposureTest {
   @ValueSource(strings = {"http://10.89.0.11:2379", "http://0.0.0.0:2379", "http://127.0.0.1:1,http://[::]:2379"})
   void what_others_reach_is_restricted_unless_it_is_asked_for(String urls) throws Exception {
     var refused = listening(urls).warnings(false).getFirst();
-    assertTrue(refused.contains("other machines are refused keys under /registry"), refused);
+    assertTrue(refused.contains("other machines are denied access to keys under /registry"), refused);
     assertTrue(refused.contains("--insecure-client-urls"), refused);
     assertEquals(1, listening(urls).warnings(true).size());
-    assertTrue(listening(urls).warnings(true).getFirst().contains("past all rights of Kubernetes"));
+    assertTrue(listening(urls).warnings(true).getFirst().contains("without Kubernetes authorization"));
   }
 
   @Test
@@ -51,7 +51,7 @@ final class StoreExposureTest {
     var warnings = exposure("--listen-peer-urls=http://10.0.0.1:2380",
         "--initial-advertise-peer-urls=http://10.0.0.1:2380", "--initial-cluster=default=http://10.0.0.1:2380")
         .warnings(false);
-    assertTrue(warnings.getFirst().contains("can take part and gets all data"), warnings.toString());
+    assertTrue(warnings.getFirst().contains("can act as a member and read all data"), warnings.toString());
   }
 
   @Test
@@ -60,7 +60,7 @@ final class StoreExposureTest {
     for (var exposure : List.of(exposure(url, "--peer-auto-tls"),
         exposure(url, "--peer-cert-file=c", "--peer-key-file=k"))) {
       var warning = exposure.warnings(false).getFirst();
-      assertTrue(warning.contains("without --peer-trusted-ca-file: whoever reaches it"), warning);
+      assertTrue(warning.contains("without --peer-trusted-ca-file: anyone who can connect"), warning);
     }
     assertEquals(List.of(), exposure(url, "--peer-cert-file=c", "--peer-key-file=k", "--peer-trusted-ca-file=ca")
         .warnings(false));

@@ -164,14 +164,15 @@ public final class ControlLoop implements AutoCloseable {
     }
   }
 
-  /** Conflicts are everyday: what was read was old. */
+  /** Conflicts are routine: they only mean that the cache was stale. */
   private void report(ObjectKey key, RuntimeException cause) {
     switch (cause) {
       case Refusal refusal when refusal.reason() == Reason.CONFLICT ->
           LOG.debug("{} {}: {}", controller.name(), key, refusal.text());
-      case Refusal refusal -> LOG.warn("{} {} is tried again: {}", controller.name(), key, refusal.text());
+      case Refusal refusal ->
+          LOG.warn("Controller {} failed to sync {}; will retry: {}", controller.name(), key, refusal.text());
       case Unreachable broken -> LOG.debug("{} {}: {}", controller.name(), key, broken.getMessage());
-      default -> LOG.error("{} {} is tried again", controller.name(), key, cause);
+      default -> LOG.error("Controller {} failed to sync {}; will retry", controller.name(), key, cause);
     }
   }
 }

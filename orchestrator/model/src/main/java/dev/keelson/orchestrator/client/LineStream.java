@@ -34,14 +34,14 @@ final class LineStream implements ChangeStream {
       if (closed) {
         return Optional.empty();
       }
-      throw new Unreachable("the watch broke: " + broken.getMessage(), broken);
+      throw new Unreachable("watch failed: " + broken.getMessage(), broken);
     }
   }
 
   private static ChangeEvent event(JsonNode line) throws IOException {
     var type = line.path("type").asText();
     if (!(line.path("object") instanceof ObjectNode object)) {
-      throw new IOException("an event without object: " + line);
+      throw new IOException("watch event has no object: " + line);
     }
     return switch (type) {
       case "ADDED" -> new ChangeEvent(ChangeEvent.Type.ADDED, object);
@@ -49,7 +49,7 @@ final class LineStream implements ChangeStream {
       case "DELETED" -> new ChangeEvent(ChangeEvent.Type.DELETED, object);
       case "BOOKMARK" -> new ChangeEvent(ChangeEvent.Type.BOOKMARK, object);
       case "ERROR" -> throw StatusReader.read(object.path("code").asInt(), object);
-      default -> throw new IOException("an event of an unknown type: " + type);
+      default -> throw new IOException("unknown watch event type: " + type);
     };
   }
 

@@ -148,10 +148,10 @@ public final class RestClient implements ApiClient {
     }
   }
 
-  /** A proxy in between, or what no API server says. */
+  /** For a body that is not a JSON object, such as the error page of a proxy. */
   private static ObjectNode noObject(int status, byte[] body) {
     if (status < 300) {
-      throw new Unreachable("the server's answer is no JSON object", new IOException(text(body)));
+      throw new Unreachable("the server's response is not a JSON object", new IOException(text(body)));
     }
     return JSON.createObjectNode().put("message", text(body).strip());
   }
@@ -182,7 +182,7 @@ public final class RestClient implements ApiClient {
     try {
       return JSON.writeValueAsBytes(body);
     } catch (IOException broken) {
-      throw new UncheckedIOException("a tree cannot be written", broken);
+      throw new UncheckedIOException("failed to encode the request as JSON", broken);
     }
   }
 }

@@ -19,7 +19,7 @@ final class StatusReader {
    */
   static Refusal read(int code, JsonNode body) {
     int status = body.path("code").asInt(code);
-    var message = body.path("message").asText("the server answered " + code);
+    var message = body.path("message").asText("the server responded with status " + code);
     return new Refusal(reason(status, body.path("reason").asText("")), message, details(body.path("details")));
   }
 

@@ -65,7 +65,7 @@ public final class Codec {
     return switch (format) {
       case JSON -> JsonBodies.document(body);
       case YAML -> YamlBodies.document(body);
-      case PROTOBUF -> throw new IllegalArgumentException("a document of no kind cannot be protobuf");
+      case PROTOBUF -> throw new IllegalArgumentException("protobuf cannot be parsed without a kind");
     };
   }
 }

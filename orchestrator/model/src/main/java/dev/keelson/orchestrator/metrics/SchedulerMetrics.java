@@ -49,7 +49,7 @@ public final class SchedulerMetrics {
 
   Family pending() {
     return Family.labelled("scheduler_pending_pods", Kind.GAUGE,
-        "Pods without a node: those whose turn it is, that are tried again soon, and that no node can take.", () -> {
+        "Number of pending pods, by queue: active, backoff or unschedulable.", () -> {
           var now = pending;
           var sizes = new HashMap<Map<String, String>, Double>();
           for (int i = 0; i < now.size(); i++) {
@@ -61,7 +61,7 @@ public final class SchedulerMetrics {
 
   Family attempts() {
     return Family.labelled("scheduler_schedule_attempts_total", Kind.COUNTER,
-        "Attempts to find a node for a pod, by how they ended.", () -> {
+        "Number of attempts to schedule pods, by result.", () -> {
           var totals = new HashMap<Map<String, String>, Double>();
           counts.forEach((attempt, count) -> totals.put(attempt.labels(), count.doubleValue()));
           return totals;
@@ -70,7 +70,7 @@ public final class SchedulerMetrics {
 
   Family durations() {
     return Family.durations("scheduler_scheduling_attempt_duration_seconds",
-        "How long it takes to find a node for a pod, without the binding.", () -> {
+        "Duration of a scheduling attempt in seconds, excluding the binding.", () -> {
           var now = new HashMap<Map<String, String>, Durations>();
           attempts.forEach((attempt, durations) -> now.put(attempt.labels(), durations));
           return now;

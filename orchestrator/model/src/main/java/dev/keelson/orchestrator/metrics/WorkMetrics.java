@@ -27,17 +27,18 @@ public final class WorkMetrics {
   /** Under the names of client-go and kube-scheduler. */
   public List<Family> families() {
     return List.of(
-        each("workqueue_depth", Kind.GAUGE, "Keys that wait for a worker.", QueueMetrics::depth),
-        each("workqueue_adds_total", Kind.COUNTER, "Keys that came to want work.", queue -> queue.adds.sum()),
-        each("workqueue_retries_total", Kind.COUNTER, "Keys that were to come back later.",
+        each("workqueue_depth", Kind.GAUGE, "Current depth of the work queue.", QueueMetrics::depth),
+        each("workqueue_adds_total", Kind.COUNTER, "Total number of keys added to the"
+            + " queue.", queue -> queue.adds.sum()),
+        each("workqueue_retries_total", Kind.COUNTER, "Total number of keys requeued with a delay.",
             queue -> queue.retries.sum()),
         each("workqueue_unfinished_work_seconds", Kind.GAUGE,
-            "How long the work under way has taken so far, in all. It grows without end where a worker is stuck.",
+            "Total seconds of work in progress. A value that keeps growing indicates a stuck worker.",
             QueueMetrics::unfinishedSeconds),
         each("workqueue_longest_running_processor_seconds", Kind.GAUGE,
-            "How long the work under way has taken so far, of the slowest worker.", QueueMetrics::longestSeconds),
-        durations("workqueue_queue_duration_seconds", "How long keys wait for a worker.", queue -> queue.waiting),
-        durations("workqueue_work_duration_seconds", "How long the work on a key takes.", queue -> queue.working),
+            "Seconds that the longest-running worker has spent on its current key.", QueueMetrics::longestSeconds),
+        durations("workqueue_queue_duration_seconds", "Seconds that a key waits in the queue.", queue -> queue.waiting),
+        durations("workqueue_work_duration_seconds", "Seconds that processing a key takes.", queue -> queue.working),
         scheduler.pending(), scheduler.attempts(), scheduler.durations());
   }
 

@@ -70,7 +70,7 @@ public final class Certificates {
     try {
       return certificate.getEncoded();
     } catch (CertificateException broken) {
-      throw new IllegalStateException("a certificate that was read cannot be written", broken);
+      throw new IllegalStateException("failed to encode a certificate", broken);
     }
   }
 
@@ -102,7 +102,7 @@ public final class Certificates {
         }
       }
     } catch (CertificateException broken) {
-      throw new IOException("names of a certificate cannot be read: " + broken.getMessage(), broken);
+      throw new IOException("failed to read the certificate's names: " + broken.getMessage(), broken);
     }
     return new ServingNames(hosts, addresses);
   }

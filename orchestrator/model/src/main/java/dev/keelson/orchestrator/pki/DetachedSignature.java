@@ -34,7 +34,7 @@ public final class DetachedSignature {
       mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM));
       return encode(mac.doFinal((header + "." + encode(content)).getBytes(StandardCharsets.UTF_8)));
     } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException("every Java has " + ALGORITHM, impossible);
+      throw new IllegalStateException("the Java runtime does not support " + ALGORITHM, impossible);
     }
   }
 

@@ -34,7 +34,7 @@ record DirectoryLock(FileChannel channel) implements AutoCloseable {
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       channel.close();
-      throw new IOException("stopped while waiting for " + directory, stopped);
+      throw new IOException("interrupted while waiting to lock " + directory, stopped);
     }
   }
 

@@ -16,7 +16,7 @@ public record FrontProxyFiles(Optional<Path> callerAuthorities, Optional<Path> c
   public FrontProxyFiles {
     if (certificate.isPresent() != key.isPresent()) {
       throw new IllegalArgumentException(
-          "--proxy-client-cert-file and --proxy-client-key-file go together: give both or none");
+          "--proxy-client-cert-file and --proxy-client-key-file must be specified together");
     }
   }
 }

@@ -50,7 +50,7 @@ public final class Issuer {
       builder.addExtension(
           Extension.subjectKeyIdentifier, false, ids.createSubjectKeyIdentifier(keys.getPublic()));
     } catch (CertIOException | GeneralSecurityException broken) {
-      throw new IllegalStateException("extensions of an authority", broken);
+      throw new IllegalStateException("failed to build the extensions of a CA certificate", broken);
     }
     return new Identity(keys.getPrivate(), List.of(signed(builder, keys.getPrivate())));
   }
@@ -76,7 +76,7 @@ public final class Issuer {
     try {
       Extensions.add(builder, form, authority.certificate());
     } catch (CertIOException | GeneralSecurityException broken) {
-      throw new IllegalStateException("extensions for " + form.commonName(), broken);
+      throw new IllegalStateException("failed to build the certificate extensions for " + form.commonName(), broken);
     }
     return signed(builder, authority.key());
   }
@@ -102,7 +102,7 @@ public final class Issuer {
       var holder = builder.build(new JcaContentSignerBuilder(algorithm).build(key));
       return new JcaX509CertificateConverter().getCertificate(holder);
     } catch (OperatorCreationException | GeneralSecurityException broken) {
-      throw new IllegalStateException("a certificate cannot be signed: " + broken.getMessage(), broken);
+      throw new IllegalStateException("failed to sign a certificate: " + broken.getMessage(), broken);
     }
   }
 }

@@ -88,7 +88,7 @@ public record KeyFingerprints(List<String> authorities, List<String> tokenKeys, 
     try {
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()));
     } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java has SHA-256", impossible);
+      throw new IllegalStateException("the Java runtime does not support SHA-256", impossible);
     }
   }
 }

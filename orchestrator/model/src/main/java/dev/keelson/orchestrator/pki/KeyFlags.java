@@ -33,11 +33,11 @@ public record KeyFlags(
   public KeyFlags {
     tokenKeyFiles = List.copyOf(tokenKeyFiles);
     if (tlsCertFile.isPresent() != tlsPrivateKeyFile.isPresent()) {
-      throw new IllegalArgumentException("--tls-cert-file and --tls-private-key-file go together: give both or none");
+      throw new IllegalArgumentException("--tls-cert-file and --tls-private-key-file must be specified together");
     }
     if (tokenSigningKeyFile.isPresent() == tokenKeyFiles.isEmpty()) {
       throw new IllegalArgumentException(
-          "--service-account-key-file and --service-account-signing-key-file go together: give both or none");
+          "--service-account-key-file and --service-account-signing-key-file must be specified together");
     }
   }
 }

@@ -42,7 +42,7 @@ public final class Keys {
       generator.initialize(new ECGenParameterSpec("secp256r1"));
       return generator.generateKeyPair();
     } catch (GeneralSecurityException missing) {
-      throw new IllegalStateException("every Java runtime has ECDSA on P-256", missing);
+      throw new IllegalStateException("the Java runtime does not support ECDSA on P-256", missing);
     }
   }
 
@@ -52,7 +52,7 @@ public final class Keys {
       generator.initialize(bits);
       return generator.generateKeyPair();
     } catch (GeneralSecurityException missing) {
-      throw new IllegalStateException("every Java runtime has RSA", missing);
+      throw new IllegalStateException("the Java runtime does not support RSA", missing);
     }
   }
 
@@ -134,7 +134,7 @@ public final class Keys {
         // of another kind
       }
     }
-    throw new IOException(source + ": neither an RSA nor an ECDSA nor an Ed25519 key");
+    throw new IOException(source + ": not an RSA, ECDSA or Ed25519 key");
   }
 
   /** Whether one key is the other's half. */

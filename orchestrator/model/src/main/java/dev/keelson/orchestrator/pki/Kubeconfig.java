@@ -48,7 +48,7 @@ public record Kubeconfig(String server, List<X509Certificate> authorities, Strin
     try {
       return mapper().writeValueAsString(file);
     } catch (JsonProcessingException broken) {
-      throw new IllegalStateException("a tree cannot be written", broken);
+      throw new IllegalStateException("failed to encode the kubeconfig", broken);
     }
   }
 

@@ -68,9 +68,9 @@ public final class NodeCredentials {
       var request = builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
       return new Application(keys, Pem.block("CERTIFICATE REQUEST", request.getEncoded()));
     } catch (OperatorCreationException broken) {
-      throw new IllegalStateException("a request cannot be signed: " + broken.getMessage(), broken);
+      throw new IllegalStateException("failed to sign the certificate request: " + broken.getMessage(), broken);
     } catch (IOException broken) {
-      throw new UncheckedIOException("a request cannot be written", broken);
+      throw new UncheckedIOException("failed to encode the certificate request", broken);
     }
   }
 

@@ -49,7 +49,7 @@ final class OldKeys {
       case ECPrivateKeyParameters ec ->
           new ECPublicKeyParameters(ec.getParameters().getG().multiply(ec.getD()).normalize(), ec.getParameters());
       case Ed25519PrivateKeyParameters ed -> ed.generatePublicKey();
-      default -> throw new IOException("neither an RSA nor an ECDSA nor an Ed25519 key");
+      default -> throw new IOException("not an RSA, ECDSA or Ed25519 key");
     };
     return SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(half).getEncoded();
   }
@@ -76,6 +76,6 @@ final class OldKeys {
   }
 
   private static IOException unreadable(Pem.Block block, String source) {
-    return new IOException(source + ": a block \"" + block.type() + "\" that is no key we can read");
+    return new IOException(source + ": the PEM block \"" + block.type() + "\" is not a supported key");
   }
 }

@@ -152,7 +152,7 @@ public final class PkiDirectory {
   /** Creates a kubeconfig file for a user if it is missing, does not match or is about to expire. */
   public void ensureKubeconfig(Path file, String server, ClusterKeys keys, CertificateForm user) throws IOException {
     var signer = keys.signer().orElseThrow(
-        () -> new IOException(file + " cannot be made: the key of the cluster's authority is not in " + directory));
+        () -> new IOException("cannot create " + file + ": the key of the cluster's CA is not in " + directory));
     try (var _ = DirectoryLock.take(directory)) {
       var there = Kubeconfig.read(file);
       if (there.isEmpty() || !there.get().isFor(server, keys.rootAuthorities(), user)
@@ -178,8 +178,8 @@ public final class PkiDirectory {
 
   private Identity authority(String file, String name) throws IOException {
     if (isKeyElsewhere(file)) {
-      throw new IOException(directory + " has " + file + ".crt without " + file + ".key: copy that key too. With a new"
-          + " authority, nobody would be believed whom the old one has signed for");
+      throw new IOException(directory + " has " + file + ".crt without " + file + ".key: copy that key too. A new CA"
+          + " would invalidate all certificates that the old one signed");
     }
     var there = read(file);
     if (there.isPresent() && isEarly(there.get())) {

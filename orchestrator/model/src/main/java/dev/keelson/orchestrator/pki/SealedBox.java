@@ -32,7 +32,7 @@ public final class SealedBox {
       key = KDF.getInstance("HKDF-SHA256").deriveKey("AES", HKDFParameterSpec.ofExtract().addIKM(secret)
           .thenExpand(purpose.getBytes(StandardCharsets.UTF_8), KEY_BYTES));
     } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException("every Java has HKDF", impossible);
+      throw new IllegalStateException("the Java runtime does not support HKDF", impossible);
     }
   }
 
@@ -44,7 +44,7 @@ public final class SealedBox {
     try {
       cipher(Cipher.ENCRYPT_MODE, sealed).doFinal(plain, 0, plain.length, sealed, NONCE_BYTES);
     } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException("every Java has AES-GCM", impossible);
+      throw new IllegalStateException("the Java runtime does not support AES-GCM", impossible);
     }
     return Base64.getEncoder().encodeToString(sealed);
   }
@@ -58,7 +58,7 @@ public final class SealedBox {
     } catch (AEADBadTagException | IllegalArgumentException foreign) {
       return Optional.empty();
     } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException("every Java has AES-GCM", impossible);
+      throw new IllegalStateException("the Java runtime does not support AES-GCM", impossible);
     }
   }
 

@@ -55,7 +55,7 @@ public record SigningRequest(
     }
     var der = blocks.getFirst().der();
     if (der.length > PkiLimits.REQUEST_BYTES_MAX) {
-      throw new IllegalArgumentException("a certificate request has at most " + PkiLimits.REQUEST_BYTES_MAX + " bytes");
+      throw new IllegalArgumentException("the certificate request exceeds " + PkiLimits.REQUEST_BYTES_MAX + " bytes");
     }
     try {
       return read(new JcaPKCS10CertificationRequest(der));

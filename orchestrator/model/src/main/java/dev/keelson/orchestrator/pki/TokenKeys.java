@@ -32,7 +32,7 @@ public record TokenKeys(PrivateKey signing, List<PublicKey> verifying) {
   static TokenKeys of(PrivateKey signing, List<PublicKey> verifying) {
     var own = verifying.stream().filter(key -> Keys.belongTogether(signing, key)).findFirst()
         .orElseThrow(() -> new IllegalArgumentException(
-            "none of the keys that verify tokens is the public half of the key that signs them"));
+            "no key in --service-account-key-file matches --service-account-signing-key-file"));
     var all = new ArrayList<PublicKey>();
     all.add(own);
     verifying.stream().filter(key -> !key.equals(own)).forEach(all::add);

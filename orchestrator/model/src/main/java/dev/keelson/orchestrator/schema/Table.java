@@ -57,7 +57,7 @@ record Table(
   static byte[] bytes() {
     try (InputStream in = Table.class.getResourceAsStream("kube-schema.tsv")) {
       if (in == null) {
-        throw new IllegalStateException("kube-schema.tsv is missing: the program is incomplete");
+        throw new IllegalStateException("kube-schema.tsv is missing: the build is incomplete");
       }
       return in.readAllBytes();
     } catch (IOException unreadable) {

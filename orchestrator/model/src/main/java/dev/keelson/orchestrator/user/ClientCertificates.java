@@ -111,7 +111,7 @@ public final class ClientCertificates {
     try {
       return certificate.getEncoded();
     } catch (CertificateException broken) {
-      throw new IllegalStateException("a certificate that was read cannot be written", broken);
+      throw new IllegalStateException("failed to encode a certificate", broken);
     }
   }
 }

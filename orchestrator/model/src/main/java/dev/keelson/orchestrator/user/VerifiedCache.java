@@ -37,7 +37,7 @@ public final class VerifiedCache<V> {
     try {
       return MessageDigest.getInstance("SHA-256").digest(bytes);
     } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("every Java runtime has SHA-256", missing);
+      throw new IllegalStateException("the Java runtime does not support SHA-256", missing);
     }
   }
 

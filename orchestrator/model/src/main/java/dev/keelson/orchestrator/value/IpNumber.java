@@ -14,7 +14,7 @@ public record IpNumber(int bits, BigInteger number) {
    * @throws IllegalArgumentException when the text is no address
    */
   public static IpNumber of(String text) {
-    var bytes = IpSyntax.parse(text).orElseThrow(() -> new IllegalArgumentException("no address: " + text))
+    var bytes = IpSyntax.parse(text).orElseThrow(() -> new IllegalArgumentException("invalid IP: " + text))
         .getAddress();
     return new IpNumber(bytes.length * Byte.SIZE, new BigInteger(1, bytes));
   }
@@ -31,7 +31,7 @@ public record IpNumber(int bits, BigInteger number) {
   /** The first address of the network in which this one is, when networks have so many bits in common. */
   public IpNumber network(int length) {
     if (length < 0 || length > bits) {
-      throw new IllegalArgumentException("no network has a length of " + length);
+      throw new IllegalArgumentException("invalid prefix length " + length);
     }
     return new IpNumber(bits, number.shiftRight(bits - length).shiftLeft(bits - length));
   }

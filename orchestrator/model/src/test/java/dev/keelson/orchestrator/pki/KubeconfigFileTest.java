@@ -65,7 +65,7 @@ class KubeconfigFileTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
       "current-context: x|current-context:\u00a0x|config, line |line 1 has a no-break space",
-      "current-context: x|current-context: y|config, line 1: |nothing of the name",
+      "current-context: x|current-context: y|config, line 1: |no entry named",
       "current-context|```current-context|config, line 1: |code fence",
       "https://127.0.0.1:6443|\u201chttps://127.0.0.1:6443\u201d|config, line 5: |typographic quotation mark",
       "'    server'|'\tserver'|config, line 5: |tab",

@@ -19,7 +19,7 @@ final class AsyncRequests implements AutoCloseable {
   public void close() {
     try {
       if (!places.tryAcquire(Limits.ERRANDS_MAX, Limits.ERRAND_END_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
-        LOG.warn("the API server does not answer; some bindings may still happen");
+        LOG.warn("Timed out waiting for requests to the API server; some pod bindings may still complete");
       }
     } catch (InterruptedException hurried) {
       Thread.currentThread().interrupt();
@@ -32,7 +32,7 @@ final class AsyncRequests implements AutoCloseable {
       requests.forEach(Runnable::run);
       return true;
     } catch (Refusal | Unreachable failed) {
-      LOG.debug("not done: {}", failed.getMessage());
+      LOG.debug("Scheduler request failed: {}", failed.getMessage());
       return false;
     }
   }
@@ -44,7 +44,7 @@ final class AsyncRequests implements AutoCloseable {
       try {
         request.run();
       } catch (Refusal | Unreachable lost) {
-        LOG.debug("not done: {}", lost.getMessage());
+        LOG.debug("Scheduler request failed: {}", lost.getMessage());
       } finally {
         places.release();
       }

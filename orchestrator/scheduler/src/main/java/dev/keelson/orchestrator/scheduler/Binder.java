@@ -33,7 +33,7 @@ final class Binder {
           "Successfully assigned " + ObjectKey.of(pod) + " to " + node);
       return true;
     } catch (Refusal | Unreachable failed) {
-      LOG.debug("{} is not bound to {}: {}", ObjectKey.of(pod), node, failed.getMessage());
+      LOG.debug("Failed to bind pod {} to node {}: {}", ObjectKey.of(pod), node, failed.getMessage());
       return false;
     }
   }

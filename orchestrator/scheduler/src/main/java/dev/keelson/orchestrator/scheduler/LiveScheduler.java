@@ -141,7 +141,7 @@ public final class LiveScheduler implements AutoCloseable {
       cycle.schedule(queued.pod(), object.get());
     } catch (RuntimeException broken) {
       // One pod that cannot be reckoned with must not keep the others from their nodes.
-      LOG.error("cannot schedule {}; it is tried again", id.path(), broken);
+      LOG.error("Failed to schedule pod {}; will retry", id.path(), broken);
       queue.retry(id.uid(), clock.instant());
     }
   }

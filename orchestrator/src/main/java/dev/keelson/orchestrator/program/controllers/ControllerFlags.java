@@ -15,24 +15,26 @@ import picocli.CommandLine.TypeConversionException;
 /** The supported flags of kube-controller-manager. */
 public final class ControllerFlags {
   @Option(names = "--controllers", paramLabel = "NAME", split = ",", defaultValue = "*",
-      description = "Which run: * for all, foo for one, -foo for all but one (default: ${DEFAULT-VALUE}). Takes"
-          + " the names of kube-controller-manager, also of controllers that are not there.")
+      description = "Controllers to run: * enables all, NAME enables one, -NAME disables one (default:"
+          + " ${DEFAULT-VALUE}). Accepts all names of kube-controller-manager, including those of controllers that"
+          + " Keelson does not implement.")
   List<String> controllers = List.of("*");
 
   @Option(names = "--cluster-cidr", paramLabel = "CIDR", defaultValue = "10.64.0.0/11",
-      description = "Addresses of pods: each node gets 256 of them (default: ${DEFAULT-VALUE}, for 8,192 nodes)."
-          + " After a comma, those of the other IP family.")
+      description = "IP range for pods, from which each node gets a /24, or a /64 for IPv6 (default: ${DEFAULT-VALUE},"
+          + " enough for 8,192 nodes). For dual-stack, two ranges separated by a comma.")
   String clusterCidr = "10.64.0.0/11";
 
   @Option(names = "--allocate-node-cidrs", paramLabel = "BOOL", arity = "0..1", defaultValue = "true",
       fallbackValue = "true",
-      description = "Whether each node gets a part of the pods' addresses (default: ${DEFAULT-VALUE}).")
+      description = "Allocate a pod CIDR from --cluster-cidr to each node (default: ${DEFAULT-VALUE}).")
   boolean allocateNodeCidrs = true;
 
   /** Users of K3s and MetalLB know such a pool. Without one, these services wait for another load balancer. */
   @Option(names = "--load-balancer-pool", paramLabel = "RANGE", split = ",", converter = PoolConverter.class,
-      description = "Free addresses of the nodes' network for services of type LoadBalancer, such as"
-          + " 10.0.0.200-10.0.0.250 or 10.0.1.0/28. Nodes announce them. Without it, such services get none.")
+      description = "Unused IP addresses in the nodes' network for Services of type LoadBalancer, such as"
+          + " 10.0.0.200-10.0.0.250 or 10.0.1.0/28. The nodes announce them (default: none, and such Services get no"
+          + " external IP).")
   List<String> balancers = List.of();
 
   @Mixin
@@ -71,7 +73,7 @@ public final class ControllerFlags {
     return AddressPool.parse(balancers).contains(address);
   }
 
-  /** Says at once what is wrong with one. */
+  /** Rejects an invalid range while the command line is parsed. */
   static final class PoolConverter implements ITypeConverter<String> {
     @Override
     public String convert(String text) {

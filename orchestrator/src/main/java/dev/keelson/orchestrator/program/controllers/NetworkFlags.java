@@ -8,7 +8,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The flags for the network of all nodes. */
 final class NetworkFlags {
   @Option(names = "--pod-network", paramLabel = "MODE", defaultValue = "auto", converter = ModeConverter.class,
-      description = "Path of pod traffic between nodes: direct (routes), vxlan, wireguard (encrypted), auto (direct"
+      description = "Pod network between nodes: direct (routes), vxlan, wireguard (encrypted), auto (direct"
           + " where a probe shows that it works, otherwise vxlan), or none for another CNI plugin (default:"
           + " ${DEFAULT-VALUE}).")
   String mode = "auto";

@@ -11,28 +11,31 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The flags of kube-controller-manager for keys. What is not given stays as it is without them. */
+/** The flags of kube-controller-manager for keys. Flags that are not set keep their defaults. */
 final class SigningFlags {
   @Option(names = "--cluster-signing-cert-file", paramLabel = "FILE",
-      description = "The authority that signs certificate requests, of nodes for example: ca.crt of the API servers.")
+      description = "CA certificate for signing CertificateSigningRequests, such as those of nodes; usually the API"
+          + " server's ca.crt.")
   @Nullable Path signingCertificate;
 
-  @Option(names = "--cluster-signing-key-file", paramLabel = "FILE", description = "Its key: ca.key.")
+  @Option(names = "--cluster-signing-key-file", paramLabel = "FILE",
+      description = "Private key for --cluster-signing-cert-file; usually ca.key.")
   @Nullable Path signingKey;
 
   @Option(names = "--cluster-signing-duration", paramLabel = "DURATION",
-      description = "How long these certificates are valid at most (default: 8760h0m0s).")
+      description = "Maximum validity of signed certificates (default: 8760h0m0s).")
   @Nullable String signedFor;
 
   @Option(names = "--service-account-private-key-file", paramLabel = "FILE",
-      description = "Signs the tokens in Secrets of service accounts: sa.key of the API servers.")
+      description = "Private key for signing the tokens in service account Secrets; usually the API server's sa.key.")
   @Nullable Path tokenKey;
 
   @Option(names = "--root-ca-file", paramLabel = "FILE",
-      description = "By which pods know the API servers (default: what the kubeconfig has).")
+      description = "CA bundle that pods use to verify the API server (default: the CA in the kubeconfig, or the"
+          + " cluster's CA for keelson server).")
   @Nullable Path rootAuthority;
 
-  /** @param usual what holds without these flags */
+  /** @param usual the defaults */
   ControllerKeys keys(ControllerKeys usual) throws IOException {
     return new ControllerKeys(
         rootAuthority == null ? usual.rootAuthorities() : Certificates.read(rootAuthority),
@@ -46,7 +49,7 @@ final class SigningFlags {
     var key = named(signingKey);
     if (certificate.isPresent() != key.isPresent()) {
       throw new IOException(
-          "--cluster-signing-cert-file and --cluster-signing-key-file go together: give both or none");
+          "--cluster-signing-cert-file and --cluster-signing-key-file must be specified together");
     }
     return certificate.isPresent() && key.isPresent()
         ? Optional.of(Identity.read(certificate.get(), key.get())) : Optional.empty();
@@ -59,6 +62,6 @@ final class SigningFlags {
 
   private static Duration duration(String text) throws IOException {
     return GoDuration.find(text).filter(Duration::isPositive).orElseThrow(() ->
-        new IOException("--cluster-signing-duration=" + text + " is no duration above zero, such as 8760h"));
+        new IOException("--cluster-signing-duration=" + text + " is not a positive duration, such as 8760h"));
   }
 }

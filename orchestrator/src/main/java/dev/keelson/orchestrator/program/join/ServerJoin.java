@@ -60,7 +60,7 @@ public record ServerJoin(Optional<JoinTicket> ticket, Settings settings, Path ce
     var cluster = settings.cluster();
     if (cluster.initial().given() || cluster.forced() || cluster.discovery().isPresent()
         || cluster.registry().isPresent()) {
-      throw new UserError("--join finds the cluster's members by itself: remove --initial-cluster, --discovery,"
+      throw new UserError("--join discovers the members of the cluster: remove --initial-cluster, --discovery,"
           + " --discovery-srv and --force-new-cluster");
     }
     try (var member = NewMember.open(dataDirectory())) {
@@ -84,7 +84,7 @@ public record ServerJoin(Optional<JoinTicket> ticket, Settings settings, Path ce
     try {
       named = ClusterDiscovery.verify(given, clock, Duration.ZERO);
     } catch (UserError unverified) {
-      LOG.warn("Not using --join: {} already holds a member of a cluster, which is started", dataDirectory());
+      LOG.warn("Not using --join: {} already holds a member of a cluster; starting that member", dataDirectory());
       return;
     }
     var authorities = KeyFingerprints.read(certDir, KeyFlags.NONE).authorities();

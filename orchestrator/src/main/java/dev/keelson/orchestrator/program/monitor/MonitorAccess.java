@@ -51,9 +51,9 @@ final class MonitorAccess implements HttpHandler {
     } catch (Refusal refused) {
       refuse(call, refused);
     } catch (Unreachable alone) {
-      refuse(call, Refusals.internal("the API server does not say who may see this: " + alone.getMessage()));
+      refuse(call, Refusals.internal("failed to check access with the API server: " + alone.getMessage()));
     } catch (RuntimeException | Error broken) {
-      LOG.error("failed to answer {} {}", call.method(), call.path(), broken);
+      LOG.error("Failed to handle the request {} {}", call.method(), call.path(), broken);
       refuse(call, Refusals.internal(String.valueOf(broken.getMessage())));
     }
   }

@@ -41,48 +41,51 @@ public final class MonitorFlags {
   private static final Logger LOG = LoggerFactory.getLogger(MonitorFlags.class);
 
   @Option(names = "--metrics-bind-address", paramLabel = "HOST:PORT",
-      description = "Serve /metrics, /healthz, /livez and /readyz there, without TLS (default: nowhere).")
+      description = "Address on which to serve /metrics, /healthz, /livez and /readyz over plain HTTP (default:"
+          + " disabled).")
   @Nullable String address;
 
   @Option(names = "--secure-port", paramLabel = "PORT",
-      description = "Serve the same and /configz with TLS, to users with permission (default: 10257 for controllers,"
-          + " 10259 for the scheduler, or nowhere if that is taken; 0: nowhere).")
+      description = "HTTPS port for the health endpoints and, for authorized users, /metrics and /configz; 0 disables"
+          + " it (default: 10257 for the controllers, 10259 for the scheduler; disabled if that port is in use).")
   @Nullable Integer securePort;
 
   @Option(names = "--bind-address", paramLabel = "IP", defaultValue = "127.0.0.1",
-      description = "The address of that port (default: ${DEFAULT-VALUE}).")
+      description = "IP address for --secure-port (default: ${DEFAULT-VALUE}).")
   String bindAddress = "127.0.0.1";
 
   @Option(names = "--tls-cert-file", paramLabel = "FILE",
-      description = "The certificate of that port (default: a new one at each start).")
+      description = "Serving certificate for --secure-port (default: self-signed at each start).")
   @Nullable Path certificate;
 
-  @Option(names = "--tls-private-key-file", paramLabel = "FILE", description = "Its key.")
+  @Option(names = "--tls-private-key-file", paramLabel = "FILE", description = "Private key for --tls-cert-file.")
   @Nullable Path key;
 
   @Option(names = "--client-ca-file", paramLabel = "FILE",
-      description = "Who signs the certificates of those who may identify themselves on that port (default: what the"
-          + " API servers publish).")
+      description = "CA bundle for verifying client certificates on --secure-port (default: the client CA that the API"
+          + " server publishes).")
   @Nullable Path clientAuthorities;
 
   @Option(names = "--authentication-kubeconfig", paramLabel = "FILE",
-      description = "By which the API server is asked whose a token is (default: --kubeconfig).")
+      description = "Kubeconfig for the TokenReviews that authenticate requests to --secure-port (default:"
+          + " --kubeconfig).")
   @Nullable Path authenticationKubeconfig;
 
   @Option(names = "--authorization-kubeconfig", paramLabel = "FILE",
-      description = "By which the API server is asked what a user may see (default: --kubeconfig).")
+      description = "Kubeconfig for the SubjectAccessReviews that authorize requests to --secure-port (default:"
+          + " --kubeconfig).")
   @Nullable Path authorizationKubeconfig;
 
-  /** Manifests of kubeadm have it. */
+  /** Accepted because kubeadm's manifests set it. */
   @Option(names = "--requestheader-client-ca-file", paramLabel = "FILE",
-      description = "Has no effect: on that port, proxies cannot name the user of a request.")
+      description = "Has no effect: --secure-port does not support authenticating proxies.")
   @Nullable Path proxyAuthorities;
 
   /**
    * Opens the configured ports.
    *
    * @param usualPort of this kind of program, for TLS
-   * @param client asks the API servers who may see what
+   * @param client for token and access reviews
    */
   public void open(int usualPort, MonitorPages pages, ApiClient client, InstantSource clock, RandomGenerator random,
       Closer parts) throws IOException {
@@ -108,7 +111,7 @@ public final class MonitorFlags {
       if (securePort != null) {
         throw taken;
       }
-      LOG.warn("no health, metrics and configuration with TLS: {}; --secure-port chooses another port",
+      LOG.warn("Not serving health, metrics and configuration over HTTPS: {}; choose another port with --secure-port",
           taken.getMessage());
     }
   }
@@ -140,8 +143,8 @@ public final class MonitorFlags {
     try {
       return new InetSocketAddress(InetAddress.ofLiteral(bindAddress), port);
     } catch (IllegalArgumentException wrong) {
-      throw new IOException("--bind-address=" + bindAddress + " with port " + port + " is no IP and PORT, such as"
-          + " 127.0.0.1 and 10257", wrong);
+      throw new IOException("--bind-address=" + bindAddress + " with port " + port + " is not a valid IP address and"
+          + " port, such as 127.0.0.1 and 10257", wrong);
     }
   }
 
@@ -152,7 +155,7 @@ public final class MonitorFlags {
   /** Without a configured one it is self-signed, as that of Kubernetes' programs. */
   private Identity identity(InstantSource clock) throws IOException {
     if ((certificate == null) != (key == null)) {
-      throw new IOException("--tls-cert-file and --tls-private-key-file go together: give both or none");
+      throw new IOException("--tls-cert-file and --tls-private-key-file must be specified together");
     }
     if (certificate != null && key != null) {
       return Identity.read(certificate, key);
@@ -169,8 +172,8 @@ public final class MonitorFlags {
         return new InetSocketAddress(uri.getHost(), uri.getPort());
       }
     } catch (IllegalArgumentException _) {
-      // Said below.
+      // Reported below.
     }
-    throw new IOException("--metrics-bind-address=" + address + " is no HOST:PORT, such as 127.0.0.1:10257");
+    throw new IOException("--metrics-bind-address=" + address + " is not a valid HOST:PORT, such as 127.0.0.1:10257");
   }
 }

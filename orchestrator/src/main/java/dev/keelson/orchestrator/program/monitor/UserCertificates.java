@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whose certificates name users: the API servers say it in a ConfigMap, which an informer follows. None until it has
- * been read.
+ * The CAs for client certificates, which the API servers publish in a ConfigMap that an informer watches. Empty until
+ * it has been read.
  */
 final class UserCertificates implements Supplier<ClientCertificates>, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(UserCertificates.class);
@@ -45,7 +45,8 @@ final class UserCertificates implements Supplier<ClientCertificates>, AutoClosea
     try {
       current = new ClientCertificates(Certificates.parse(text, "client-ca-file"), clock);
     } catch (IOException unreadable) {
-      LOG.warn("the authorities of users stay as they were: {}", unreadable.getMessage());
+      LOG.warn("Failed to parse the client CA in ConfigMap kube-system/extension-apiserver-authentication; keeping the"
+          + " previous one: {}", unreadable.getMessage());
     }
   }
 

@@ -35,7 +35,7 @@ public final class AddressPool {
         ranges.add(range(text.strip()));
       } catch (IllegalArgumentException wrong) {
         throw new IllegalArgumentException("\"" + text
-            + "\" is no range of addresses, such as 10.0.0.200-10.0.0.250 or 10.0.1.0/28", wrong);
+            + "\" is not a valid IP range, such as 10.0.0.200-10.0.0.250 or 10.0.1.0/28", wrong);
       }
     }
     return new AddressPool(List.copyOf(ranges));
@@ -51,7 +51,7 @@ public final class AddressPool {
     var last = IpNumber.of(dash < 0 ? text : text.substring(dash + 1).strip());
     var range = new Range(first, last);
     if (!range.contains(last)) {
-      throw new IllegalArgumentException("it ends before it begins");
+      throw new IllegalArgumentException("the last address is lower than the first");
     }
     return range;
   }

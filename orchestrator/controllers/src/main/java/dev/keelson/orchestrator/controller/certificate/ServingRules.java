@@ -34,7 +34,7 @@ final class ServingRules {
     }
     for (var host : names.hosts()) {
       if (!host.equals(node) || SERVICE_NAME.matcher(host.toLowerCase(Locale.ROOT)).matches()) {
-        return Optional.of(host + " is not the node's name, or is that of a Service");
+        return Optional.of(host + " is not the node's name, or is the name of a Service");
       }
     }
     for (var address : names.addresses()) {

@@ -86,9 +86,9 @@ public final class GarbageController implements Controller {
     try {
       following.run();
     } catch (Refusal refused) {
-      LOG.warn("cannot find out which resources there are: {}", refused.text());
+      LOG.warn("Garbage collector failed to discover API resources; will retry: {}", refused.text());
     } catch (Unreachable broken) {
-      LOG.warn("cannot find out which resources there are: {}", broken.getMessage());
+      LOG.warn("Garbage collector failed to discover API resources; will retry: {}", broken.getMessage());
     }
   }
 

@@ -68,7 +68,8 @@ public final class RevisionKeeper {
         return revisions(known, newest.getFirst(), collisions + attempt);
       }
     }
-    throw new IllegalStateException("two revisions of " + ObjectKey.of(set) + " met others of their name");
+    throw new IllegalStateException("failed to create a ControllerRevision for " + ObjectKey.of(set) + ": "
+        + TRIES_MAX + " name collisions in a row");
   }
 
   private static Revisions revisions(List<Revision> known, Revision newest, int collisions) {

@@ -24,7 +24,7 @@ final class CidrSet {
     int slash = range.indexOf('/');
     int length = slash < 0 ? -1 : Integer.parseInt(range.substring(slash + 1));
     if (length < 0 || length > partLength) {
-      throw new IllegalArgumentException(range + " cannot be cut into parts of /" + partLength);
+      throw new IllegalArgumentException(range + " cannot be divided into node CIDRs of size /" + partLength);
     }
     this.base = IpNumber.of(range.substring(0, slash)).network(length);
     this.partLength = partLength;

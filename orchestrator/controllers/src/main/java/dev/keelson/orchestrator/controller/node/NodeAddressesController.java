@@ -81,7 +81,7 @@ public final class NodeAddressesController implements Controller {
         .map(cidr -> new CidrSet(cidr, cidr.indexOf(':') < 0 ? PART_LENGTH : PART_LENGTH_OF_SIX)).toList();
     if (all.stream().map(CidrSet::isSix).distinct().count() < all.size()) {
       throw new IllegalArgumentException(
-          "of the ranges of pod addresses \"" + clusterCidrs + "\" there may be one of each IP family");
+          "the pod IP ranges \"" + clusterCidrs + "\" may include only one of each IP family");
     }
     Stream.of(serviceCidrs.split(",")).map(String::strip).filter(range -> !range.isEmpty())
         .forEach(range -> all.forEach(set -> reserve(set, range)));
@@ -91,11 +91,11 @@ public final class NodeAddressesController implements Controller {
   private static void reserve(CidrSet set, String services) {
     try {
       if (!set.reserve(services)) {
-        LOG.warn("pods and services share their addresses: {} has all those of the nodes", services);
+        LOG.warn("The Service IP range {} covers the whole pod IP range; node CIDRs will overlap with it", services);
       }
     } catch (IllegalArgumentException wrong) {
       throw new IllegalArgumentException(
-          "the range of service addresses \"" + services + "\" must be one as 10.96.0.0/12", wrong);
+          "the Service IP range \"" + services + "\" is not a valid CIDR, such as 10.96.0.0/12", wrong);
     }
   }
 

@@ -28,7 +28,7 @@ record GoStructs(Map<String, List<Field>> byName) {
   private static GoStructs read() {
     try (InputStream in = GoStructs.class.getResourceAsStream("pod-template.txt")) {
       if (in == null) {
-        throw new IllegalStateException("pod-template.txt is missing: the program is incomplete");
+        throw new IllegalStateException("pod-template.txt is missing: the build is incomplete");
       }
       var byName = new LinkedHashMap<String, List<Field>>();
       List<Field> fields = List.of();

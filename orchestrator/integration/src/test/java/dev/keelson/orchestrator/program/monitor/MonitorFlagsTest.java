@@ -101,7 +101,7 @@ final class MonitorFlagsTest {
     for (var wrong : List.of("10257", "127.0.0.1", ":10257", "http://127.0.0.1:1", "127.0.0.1:1/metrics")) {
       flags.address = wrong;
       var refused = assertThrows(IOException.class, () -> open(flags, 0));
-      assertEquals("--metrics-bind-address=" + wrong + " is no HOST:PORT, such as 127.0.0.1:10257",
+      assertEquals("--metrics-bind-address=" + wrong + " is not a valid HOST:PORT, such as 127.0.0.1:10257",
           refused.getMessage());
     }
   }

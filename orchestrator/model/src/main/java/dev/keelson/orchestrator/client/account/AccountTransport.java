@@ -132,7 +132,7 @@ public final class AccountTransport implements Transport, AutoCloseable {
           || refusal.reason() == Reason.TOO_MANY_REQUESTS) {
         throw failed;
       }
-      LOG.warn("no token for the service account {}, so its work is done as the kubeconfig's user: {}", account.key(),
+      LOG.warn("Failed to get a token for service account {}; using the kubeconfig's user instead: {}", account.key(),
           failed.getMessage());
       return replace(new Credentials(own, () -> { }, now.plus(REFUSED), now));
     }

@@ -92,7 +92,7 @@ public final class Election implements AutoCloseable {
       }
     } catch (InterruptedException ending) {
       var held = leading.isPresent();
-      stepBack("this program ends");
+      stepBack("shutting down");
       if (held) {
         giveBack();
       }
@@ -104,7 +104,7 @@ public final class Election implements AutoCloseable {
     try {
       return round();
     } catch (RuntimeException broken) {
-      LOG.error("{}: the next attempt is in {}", key, terms.retry(), broken);
+      LOG.error("Leader election for lease {} failed; will retry in {}", key, terms.retry(), broken);
       return false;
     }
   }
@@ -114,7 +114,7 @@ public final class Election implements AutoCloseable {
     if (held) {
       renewed = clock.instant();
       if (leading.isEmpty()) {
-        LOG.info("{} leads: {}", identity, key);
+        LOG.info("{} became the leader of lease {}", identity, key);
         leading = Optional.of(work.get());
       }
       afterRenewal.run();
@@ -150,7 +150,7 @@ public final class Election implements AutoCloseable {
         return write(lease, false);
       }
       if (leading.isPresent()) {
-        stepBack(holder + " has the lease");
+        stepBack(holder + " holds the lease");
         return false;
       }
       return (holder.isEmpty() || ends(lease)) && write(lease, true);
@@ -224,11 +224,11 @@ public final class Election implements AutoCloseable {
     var work = leading;
     leading = Optional.empty();
     work.ifPresent(held -> {
-      LOG.warn("{} leads no more ({}): {}", identity, why, key);
+      LOG.warn("{} is no longer the leader of lease {}: {}", identity, key, why);
       try {
         held.close();
       } catch (Exception failed) {
-        LOG.error("the leader's work did not end: {}", key, failed);
+        LOG.error("Failed to stop the leader's work for lease {}", key, failed);
       }
     });
   }
@@ -241,7 +241,7 @@ public final class Election implements AutoCloseable {
         client.update(ResourceTypes.LEASES, lease);
       }
     } catch (Refusal | Unreachable left) {
-      LOG.debug("{}: the lease is left to expire", key);
+      LOG.debug("Failed to release lease {}; it will expire", key);
     }
   }
 }

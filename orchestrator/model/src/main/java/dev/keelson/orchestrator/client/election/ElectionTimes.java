@@ -17,7 +17,7 @@ public record ElectionTimes(Duration lease, Duration renewDeadline, Duration ret
 
   public ElectionTimes {
     if (lease.compareTo(renewDeadline) <= 0 || renewDeadline.compareTo(retry) <= 0) {
-      throw new IllegalArgumentException("the lease must be longer than the renew deadline, and that than the retry: "
+      throw new IllegalArgumentException("expected lease duration > renew deadline > retry period, but got "
           + lease + ", " + renewDeadline + ", " + retry);
     }
   }

@@ -61,7 +61,7 @@ public final class EventWriter implements AutoCloseable {
 
   private void offer(EventSource source, ObjectEvent event) {
     if (!waiting.offer(new SourcedEvent(source, event))) {
-      LOG.debug("dropped an event of {}: {}", source.component(), event.message());
+      LOG.debug("Dropped an event from {}: {}", source.component(), event.message());
     }
   }
 
@@ -77,7 +77,7 @@ public final class EventWriter implements AutoCloseable {
         try {
           write(next.source(), next.event());
         } catch (Refusal | Unreachable lost) {
-          LOG.debug("an event of {} is lost: {}", next.source().component(), lost.getMessage());
+          LOG.debug("Failed to write an event from {}: {}", next.source().component(), lost.getMessage());
         }
       }
     } catch (InterruptedException ending) {

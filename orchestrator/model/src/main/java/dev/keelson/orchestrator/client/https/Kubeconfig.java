@@ -132,7 +132,7 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
       }
       throw name.isEmpty()
           ? error(key, "\"" + key + "\" is not set")
-          : error(key, "nothing of the name \"" + name + "\" in " + part + "s");
+          : error(key, "no entry named \"" + name + "\" in " + part + "s");
     }
 
     /** None if the setting is absent. */

@@ -126,7 +126,7 @@ public final class Informer implements AutoCloseable {
         pause(OUTAGE_PAUSE_MAX);
       } catch (RuntimeException broken) {
         if (!closed) {
-          LOG.error("cannot follow {}; it is listed anew", type, broken);
+          LOG.error("Failed to watch {}; will list it again", type, broken);
         }
         version = "";
         pause();
@@ -148,7 +148,7 @@ public final class Informer implements AutoCloseable {
     boolean fellBehind = refused.reason() == Reason.EXPIRED || refused.reason() == Reason.GONE;
     if (!fellBehind) {
       if (!refused.text().equals(lastRefusal)) {
-        LOG.warn("cannot follow {}: {}", type, refused.text());
+        LOG.warn("Failed to list or watch {}: {}", type, refused.text());
       }
       lastRefusal = refused.text();
       pause(refused.code() >= 500 ? OUTAGE_PAUSE_MAX : PAUSE_MAX);
@@ -240,7 +240,7 @@ public final class Informer implements AutoCloseable {
       try {
         listener.changed(before, after);
       } catch (RuntimeException broken) {
-        LOG.error("a listener of {} failed", type, broken);
+        LOG.error("An event handler for {} failed", type, broken);
       }
     }
   }

@@ -43,7 +43,7 @@ public record DiscoveredCluster(JoinToken token, String server, List<X509Certifi
       context.init(null, new TrustManager[] {KeyStores.trusting(authorities)}, null);
       return context;
     } catch (GeneralSecurityException | IOException impossible) {
-      throw new IllegalStateException("every Java has TLS", impossible);
+      throw new IllegalStateException("the Java runtime does not support TLS", impossible);
     }
   }
 

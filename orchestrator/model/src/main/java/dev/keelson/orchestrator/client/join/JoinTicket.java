@@ -26,7 +26,7 @@ public record JoinTicket(JoinToken token, List<String> servers) {
     var token = JoinToken.parse(at < 0 ? text.strip() : text.substring(0, at).strip()).orElseThrow(
         () -> new IllegalArgumentException("the token is incomplete or malformed: " + FORM));
     if (at < 0) {
-      throw new IllegalArgumentException("the token does not say where the cluster is: " + FORM);
+      throw new IllegalArgumentException("the token has no server URL: " + FORM);
     }
     var servers = List.of(text.substring(at + 1).strip().split("\\s*,\\s*", -1));
     return new JoinTicket(token, servers.stream().map(JoinTicket::server).distinct().toList());

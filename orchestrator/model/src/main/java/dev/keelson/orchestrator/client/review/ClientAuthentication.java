@@ -86,7 +86,7 @@ public final class ClientAuthentication {
     try {
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(token.getBytes(UTF_8)));
     } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("every Java runtime has SHA-256", missing);
+      throw new IllegalStateException("the Java runtime does not support SHA-256", missing);
     }
   }
 

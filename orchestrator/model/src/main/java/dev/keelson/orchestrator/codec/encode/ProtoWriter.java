@@ -52,7 +52,7 @@ final class ProtoWriter {
       new ProtoWriter(json, tokens, out).message(shape, number);
       return out.toBytes();
     } catch (IOException broken) {
-      throw new UncheckedIOException("an object of this server's cannot be read", broken);
+      throw new UncheckedIOException("failed to parse a stored object as JSON", broken);
     }
   }
 
