@@ -64,6 +64,31 @@
 
   <build>
     <plugins>
+      <!-- The launchers put every jar in lib/ on the class path, so jars of renamed modules and of old versions must go. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>old-jars</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${keelson.home}/lib</directory>
+                  <includes>
+                    <include>*.jar</include>
+                  </includes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The product: target/keelson/{bin,lib,lib/native}. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
