@@ -33,7 +33,7 @@ static _Noreturn void start_java(char *outcome) {
   environment[variables] = java_only;
   environment[variables + 1] = outcome;
   execve(launcher[0], launcher, environment);
-  static const char lost[] = "etcdctl: cannot start its launcher again\n";
+  static const char lost[] = "etcdctl: failed to run the launcher script to start Java\n";
   _exit(write(STDERR_FILENO, lost, sizeof lost - 1) < 0 ? 126 : 127);
 }
 

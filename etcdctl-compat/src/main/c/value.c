@@ -31,7 +31,7 @@ struct bytes read_value(void) {
       fail("the value on standard input is longer than 1 GiB");
     }
     if (write(copy, piece, (size_t)taken) != taken) {
-      fail("there is no memory for the value on standard input");
+      fail("out of memory while reading the value from standard input");
     }
   }
   if (taken < 0 && length > 0) {

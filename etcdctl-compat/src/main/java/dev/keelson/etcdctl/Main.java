@@ -31,7 +31,7 @@ public final class Main {
   }
 
   private static int unsupported(String api, Terminal terminal) {
-    terminal.err().println("unsupported API version \"" + api + "\" in ETCDCTL_API: set it to 3 or 2, or not at all");
+    terminal.err().println("unsupported API version \"" + api + "\" in ETCDCTL_API: set it to 3 or 2, or unset it");
     return ExitCode.ERROR;
   }
 }

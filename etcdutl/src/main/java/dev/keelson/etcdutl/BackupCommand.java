@@ -22,12 +22,12 @@ final class BackupCommand {
 
   static Command<Job> command() {
     return new Command<>("backup", "--data-dir {dir} --backup-dir {dir}",
-        "Copies the data of a member, which may run, to be started with --force-new-cluster",
-        List.of(Flag.text("data-dir", "", "what to copy"),
+        "Back up a running or stopped member; start the copy with --force-new-cluster",
+        List.of(Flag.text("data-dir", "", "data directory to back up"),
             Flag.text("wal-dir", "", "the member's --wal-dir, if it has one"),
-            Flag.text("backup-dir", "", "the data directory to make"),
-            Flag.text("backup-wal-dir", "", "a --wal-dir for the copy"),
-            Flag.truth("with-v3", "always so: the keys of v3 are copied, too")),
+            Flag.text("backup-dir", "", "directory to write the backup to"),
+            Flag.text("backup-wal-dir", "", "separate directory for the backup's Raft log"),
+            Flag.truth("with-v3", "no effect: v3 keys are always included")),
         List.of("etcdutl backup --data-dir /var/lib/keelson/m1 --backup-dir /backup/m1"), BackupCommand::run);
   }
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** {@code backup}, {@code defrag}, {@code hashkv}, {@code migrate} and {@code version}. */
 final class DataCommands {
-  private static final Flag DATA = Flag.text("data-dir", "", "the data directory of a member that does not run");
+  private static final Flag DATA = Flag.text("data-dir", "", "data directory of a stopped member");
   private static final String FIRST_NAMED = "3.6";
   private static final String OLDEST = "3.5";
 
@@ -26,19 +26,20 @@ final class DataCommands {
   static List<Command<Job>> all() {
     return List.of(
         BackupCommand.command(),
-        new Command<>("defrag", "--data-dir {dir}", "Defragments the storage of the etcd", List.of(DATA),
+        new Command<>("defrag", "--data-dir {dir}", "Release unused disk space in a data directory", List.of(DATA),
             List.of("etcdutl defrag --data-dir /var/lib/etcd"), DataCommands::defragment),
-        new Command<>("hashkv", "<filename>", "Prints the KV history hash of a given file, or of a data directory",
-            List.of(Flag.number("rev", 0, "maximum revision to hash (0 means all of them)"),
+        new Command<>("hashkv", "<filename>",
+            "Print a hash of the keys and their history in a snapshot file or data directory",
+            List.of(Flag.number("rev", 0, "hash the history up to this revision (default: the latest revision)"),
                 Flag.text("wal-dir", "", "the member's --wal-dir, if it has one")),
             List.of("etcdutl hashkv backup.db", "etcdutl hashkv /var/lib/keelson/m1"), DataCommands::hash),
         new Command<>("migrate", "--data-dir {dir} --target-version {X.Y}",
-            "Migrates schema of etcd data dir files to make them compatible with different etcd version",
-            List.of(DATA, Flag.text("target-version", "", "the etcd that is to read them: 3.5 or 3.6"),
-                Flag.truth("force", "go back to an earlier version, whatever the log has")),
+            "Change the storage version of a data directory written by etcd",
+            List.of(DATA, Flag.text("target-version", "", "etcd version that will read the data: 3.5 or 3.6"),
+                Flag.truth("force", "downgrade even though the WAL may contain entries of the newer version")),
             List.of("etcdutl migrate --data-dir /var/lib/etcd --target-version 3.6"), DataCommands::migrate),
         MigrateV2Command.command(),
-        new Command<>("version", "", "Prints the version of etcdutl", List.of(), List.of("etcdutl version"), job -> {
+        new Command<>("version", "", "Print version information", List.of(), List.of("etcdutl version"), job -> {
           job.terminal().out().println("etcdutl version: " + ServerVersion.SERVER);
           job.terminal().out().println("API version: " + ServerVersion.CLUSTER_MAJOR_MINOR);
         }));
@@ -95,8 +96,8 @@ final class DataCommands {
     }
     boolean back = target.equals(OLDEST);
     if (back && !job.arguments().truth("force")) {
-      throw Failure.error("cannot downgrade storage: the log in member/wal is not looked at here, and may have entries"
-          + " that etcd " + target + " does not know. Restore a snapshot with it instead, or say --force");
+      throw Failure.error("cannot downgrade storage: member/wal is not checked and may contain entries"
+          + " that etcd " + target + " cannot read. Restore a snapshot with that version instead, or use --force");
     }
     stopped.migrate(back ? Optional.empty() : Optional.of(target + ".0"));
     job.log("updated storage version", "new-storage-version", target + ".0");

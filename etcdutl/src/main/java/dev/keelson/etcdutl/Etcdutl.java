@@ -25,7 +25,7 @@ public final class Etcdutl {
   private static final String FOR_ETCDCTL = "--for-etcdctl";
 
   private static final Flag FORMAT =
-      Flag.text("write-out", "simple", "set the output format (fields, json, protobuf, simple, table)").letter('w');
+      Flag.text("write-out", "simple", "output format: simple, table, json or fields").letter('w');
 
   private static final List<Command<Job>> COMMANDS =
       Stream.concat(DataCommands.all().stream(), SnapshotCommands.all().stream()).toList();
@@ -104,7 +104,11 @@ public final class Etcdutl {
     command.examples().forEach(example -> out.println("Example:  " + example));
     out.println("");
     Stream.concat(command.flags().stream(), Stream.of(FORMAT)).forEach(flag ->
-        out.println("  " + "%-32s".formatted(flag.title()) + flag.help()));
+        out.println("  " + "%-32s".formatted(flag.title()) + flag.help() + defaultOf(flag)));
+  }
+
+  private static String defaultOf(Flag flag) {
+    return flag.kind() == Flag.Kind.TEXT && !flag.initial().isEmpty() ? " (default: " + flag.initial() + ")" : "";
   }
 
   private static int page(String group, String word, Terminal terminal) {
@@ -113,7 +117,8 @@ public final class Etcdutl {
       terminal.complain("Run 'etcdutl --help' for usage.");
       return ExitCode.ERROR;
     }
-    terminal.out().println("Usage:    etcdutl COMMAND, for data of members that do not run: Keelson's and etcd's\n");
+    terminal.out().println("Usage:    etcdutl COMMAND");
+    terminal.out().println("          Work directly on the snapshot files and data directories of Keelson and etcd\n");
     COMMANDS.stream().filter(command -> command.path().startsWith(group)).forEach(command ->
         terminal.out().println("  " + "%-18s".formatted(command.path()) + command.summary()));
     terminal.out().println("\nHelp:     etcdutl COMMAND --help");

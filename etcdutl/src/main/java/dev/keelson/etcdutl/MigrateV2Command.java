@@ -16,11 +16,11 @@ final class MigrateV2Command {
   private MigrateV2Command() {}
 
   static Command<Job> command() {
-    return new Command<>("migrate-v2", "--data-dir {dir}", "Copies the v2 keys of a stopped member to v3 keys",
-        List.of(Flag.text("data-dir", "", "the data directory of a member that does not run"),
+    return new Command<>("migrate-v2", "--data-dir {dir}", "Copy the v2 keys of a stopped member to v3 keys",
+        List.of(Flag.text("data-dir", "", "data directory of a stopped member"),
             Flag.text("wal-dir", "", "the member's --wal-dir, if it has one"),
-            Flag.truth("no-ttl", "leave out keys with a TTL"),
-            Flag.text("transformer", "", "a program that converts v2 nodes to v3 keys")),
+            Flag.truth("no-ttl", "skip keys that have a TTL"),
+            Flag.text("transformer", "", "program that converts v2 nodes to v3 keys (default: built-in conversion)")),
         List.of("etcdutl migrate-v2 --data-dir /var/lib/keelson/m1"), MigrateV2Command::run);
   }
 

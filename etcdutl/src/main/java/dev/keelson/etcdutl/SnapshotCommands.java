@@ -25,26 +25,26 @@ import java.util.stream.Collectors;
 /** {@code snapshot status} and {@code snapshot restore}. */
 final class SnapshotCommands {
   private static final List<Flag> RESTORE = List.of(
-      Flag.text("data-dir", "", "the directory to make (NAME.etcd when not given)"),
-      Flag.text("wal-dir", "", "the member's --wal-dir, which must not exist yet"),
-      Flag.text("name", "default", "the member's name"),
-      Flag.text("initial-cluster", "default=http://localhost:2380", "all members, as NAME=PEER-URL"),
-      Flag.text("initial-cluster-token", "etcd-cluster", "the same for all members, and for no other cluster"),
-      Flag.text("initial-advertise-peer-urls", "http://localhost:2380", "the member's peer URLs"),
-      Flag.truth("skip-hash-check", "for a database that was copied from a data directory"),
-      Flag.unsigned("bump-revision", 0, "how much higher the revision is to be"),
-      Flag.truth("mark-compacted", "count all before as compacted; goes with --bump-revision"),
-      Flag.unsigned("initial-memory-map-size", 0, "has no meaning here"));
+      Flag.text("data-dir", "", "data directory to create (default: <name>.etcd)"),
+      Flag.text("wal-dir", "", "the member's --wal-dir, if it uses one; must not exist yet"),
+      Flag.text("name", "default", "name of the restored member"),
+      Flag.text("initial-cluster", "default=http://localhost:2380", "all members, as comma-separated NAME=PEER-URL"),
+      Flag.text("initial-cluster-token", "etcd-cluster", "token unique to the new cluster, the same on all members"),
+      Flag.text("initial-advertise-peer-urls", "http://localhost:2380", "peer URLs of the restored member"),
+      Flag.truth("skip-hash-check", "skip the checksum; required for a file copied from a data directory"),
+      Flag.unsigned("bump-revision", 0, "add this number to the restored revision; requires --mark-compacted"),
+      Flag.truth("mark-compacted", "mark all earlier revisions as compacted; requires --bump-revision"),
+      Flag.unsigned("initial-memory-map-size", 0, "accepted for compatibility; has no effect"));
 
   private SnapshotCommands() {}
 
   static List<Command<Job>> all() {
     return List.of(
         new Command<>("snapshot restore", "<filename> --data-dir {output dir} [options]",
-            "Restores an etcd member snapshot to an etcd directory", RESTORE,
+            "Create a member's data directory from a snapshot file", RESTORE,
             List.of("etcdutl snapshot restore backup.db --data-dir /var/lib/etcd"), SnapshotCommands::restore),
-        new Command<>("snapshot status", "<filename>", "Gets backend snapshot status of a given file", List.of(),
-            List.of("etcdutl snapshot status backup.db -w table"), SnapshotCommands::status));
+        new Command<>("snapshot status", "<filename>", "Show the hash, revision, key count and size of a snapshot file",
+            List.of(), List.of("etcdutl snapshot status backup.db -w table"), SnapshotCommands::status));
   }
 
   private static void status(Job job) throws IOException {
@@ -103,7 +103,7 @@ final class SnapshotCommands {
         return new Bootstrap(
             settings.member().name(), cluster.peerUrls(), cluster.initial().peerUrls(), cluster.token());
       }
-      throw new IllegalStateException("a member was described, and something else understood");
+      throw new IllegalStateException("the restore flags were not parsed as member settings");
     } catch (ConfigException wrong) {
       throw Failure.error(String.valueOf(wrong.getMessage()));
     }

@@ -71,10 +71,10 @@ public final class Call<Q extends MessageLite, A extends MessageLite> implements
   private A only(Deadline deadline) throws RpcException, InterruptedException {
     var answer = receive(deadline);
     if (answer == null) {
-      throw new RpcException(StatusCode.INTERNAL, "the server closed the call without an answer");
+      throw new RpcException(StatusCode.INTERNAL, "the server closed the call without a response");
     }
     if (receive(deadline) != null) {
-      throw new RpcException(StatusCode.INTERNAL, "the server answered twice");
+      throw new RpcException(StatusCode.INTERNAL, "the server sent more than one response to a unary call");
     }
     return answer;
   }
@@ -124,7 +124,7 @@ public final class Call<Q extends MessageLite, A extends MessageLite> implements
     if (arrival instanceof Arrival.Data(var bytes, _, var last)) {
       joiner.add(bytes);
       if (last) {
-        throw new RpcException(StatusCode.INTERNAL, "the server ended a call without a status");
+        throw new RpcException(StatusCode.INTERNAL, "the server closed the call without a gRPC status");
       }
       return false;
     }

@@ -42,7 +42,8 @@ final class MessageJoiner {
 
   private ByteBuffer begin() throws RpcException {
     if (prefix.get() != 0) {
-      throw new RpcException(StatusCode.INTERNAL, "the server compressed a message, which nobody asked for");
+      throw new RpcException(StatusCode.INTERNAL,
+          "the server sent a compressed message, but compression was not negotiated");
     }
     var length = prefix.getInt();
     if (length < 0 || length > bytesMax) {

@@ -32,8 +32,8 @@ final class Trailers {
       case "429", "502", "503", "504" -> StatusCode.UNAVAILABLE;
       default -> StatusCode.UNKNOWN;
     };
-    return Optional.of(new Status(code, "the server answers with HTTP status " + status + " and content type \"" + type
-        + "\", which is not gRPC: is this an etcd endpoint?"));
+    return Optional.of(new Status(code, "the server responded with HTTP status " + status + " and content type \""
+        + type + "\", which is not gRPC: is this an etcd endpoint?"));
   }
 
   static Status of(ErrorCode reset) {

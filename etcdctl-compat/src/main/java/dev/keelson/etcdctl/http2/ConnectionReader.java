@@ -73,8 +73,10 @@ final class ConnectionReader {
       case Frame.PING -> ping(frame);
       case Frame.GOAWAY -> goAway(frame);
       case Frame.WINDOW_UPDATE -> windowUpdate(frame);
-      case Frame.PUSH_PROMISE -> throw new Http2Exception(ErrorCode.PROTOCOL_ERROR, "we refused to be pushed");
-      case Frame.CONTINUATION -> throw new Http2Exception(ErrorCode.PROTOCOL_ERROR, "a continuation of nothing");
+      case Frame.PUSH_PROMISE -> throw new Http2Exception(ErrorCode.PROTOCOL_ERROR,
+          "received PUSH_PROMISE although server push is disabled");
+      case Frame.CONTINUATION -> throw new Http2Exception(ErrorCode.PROTOCOL_ERROR,
+          "received CONTINUATION without a preceding HEADERS frame");
       default -> {
         // RFC 9113 §4.1: frames of unknown types are ignored; so is PRIORITY.
       }
@@ -104,7 +106,7 @@ final class ConnectionReader {
       }
       block.writeBytes(piece.whole());
       if (block.size() > Http2Limits.HEADER_BYTES_MAX) {
-        throw new Http2Exception(ErrorCode.ENHANCE_YOUR_CALM, "a header block grew beyond all bounds");
+        throw new Http2Exception(ErrorCode.ENHANCE_YOUR_CALM, "a header block exceeds the size limit");
       }
     }
     var last = first.has(Frame.END_STREAM);
@@ -127,7 +129,7 @@ final class ConnectionReader {
       table.close(stream); // first, so that a thread that receives the end does not find the stream open
     }
     if (!mailbox.put(arrival)) {
-      throw new Http2Exception(ErrorCode.ENHANCE_YOUR_CALM, "a stream got more frames than its window explains");
+      throw new Http2Exception(ErrorCode.ENHANCE_YOUR_CALM, "too many frames are queued on a stream");
     }
   }
 
@@ -157,18 +159,18 @@ final class ConnectionReader {
 
   private void goAway(Frame frame) throws Http2Exception {
     if (frame.length() < 2 * Integer.BYTES) {
-      throw new Http2Exception(ErrorCode.FRAME_SIZE_ERROR, "a GOAWAY is too short");
+      throw new Http2Exception(ErrorCode.FRAME_SIZE_ERROR, "a GOAWAY frame is too short");
     }
     var payload = frame.payload();
     var last = payload.getInt() & Integer.MAX_VALUE;
-    table.goAway(last, "the server is going away: " + ErrorCode.of(payload.getInt()));
+    table.goAway(last, "the server sent GOAWAY: " + ErrorCode.of(payload.getInt()));
   }
 
   private void windowUpdate(Frame frame) throws Http2Exception {
     requireLength(frame, Integer.BYTES);
     var bytes = frame.payload().getInt() & Integer.MAX_VALUE;
     if (bytes == 0) {
-      throw new Http2Exception(ErrorCode.PROTOCOL_ERROR, "a window was to grow by nothing");
+      throw new Http2Exception(ErrorCode.PROTOCOL_ERROR, "received WINDOW_UPDATE with an increment of 0");
     }
     if (frame.stream() == 0) {
       windows.grantConnection(bytes);
@@ -179,7 +181,7 @@ final class ConnectionReader {
 
   private void requireKnown(Frame frame) throws Http2Exception {
     if (!table.isKnown(frame.stream())) {
-      throw new Http2Exception(ErrorCode.PROTOCOL_ERROR, "a frame came for stream " + frame.stream());
+      throw new Http2Exception(ErrorCode.PROTOCOL_ERROR, "received an unexpected frame on stream " + frame.stream());
     }
   }
 

@@ -19,7 +19,7 @@ final class FrameReader {
     var lengthAndType = in.readInt();
     var length = lengthAndType >>> 8;
     if (length > Http2Limits.FRAME_BYTES_MAX) {
-      throw new Http2Exception(ErrorCode.FRAME_SIZE_ERROR, "a frame of " + length + " bytes came");
+      throw new Http2Exception(ErrorCode.FRAME_SIZE_ERROR, "a frame of " + length + " bytes exceeds the size limit");
     }
     var flags = in.readUnsignedByte();
     var stream = in.readInt() & Integer.MAX_VALUE;

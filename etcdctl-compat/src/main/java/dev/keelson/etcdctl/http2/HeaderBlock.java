@@ -36,7 +36,7 @@ final class HeaderBlock {
         return value;
       }
     }
-    throw new Http2Exception(ErrorCode.COMPRESSION_ERROR, "an integer in a header block has no end");
+    throw new Http2Exception(ErrorCode.COMPRESSION_ERROR, "an integer in a header block is too long");
   }
 
   String string() throws Http2Exception {
@@ -60,6 +60,6 @@ final class HeaderBlock {
   }
 
   private static Http2Exception cutOff() {
-    return new Http2Exception(ErrorCode.COMPRESSION_ERROR, "a header block ends too early");
+    return new Http2Exception(ErrorCode.COMPRESSION_ERROR, "a header block is truncated");
   }
 }

@@ -57,7 +57,7 @@ final class Huffman {
       bits++;
       var symbol = symbolOf(code, bits);
       if (symbol == END_OF_STRING) {
-        throw new Http2Exception(ErrorCode.COMPRESSION_ERROR, "a Huffman string holds its own end mark");
+        throw new Http2Exception(ErrorCode.COMPRESSION_ERROR, "a Huffman string contains the EOS symbol");
       }
       if (symbol >= 0) {
         text.write(symbol);
@@ -74,7 +74,7 @@ final class Huffman {
   /** -1 while the code is not complete. */
   private static int symbolOf(int code, int bits) throws Http2Exception {
     if (bits > CODE_BITS_MAX) {
-      throw new Http2Exception(ErrorCode.COMPRESSION_ERROR, "no Huffman code is that long");
+      throw new Http2Exception(ErrorCode.COMPRESSION_ERROR, "invalid Huffman code");
     }
     var offset = code - FIRST_CODE[bits];
     var count = FIRST_POSITION[bits + 1] - FIRST_POSITION[bits];

@@ -103,7 +103,7 @@ final class SendWindows {
 
   private static long checked(long window) throws Http2Exception {
     if (window > Integer.MAX_VALUE) {
-      throw new Http2Exception(ErrorCode.FLOW_CONTROL_ERROR, "a window grew beyond 2^31-1");
+      throw new Http2Exception(ErrorCode.FLOW_CONTROL_ERROR, "a flow-control window exceeds 2^31-1 bytes");
     }
     return window;
   }

@@ -16,7 +16,7 @@ final class Help {
   static String ofProgram() {
     var text = new StringBuilder("""
         NAME:
-           etcdctl - keys, directories and members of etcd's v2 API
+           etcdctl - command-line client for etcd's v2 API
 
         USAGE:
            ETCDCTL_API=2 etcdctl [global options] command [options] [arguments]
@@ -68,7 +68,7 @@ final class Help {
 
   private static String initial(Flag flag) {
     return flag.kind() == Flag.Kind.TRUTH || flag.initial().isEmpty() || flag.initial().equals("0")
-        ? "" : " (" + flag.initial() + ")";
+        ? "" : " (default: " + flag.initial() + ")";
   }
 
   private static void row(StringBuilder text, String name, String what) {

@@ -22,7 +22,7 @@ public final class V2Program {
   /** The etcdctl whose behaviour this is. */
   private static final String VERSION = "3.4.23";
 
-  private static final Flag HELP = Flag.truth("help h", "show this");
+  private static final Flag HELP = Flag.truth("help h", "print this help");
 
   private final Terminal terminal;
   private final GlobalFlags global;

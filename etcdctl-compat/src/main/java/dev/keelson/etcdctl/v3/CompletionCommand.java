@@ -16,10 +16,10 @@ final class CompletionCommand {
   static @Nullable Command<Session> find(String path) {
     return switch (path) {
       case "completion bash" -> new Command<>(
-          path, "", "Generate the autocompletion script for bash", List.of(),
+          path, "", "Print a bash completion script", List.of(),
           List.of("source <(etcdctl completion bash)"), session -> print(session, List.of()));
       case "completion zsh" -> new Command<>(
-          path, "", "Generate the autocompletion script for zsh", List.of(),
+          path, "", "Print a zsh completion script", List.of(),
           List.of("source <(etcdctl completion zsh)"),
           session -> print(session, List.of("autoload -U +X bashcompinit && bashcompinit")));
       default -> null;

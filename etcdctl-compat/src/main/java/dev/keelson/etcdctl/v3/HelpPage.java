@@ -8,7 +8,7 @@ import dev.keelson.etcdctl.v3.session.Session;
 
 /** Prints the help of a command: a summary, an example, its flags. */
 final class HelpPage {
-  private static final int FLAG_WIDTH = 26;
+  private static final int FLAG_WIDTH = 32;
 
   private final Output out;
 
@@ -17,17 +17,19 @@ final class HelpPage {
   }
 
   void root() {
-    out.println("Usage:    etcdctl [flags] COMMAND (with ETCDCTL_API=2 for etcd's v2 API)\n");
+    out.println("Usage:    etcdctl [flags] COMMAND");
+    out.println("          Command-line client for etcd's v3 API; set ETCDCTL_API=2 for the v2 API\n");
     CommandTable.families().forEach((first, more) ->
         out.println("  " + padded(first, 12) + (more.isEmpty() ? summary(first) : String.join(" | ", more))));
     out.println("");
     out.println("Example:  etcdctl put /colour/sky blue && etcdctl get --prefix /colour/");
-    out.println("Help:     etcdctl COMMAND --help; flags that all commands take: etcdctl options");
+    out.println("Help:     'etcdctl COMMAND --help' describes a command; 'etcdctl options' lists the global flags");
   }
 
-  /** What all commands take; each may also be a variable. */
+  /** Prints the global flags. */
   void options() {
-    out.println("Usage:    flags that all commands take; each has a variable, as ETCDCTL_DIAL_TIMEOUT=5s\n");
+    out.println("Usage:    etcdctl [flags] COMMAND");
+    out.println("          Global flags; each can also be set in the environment, such as ETCDCTL_DIAL_TIMEOUT=5s\n");
     GlobalFlags.ALL.forEach(this::flag);
   }
 
@@ -52,7 +54,7 @@ final class HelpPage {
       out.println("");
       command.flags().forEach(this::flag);
     }
-    out.println("\nFlags that all commands take: etcdctl options");
+    out.println("\nRun 'etcdctl options' for the global flags.");
   }
 
   private void examples(Command<Session> command) {

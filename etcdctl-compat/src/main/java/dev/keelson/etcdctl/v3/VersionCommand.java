@@ -14,7 +14,7 @@ final class VersionCommand {
 
   static Command<Session> command() {
     return new Command<>(
-        "version", "", "Prints the version of etcdctl", List.of(), List.of("etcdctl version"), VersionCommand::run);
+        "version", "", "Print the client and API versions", List.of(), List.of("etcdctl version"), VersionCommand::run);
   }
 
   private static void run(Session session) {

@@ -5,13 +5,13 @@ import java.util.List;
 /** Commands that enable and disable authentication. */
 final class AuthCommands {
   static final List<Command> COMMANDS = List.of(
-      Command.of("auth enable", "", "ask everybody for name and password", "etcdctl auth enable",
+      Command.of("auth enable", "", "turn on authentication for the v2 API", "etcdctl auth enable",
           session -> UserCommands.plainFailures(session, live -> {
             live.refuseWords();
             live.auth().enable();
             live.print("Authentication Enabled");
           })),
-      Command.of("auth disable", "", "let everybody do everything", "etcdctl -u root auth disable",
+      Command.of("auth disable", "", "turn off authentication for the v2 API", "etcdctl -u root auth disable",
           session -> UserCommands.plainFailures(session, live -> {
             live.refuseWords();
             live.auth().disable();

@@ -11,12 +11,14 @@ import java.util.Map;
 /** {@code backup}, which needs no server. etcdutl executes it, because this program does not read data files. */
 final class BackupCommand {
   private static final List<Flag> FLAGS = List.of(
-      Flag.text("data-dir", "", "what to copy"), Flag.text("wal-dir", "", "its log, when that is elsewhere"),
-      Flag.text("backup-dir", "", "where to"), Flag.text("backup-wal-dir", "", "where the log goes"),
-      Flag.truth("with-v3", "also the keys of v3, which is always so here"));
+      Flag.text("data-dir", "", "data directory to back up"),
+      Flag.text("wal-dir", "", "the member's --wal-dir, if it has one"),
+      Flag.text("backup-dir", "", "directory to write the backup to"),
+      Flag.text("backup-wal-dir", "", "separate directory for the backup's Raft log"),
+      Flag.truth("with-v3", "no effect: v3 keys are always included"));
 
   static final List<Command> COMMANDS = List.of(
-      Command.of("backup", "", "copy the data of a member, which may run",
+      Command.of("backup", "", "back up the data directory of a running or stopped member",
           "etcdctl backup --data-dir /var/lib/keelson/m1 --backup-dir /backup/m1", BackupCommand::run,
           FLAGS.toArray(Flag[]::new)));
 

@@ -8,14 +8,15 @@ import java.util.List;
 
 /** Commands for directories. */
 final class DirectoryCommands {
-  private static final Flag TTL = Flag.number("ttl", "seconds until it goes away with all below it; 0 for never");
+  private static final Flag TTL = Flag.number("ttl",
+      "seconds until the directory and its contents expire (default: never)");
 
   static final List<Command> COMMANDS = List.of(
-      Command.of("mkdir", "<key>", "make a directory that is not there yet", "etcdctl mkdir /jobs",
+      Command.of("mkdir", "<key>", "create a directory; fail if it exists", "etcdctl mkdir /jobs",
           session -> put(session, Expected.exists(false)), TTL),
-      Command.of("setdir", "<key>", "make a directory, in place of a key that has its name", "etcdctl setdir /jobs",
+      Command.of("setdir", "<key>", "create a directory, replacing a key of the same name", "etcdctl setdir /jobs",
           session -> put(session, Expected.ANYTHING), TTL),
-      Command.of("updatedir", "<key>", "change how long a directory stays", "etcdctl updatedir /jobs --ttl 600",
+      Command.of("updatedir", "<key>", "change the TTL of a directory", "etcdctl updatedir /jobs --ttl 600",
           session -> put(session, Expected.exists(true)), TTL),
       Command.of("rmdir", "<key>", "remove an empty directory, or a key", "etcdctl rmdir /jobs",
           DirectoryCommands::remove));

@@ -14,22 +14,22 @@ public final class GlobalFlags {
   private static final List<String> ENDPOINT_FLAGS = List.of("endpoints", "endpoint", "peers");
 
   public static final List<Flag> FLAGS = List.of(
-      Flag.text("endpoints", "", "where members listen, with commas between"),
+      Flag.text("endpoints", "", "comma-separated client URLs (default: 127.0.0.1, ports 2379 and 4001)"),
       Flag.text("endpoint", "", Flag.UNSUNG),
       Flag.text("peers C", "", Flag.UNSUNG),
-      Flag.truth("no-sync", "do not ask the cluster for its members first"),
-      Flag.text("output o", "simple", "simple, extended or json"),
-      Flag.text("username u", "", "user:password, or user and be asked"),
-      Flag.duration("timeout", "2s", "for the answer to one request to begin"),
-      Flag.duration("total-timeout", "5s", "for the whole command, except watch"),
-      Flag.text("cert-file", "", "certificate to show to servers"),
-      Flag.text("key-file", "", "its private key"),
-      Flag.text("ca-file", "", "authorities that servers' certificates must come from"),
+      Flag.truth("no-sync", "use the endpoints as given, without fetching the member list"),
+      Flag.text("output o", "simple", "output format: simple, extended or json"),
+      Flag.text("username u", "", "user[:password]; prompts for the password if it is omitted"),
+      Flag.duration("timeout", "2s", "time to wait for the response headers of each request"),
+      Flag.duration("total-timeout", "5s", "timeout for the whole command, except watches"),
+      Flag.text("cert-file", "", "TLS client certificate file"),
+      Flag.text("key-file", "", "private key file for --cert-file"),
+      Flag.text("ca-file", "", "CA certificate file for verifying servers"),
       Flag.text("discovery-srv D", "", Flag.UNSUNG),
       Flag.truth("insecure-discovery", Flag.UNSUNG),
-      Flag.truth("debug", "show requests as curl commands"),
+      Flag.truth("debug", "print each request as a curl command"),
       Flag.truth("version v", "print the version"),
-      Flag.truth("help h", "show this"));
+      Flag.truth("help h", "print this help"));
 
   private final FlagValues flags;
   private final Map<String, String> environment;

@@ -18,8 +18,8 @@ final class HealthCommand {
   private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(10);
 
   static final List<Command> COMMANDS = List.of(
-      Command.of("cluster-health", "", "ask every member whether it is well", "etcdctl cluster-health",
-          HealthCommand::run, Flag.truth("forever f", "again every 10 seconds, until interrupted")));
+      Command.of("cluster-health", "", "check the health of every member", "etcdctl cluster-health",
+          HealthCommand::run, Flag.truth("forever f", "repeat the check every 10 seconds until interrupted")));
 
   private HealthCommand() {}
 

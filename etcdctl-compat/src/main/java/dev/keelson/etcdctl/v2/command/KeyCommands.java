@@ -12,26 +12,28 @@ import java.util.Optional;
 
 /** Commands for single keys, and for listing keys. */
 final class KeyCommands {
-  private static final Flag TTL = Flag.number("ttl", "seconds until it goes away; 0 for never");
-  private static final Flag SORT = Flag.truth("sort", "in the order of keys");
-  private static final Flag QUORUM = Flag.truth("quorum q", "what a majority has, not what this member knows");
+  private static final Flag TTL = Flag.number("ttl", "seconds until the key expires (default: never)");
+  private static final Flag SORT = Flag.truth("sort", "sort the results by key");
+  private static final Flag QUORUM = Flag.truth("quorum q", "read through a quorum, so that the result is never stale");
 
   static final List<Command> COMMANDS = List.of(
-      Command.of("get", "<key>", "show the value of a key", "etcdctl get /message", KeyCommands::get, SORT, QUORUM),
-      Command.of("set", "<key> [value]", "set a key, to standard input when there is no value",
+      Command.of("get", "<key>", "print the value of a key", "etcdctl get /message", KeyCommands::get, SORT, QUORUM),
+      Command.of("set", "<key> [value]", "set a key; read the value from stdin if it is omitted",
           "etcdctl set /message hello --ttl 60", KeyCommands::set, TTL,
-          Flag.text("swap-with-value", "", "only if this is its value now"),
-          Flag.number("swap-with-index", "only if it was last changed at this index")),
-      Command.of("mk", "<key> [value]", "make a key that is not there yet", "etcdctl mk /jobs --in-order 'sweep'",
-          KeyCommands::make, TTL, Flag.truth("in-order", "in this directory, under a name that counts up")),
-      Command.of("update", "<key> [value]", "change a key that is there", "etcdctl update /message goodbye",
+          Flag.text("swap-with-value", "", "set the key only if it currently has this value"),
+          Flag.number("swap-with-index", "set the key only if it was last modified at this index")),
+      Command.of("mk", "<key> [value]", "create a key; fail if it exists", "etcdctl mk /jobs --in-order 'sweep'",
+          KeyCommands::make, TTL, Flag.truth("in-order", "create a sequentially numbered key in the directory <key>")),
+      Command.of("update", "<key> [value]", "change the value of an existing key", "etcdctl update /message goodbye",
           KeyCommands::update, TTL),
       Command.of("rm", "<key>", "remove a key or a directory", "etcdctl rm /old --recursive", KeyCommands::remove,
-          Flag.truth("dir", "also an empty directory"), Flag.truth("recursive r", "a directory with all below it"),
-          Flag.text("with-value", "", "only if this is its value"),
-          Flag.number("with-index", "only if it was last changed at this index")),
+          Flag.truth("dir", "allow removing an empty directory"),
+          Flag.truth("recursive r", "remove a directory and its contents"),
+          Flag.text("with-value", "", "remove the key only if it currently has this value"),
+          Flag.number("with-index", "remove the key only if it was last modified at this index")),
       Command.of("ls", "[key]", "list a directory", "etcdctl ls --recursive -p /", KeyCommands::list, SORT,
-          Flag.truth("recursive r", "with all below it"), Flag.truth("p", "put a slash behind directories"), QUORUM));
+          Flag.truth("recursive r", "include the contents of subdirectories"),
+          Flag.truth("p", "end directory names with a slash"), QUORUM));
 
   private KeyCommands() {}
 

@@ -15,11 +15,11 @@ final class MemberCommands {
 
   static final List<Command> COMMANDS = List.of(
       Command.of("member list", "", "list the members", "etcdctl member list", MemberCommands::list),
-      Command.of("member add", "<name> <peerURL>", "announce a member that is to be started",
+      Command.of("member add", "<name> <peerURL>", "register a new member before starting it",
           "etcdctl member add m4 http://10.0.0.4:2380", MemberCommands::add),
       Command.of("member remove", "<id>", "remove a member", "etcdctl member remove 8ddab73534be950c",
           MemberCommands::remove),
-      Command.of("member update", "<id> <peerURL>[,<peerURL>...]", "change where other members find one",
+      Command.of("member update", "<id> <peerURL>[,<peerURL>...]", "change the peer URLs of a member",
           "etcdctl member update 8ddab73534be950c http://10.0.0.9:2380", MemberCommands::update));
 
   private MemberCommands() {}

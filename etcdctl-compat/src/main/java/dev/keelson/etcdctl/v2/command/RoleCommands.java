@@ -11,22 +11,23 @@ import java.util.List;
 final class RoleCommands {
   private static final String ROLES = "roles";
   private static final List<Flag> ACCESS = List.of(
-      Flag.text("path", "", "a key; with * at its end, every key that begins so"),
-      Flag.truth("read", "to read"), Flag.truth("write", "to write"), Flag.truth("readwrite rw", "both"));
+      Flag.text("path", "", "key to which the permission applies; a trailing * matches a prefix"),
+      Flag.truth("read", "read permission"), Flag.truth("write", "write permission"),
+      Flag.truth("readwrite rw", "read and write permission"));
 
   static final List<Command> COMMANDS = List.of(
       Command.of("role list", "", "list the roles", "etcdctl role list",
           session -> UserCommands.plainFailures(session, RoleCommands::list)),
       Command.of("role add", "<role>", "add a role", "etcdctl role add fleet",
           session -> UserCommands.plainFailures(session, RoleCommands::add)),
-      Command.of("role get", "<role>", "show what a role allows", "etcdctl role get fleet",
+      Command.of("role get", "<role>", "show the permissions of a role", "etcdctl role get fleet",
           session -> UserCommands.plainFailures(session, RoleCommands::get)),
       Command.of("role remove", "<role>", "remove a role", "etcdctl role remove fleet",
           session -> UserCommands.plainFailures(session, RoleCommands::remove)),
-      new Command("role grant", "<role>", "let a role read or write keys", ACCESS,
+      new Command("role grant", "<role>", "grant a role permission to read or write keys", ACCESS,
           "etcdctl role grant fleet --path '/fleet/*' --readwrite",
           session -> UserCommands.plainFailures(session, live -> change(live, "grant")), false),
-      new Command("role revoke", "<role>", "take from a role what it may", ACCESS,
+      new Command("role revoke", "<role>", "revoke a permission from a role", ACCESS,
           "etcdctl role revoke fleet --path '/fleet/*' --write",
           session -> UserCommands.plainFailures(session, live -> change(live, "revoke")), false));
 

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /** Commands for users. */
 final class UserCommands {
   private static final String USERS = "users";
-  private static final Flag ROLES = Flag.texts("roles", "a role; may be said again");
+  private static final Flag ROLES = Flag.texts("roles", "role name; repeat the flag for several roles");
 
   static final List<Command> COMMANDS = List.of(
       Command.of("user list", "", "list the users", "etcdctl user list",
@@ -22,9 +22,9 @@ final class UserCommands {
           session -> plainFailures(session, UserCommands::get)),
       Command.of("user remove", "<user>", "remove a user", "etcdctl user remove alice",
           session -> plainFailures(session, UserCommands::remove)),
-      Command.of("user grant", "<user>", "give roles to a user", "etcdctl user grant alice --roles fleet",
+      Command.of("user grant", "<user>", "grant roles to a user", "etcdctl user grant alice --roles fleet",
           session -> plainFailures(session, live -> change(live, "grant")), ROLES),
-      Command.of("user revoke", "<user>", "take roles from a user", "etcdctl user revoke alice --roles fleet",
+      Command.of("user revoke", "<user>", "revoke roles from a user", "etcdctl user revoke alice --roles fleet",
           session -> plainFailures(session, live -> change(live, "revoke")), ROLES),
       Command.of("user passwd", "<user>", "change a user's password", "etcdctl user passwd alice",
           session -> plainFailures(session, UserCommands::password)));
@@ -95,7 +95,7 @@ final class UserCommands {
     var auth = session.auth();
     var password = new PasswordPrompt(session.terminal()).ask("New password: ");
     if (auth.put(AuthClient.named(USERS, user), withPassword(user, password))) {
-      throw Failures.plain("There was no user " + user + "; now there is one, with this password");
+      throw Failures.plain("User " + user + " did not exist and was created with this password");
     }
     session.print("Password updated");
   }

@@ -11,14 +11,14 @@ import java.util.List;
 
 /** Commands that wait for changes. */
 final class WatchCommands {
-  private static final Flag RECURSIVE = Flag.truth("recursive r", "also of everything below the key");
-  private static final Flag AFTER = Flag.number("after-index", "begin with changes after this index");
+  private static final Flag RECURSIVE = Flag.truth("recursive r", "also watch all keys under the key");
+  private static final Flag AFTER = Flag.number("after-index", "start with the first change after this index");
 
   static final List<Command> COMMANDS = List.of(
-      Command.of("watch", "<key>", "wait for a change of a key and show it",
+      Command.of("watch", "<key>", "wait for a key to change and print the change",
           "etcdctl watch --forever --recursive /jobs", WatchCommands::watch,
-          Flag.truth("forever f", "until interrupted"), AFTER, RECURSIVE),
-      new Command("exec-watch", "<key> -- <command> [argument ...]", "run a command for every change of a key",
+          Flag.truth("forever f", "keep watching until interrupted"), AFTER, RECURSIVE),
+      new Command("exec-watch", "<key> -- <command> [argument ...]", "run a command each time a key changes",
           List.of(AFTER, RECURSIVE), "etcdctl exec-watch --recursive /jobs -- sh -c 'echo $ETCD_WATCH_KEY'",
           WatchCommands::watchAndRun, true));
 

@@ -46,7 +46,7 @@ public record FlagValues(Map<String, List<String>> given, Map<String, String> in
     try {
       return reading.value();
     } catch (GoSyntaxException wrong) {
-      throw new AssertionError("the reader let it pass: " + wrong.text(), wrong);
+      throw new AssertionError("FlagReader accepted an invalid value: " + wrong.text(), wrong);
     }
   }
 }

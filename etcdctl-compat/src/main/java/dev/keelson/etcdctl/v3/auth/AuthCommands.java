@@ -23,12 +23,14 @@ public final class AuthCommands {
   public static @Nullable Command<Session> find(String path) {
     return switch (path) {
       case "auth enable" -> new Command<>(
-          path, "", "Enables authentication", List.of(), List.of("etcdctl auth enable"), AuthCommands::enable);
+          path, "", "Turn on authentication; the user root must exist", List.of(), List.of("etcdctl auth enable"),
+          AuthCommands::enable);
       case "auth disable" -> new Command<>(
-          path, "", "Disables authentication", List.of(), List.of("etcdctl --user root:secret auth disable"),
+          path, "", "Turn off authentication", List.of(), List.of("etcdctl --user root:secret auth disable"),
           AuthCommands::disable);
       case "auth status" -> new Command<>(
-          path, "", "Returns authentication status", List.of(), List.of("etcdctl auth status"), AuthCommands::status);
+          path, "", "Show whether authentication is enabled", List.of(), List.of("etcdctl auth status"),
+          AuthCommands::status);
       default -> path.startsWith("user ") ? UserCommands.find(path) : RoleCommands.find(path);
     };
   }

@@ -21,28 +21,29 @@ import org.jspecify.annotations.Nullable;
 /** {@code role …}. */
 final class RoleCommands {
   private static final List<Flag> RANGE = List.of(
-      Flag.truth("from-key", "for all keys from the given one on"),
-      Flag.truth("prefix", "for all keys with the given prefix"));
+      Flag.truth("from-key", "apply to <key> and all keys that sort after it"),
+      Flag.truth("prefix", "apply to all keys that start with <key>"));
 
   private RoleCommands() {}
 
   static @Nullable Command<Session> find(String path) {
     return switch (path) {
       case "role add" -> new Command<>(
-          path, "<role name>", "Adds a new role", List.of(), List.of("etcdctl role add readers"), RoleCommands::add);
+          path, "<role name>", "Create a role", List.of(), List.of("etcdctl role add readers"), RoleCommands::add);
       case "role delete" -> new Command<>(
-          path, "<role name>", "Deletes a role", List.of(), List.of("etcdctl role delete readers"),
+          path, "<role name>", "Delete a role", List.of(), List.of("etcdctl role delete readers"),
           RoleCommands::delete);
       case "role get" -> new Command<>(
-          path, "<role name>", "Gets detailed information of a role", List.of(),
+          path, "<role name>", "Show the permissions of a role", List.of(),
           List.of("etcdctl role get readers"), RoleCommands::show);
       case "role list" -> new Command<>(
-          path, "", "Lists all roles", List.of(), List.of("etcdctl role list"), RoleCommands::list);
+          path, "", "List the roles", List.of(), List.of("etcdctl role list"), RoleCommands::list);
       case "role grant-permission" -> new Command<>(
-          path, "[options] <role name> <permission type> <key> [endkey]", "Grants a key to a role", RANGE,
+          path, "[options] <role name> <permission type> <key> [endkey]",
+          "Grant a role read, write or readwrite permission on a key or range", RANGE,
           List.of("etcdctl role grant-permission readers read /colour/ --prefix"), RoleCommands::grant);
       case "role revoke-permission" -> new Command<>(
-          path, "<role name> <key> [endkey]", "Revokes a key from a role", RANGE,
+          path, "<role name> <key> [endkey]", "Revoke a role's permission on a key or range", RANGE,
           List.of("etcdctl role revoke-permission readers /colour/ --prefix"), RoleCommands::revoke);
       default -> null;
     };

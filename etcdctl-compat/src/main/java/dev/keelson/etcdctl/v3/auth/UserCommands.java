@@ -20,30 +20,30 @@ import org.jspecify.annotations.Nullable;
 /** {@code user …}. */
 final class UserCommands {
   private static final Flag INTERACTIVE =
-      new Flag("interactive", '\0', Flag.Kind.TRUTH, "true", "ask for the password; otherwise read it from stdin");
+      new Flag("interactive", '\0', Flag.Kind.TRUTH, "true", "prompt for the password; if false, read it from stdin");
 
   private UserCommands() {}
 
   static @Nullable Command<Session> find(String path) {
     return switch (path) {
       case "user add" -> new Command<>(
-          path, "<user name or user:password> [options]", "Adds a new user",
-          List.of(INTERACTIVE, Flag.text("new-user-password", "", "supply password from the command line"),
-              Flag.truth("no-password", "create a user without password (for certificates)")),
+          path, "<user name or user:password> [options]", "Create a user",
+          List.of(INTERACTIVE, Flag.text("new-user-password", "", "password of the new user, instead of a prompt"),
+              Flag.truth("no-password", "create a user that authenticates only with a client certificate")),
           List.of("etcdctl user add ann:secret"), UserCommands::add);
-      case "user delete" -> command(path, "<user name>", "Deletes a user", "etcdctl user delete ann",
+      case "user delete" -> command(path, "<user name>", "Delete a user", "etcdctl user delete ann",
           UserCommands::delete);
-      case "user list" -> command(path, "", "Lists all users", "etcdctl user list", UserCommands::list);
+      case "user list" -> command(path, "", "List the users", "etcdctl user list", UserCommands::list);
       case "user get" -> new Command<>(
-          path, "<user name> [options]", "Gets detailed information of a user",
-          List.of(Flag.truth("detail", "show permissions of roles granted to the user")),
+          path, "<user name> [options]", "Show the roles of a user",
+          List.of(Flag.truth("detail", "also show each role's permissions")),
           List.of("etcdctl user get ann --detail"), UserCommands::show);
       case "user passwd" -> new Command<>(
-          path, "<user name> [options]", "Changes password of user", List.of(INTERACTIVE),
+          path, "<user name> [options]", "Change a user's password", List.of(INTERACTIVE),
           List.of("etcdctl user passwd ann"), UserCommands::password);
-      case "user grant-role" -> command(path, "<user name> <role name>", "Grants a role to a user",
+      case "user grant-role" -> command(path, "<user name> <role name>", "Add a role to a user",
           "etcdctl user grant-role ann readers", UserCommands::grant);
-      case "user revoke-role" -> command(path, "<user name> <role name>", "Revokes a role from a user",
+      case "user revoke-role" -> command(path, "<user name> <role name>", "Remove a role from a user",
           "etcdctl user revoke-role ann readers", UserCommands::revoke);
       default -> null;
     };

@@ -13,19 +13,19 @@ public final class CheckCommands {
   public static @Nullable Command<Session> find(String path) {
     return switch (path) {
       case "check perf" -> new Command<>(
-          path, "[options]", "Check the performance of the etcd cluster", flags("/etcdctl-check-perf/"),
-          List.of("etcdctl check perf --load=m"), PerfCommand::run);
+          path, "[options]", "Run a write load and check the cluster's throughput and latency",
+          flags("/etcdctl-check-perf/"), List.of("etcdctl check perf --load=m"), PerfCommand::run);
       case "check datascale" -> new Command<>(
-          path, "[options]", "Check how much memory the first endpoint takes to hold data",
+          path, "[options]", "Write test keys and report how much memory the first endpoint uses for them",
           flags("/etcdctl-check-datascale/"), List.of("etcdctl check datascale --load=m"), DatascaleCommand::run);
       default -> null;
     };
   }
 
   private static List<Flag> flags(String prefix) {
-    return List.of(Flag.text("load", "s", "the load to put on: s(mall), m(edium), l(arge), xl(arge)"),
-        Flag.text("prefix", prefix, "the prefix of the keys to write"),
-        Flag.truth("auto-compact", "compact afterwards"),
-        Flag.truth("auto-defrag", "defragment afterwards"));
+    return List.of(Flag.text("load", "s", "workload size: s (small), m (medium), l (large) or xl (extra large)"),
+        Flag.text("prefix", prefix, "prefix of the test keys"),
+        Flag.truth("auto-compact", "compact the history after the test"),
+        Flag.truth("auto-defrag", "defragment the endpoints after the test"));
   }
 }

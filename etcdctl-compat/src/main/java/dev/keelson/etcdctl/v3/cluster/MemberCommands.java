@@ -18,29 +18,31 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code member …}. */
 final class MemberCommands {
-  private static final Flag PEERS = Flag.text("peer-urls", "", "comma separated peer URLs for the member");
+  private static final Flag PEERS = Flag.text("peer-urls", "",
+      "URLs at which other members reach the member, comma-separated");
 
   private MemberCommands() {}
 
   static @Nullable Command<Session> find(String path) {
     return switch (path) {
       case "member list" -> new Command<>(
-          path, "", "Lists all members in the cluster",
-          List.of(Flag.text("consistency", "l", "linearizable (l) or serializable (s)")),
+          path, "", "List the members",
+          List.of(Flag.text("consistency", "l",
+              "read consistency: l (linearizable) or s (serializable, may be stale)")),
           List.of("etcdctl member list -w table"), MemberCommands::list);
       case "member add" -> new Command<>(
-          path, "<memberName> [options]", "Adds a member into the cluster",
-          List.of(Flag.truth("learner", "the member only learns, and has no vote"), PEERS),
+          path, "<memberName> [options]", "Register a new member before starting it",
+          List.of(Flag.truth("learner", "add the member as a learner (non-voting member)"), PEERS),
           List.of("etcdctl member add m4 --peer-urls=http://10.0.0.4:2380"), MemberCommands::add);
       case "member remove" -> new Command<>(
-          path, "<memberID>", "Removes a member from the cluster", List.of(),
+          path, "<memberID>", "Remove a member permanently", List.of(),
           List.of("etcdctl member remove 8211f1d0f64f3269"), MemberCommands::remove);
       case "member update" -> new Command<>(
-          path, "<memberID> [options]", "Updates a member in the cluster", List.of(PEERS),
+          path, "<memberID> [options]", "Change the peer URLs of a member", List.of(PEERS),
           List.of("etcdctl member update 8211f1d0f64f3269 --peer-urls=http://10.0.0.5:2380"),
           MemberCommands::update);
       case "member promote" -> new Command<>(
-          path, "<memberID>", "Promotes a non-voting member in the cluster", List.of(),
+          path, "<memberID>", "Promote a learner to a voting member", List.of(),
           List.of("etcdctl member promote 8211f1d0f64f3269"), MemberCommands::promote);
       default -> null;
     };

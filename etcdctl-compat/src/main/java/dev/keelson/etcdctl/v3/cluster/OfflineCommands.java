@@ -18,33 +18,33 @@ import org.jspecify.annotations.Nullable;
  */
 final class OfflineCommands {
   private static final List<Flag> RESTORE = List.of(
-      Flag.text("data-dir", "", "path to the data directory"),
-      Flag.text("wal-dir", "", "path to the WAL directory (use --data-dir if none given)"),
-      Flag.text("name", "default", "human-readable name for this member"),
-      Flag.text("initial-cluster", "default=http://localhost:2380", "initial cluster configuration"),
-      Flag.text("initial-cluster-token", "etcd-cluster", "initial cluster token"),
-      Flag.text("initial-advertise-peer-urls", "http://localhost:2380", "list of this member's peer URLs"),
-      Flag.truth("skip-hash-check", "ignore snapshot integrity hash value"));
+      Flag.text("data-dir", "", "data directory to create (default: <name>.etcd)"),
+      Flag.text("wal-dir", "", "the member's --wal-dir, if it uses one; must not exist yet"),
+      Flag.text("name", "default", "name of the restored member"),
+      Flag.text("initial-cluster", "default=http://localhost:2380", "all members, as comma-separated NAME=PEER-URL"),
+      Flag.text("initial-cluster-token", "etcd-cluster", "token unique to the new cluster, the same on all members"),
+      Flag.text("initial-advertise-peer-urls", "http://localhost:2380", "peer URLs of the restored member"),
+      Flag.truth("skip-hash-check", "skip the checksum; required for a file copied from a data directory"));
 
   private static final List<Flag> MIGRATE = List.of(
-      Flag.text("data-dir", "", "path to the data directory of a member that does not run"),
-      Flag.text("wal-dir", "", "path to the WAL directory"),
-      Flag.truth("no-ttl", "do not convert keys with a TTL"),
-      Flag.text("transformer", "", "path to a program that converts v2 nodes to v3 keys"));
+      Flag.text("data-dir", "", "data directory of a stopped member"),
+      Flag.text("wal-dir", "", "the member's --wal-dir, if it has one"),
+      Flag.truth("no-ttl", "skip keys that have a TTL"),
+      Flag.text("transformer", "", "program that converts v2 nodes to v3 keys (default: built-in conversion)"));
 
   private OfflineCommands() {}
 
   static @Nullable Command<Session> find(String path) {
     return switch (path) {
       case "migrate" -> new Command<>(
-          path, "[options]", "Migrates keys in a v2 store to a mvcc store", MIGRATE,
+          path, "[options]", "Copy the v2 keys of a stopped member to v3 keys", MIGRATE,
           List.of("etcdctl migrate --data-dir /var/lib/etcd"), session -> run(session, "migrate-v2", MIGRATE));
       case "snapshot restore" -> new Command<>(
-          path, "<filename> [options]", "Restores an etcd member snapshot to an etcd directory", RESTORE,
+          path, "<filename> [options]", "Create a member's data directory from a snapshot file", RESTORE,
           List.of("etcdctl snapshot restore backup.db --data-dir /var/lib/etcd"),
           session -> run(session, path, RESTORE));
       case "snapshot status" -> new Command<>(
-          path, "<filename>", "Gets backend snapshot status of a given file", List.of(),
+          path, "<filename>", "Show the hash, revision, key count and size of a snapshot file", List.of(),
           List.of("etcdctl snapshot status backup.db -w table"), session -> run(session, path, List.of()));
       default -> null;
     };

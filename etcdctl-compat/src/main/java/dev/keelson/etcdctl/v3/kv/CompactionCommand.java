@@ -16,7 +16,7 @@ final class CompactionCommand {
 
   static Command<Session> command() {
     return new Command<>(
-        "compaction", "[options] <revision>", "Compacts the event history in etcd",
+        "compaction", "[options] <revision>", "Discard the history before a revision",
         List.of(Flag.truth("physical", "wait until the compacted revisions are removed from disk")),
         List.of("etcdctl compaction 1234"), CompactionCommand::run);
   }

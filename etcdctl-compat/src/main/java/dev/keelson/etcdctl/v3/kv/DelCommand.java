@@ -12,17 +12,17 @@ import java.util.List;
 /** {@code del}. */
 final class DelCommand {
   static final List<Flag> FLAGS = List.of(
-      Flag.truth("from-key", "delete keys that are greater than or equal to the given key"),
-      Flag.truth("prefix", "delete keys with matching prefix"),
-      Flag.truth("prev-kv", "return deleted key-value pairs"),
-      Flag.truth("range", "delete the range of keys; two words mean that anyway"));
+      Flag.truth("from-key", "delete <key> and all keys that sort after it"),
+      Flag.truth("prefix", "delete all keys that start with <key>"),
+      Flag.truth("prev-kv", "print the deleted keys and their values"),
+      Flag.truth("range", "no effect: <key> and range_end always select a range"));
 
   private DelCommand() {}
 
   static Command<Session> command() {
     return new Command<>(
-        "del", "[options] <key> [range_end]", "Removes the specified key or range of keys [key, range_end)", FLAGS,
-        List.of("etcdctl del /colour/sky", "etcdctl del --prefix /colour/ --prev-kv"), DelCommand::run);
+        "del", "[options] <key> [range_end]", "Delete a key, or the keys from <key> up to but excluding range_end",
+        FLAGS, List.of("etcdctl del /colour/sky", "etcdctl del --prefix /colour/ --prev-kv"), DelCommand::run);
   }
 
   private static void run(Session session) throws InterruptedException {

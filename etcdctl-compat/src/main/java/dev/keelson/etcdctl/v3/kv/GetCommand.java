@@ -17,26 +17,26 @@ import java.util.Locale;
 /** {@code get}. */
 final class GetCommand {
   static final List<Flag> FLAGS = List.of(
-      Flag.text("consistency", "l", "linearizable (l) or serializable (s)"),
-      Flag.truth("count-only", "get only the count (with --write-out=fields)"),
-      Flag.truth("from-key", "get keys that are greater than or equal to the given key"),
-      Flag.truth("keys-only", "get only the keys"),
-      Flag.number("limit", 0, "maximum number of results"),
-      Flag.number("max-create-rev", 0, "the maximum create revision of the results"),
-      Flag.number("max-mod-rev", 0, "the maximum modification revision of the results"),
-      Flag.number("min-create-rev", 0, "the minimum create revision of the results"),
-      Flag.number("min-mod-rev", 0, "the minimum modification revision of the results"),
-      Flag.text("order", "", "order of results: ASCEND or DESCEND (ASCEND by default)"),
-      Flag.truth("prefix", "get keys with matching prefix"),
-      Flag.truth("print-value-only", "only write values, in the simple format"),
-      Flag.number("rev", 0, "get the keys as they were at this revision"),
-      Flag.text("sort-by", "", "sort target: CREATE, KEY, MODIFY, VALUE or VERSION"));
+      Flag.text("consistency", "l", "read consistency: l (linearizable) or s (serializable, may be stale)"),
+      Flag.truth("count-only", "print only the number of keys (requires --write-out=fields)"),
+      Flag.truth("from-key", "read <key> and all keys that sort after it"),
+      Flag.truth("keys-only", "print keys without their values"),
+      Flag.number("limit", 0, "return at most this many keys (0: no limit)"),
+      Flag.number("max-create-rev", 0, "only keys created at or before this revision (0: no limit)"),
+      Flag.number("max-mod-rev", 0, "only keys last modified at or before this revision (0: no limit)"),
+      Flag.number("min-create-rev", 0, "only keys created at or after this revision"),
+      Flag.number("min-mod-rev", 0, "only keys last modified at or after this revision"),
+      Flag.text("order", "", "sort direction: ASCEND (default) or DESCEND"),
+      Flag.truth("prefix", "read all keys that start with <key>"),
+      Flag.truth("print-value-only", "print values without their keys (requires --write-out=simple)"),
+      Flag.number("rev", 0, "read the keys as of this revision (0: the current revision)"),
+      Flag.text("sort-by", "", "field to sort by: KEY (default), CREATE, MODIFY, VALUE or VERSION"));
 
   private GetCommand() {}
 
   static Command<Session> command() {
     return new Command<>(
-        "get", "[options] <key> [range_end]", "Gets the key or a range of keys", FLAGS,
+        "get", "[options] <key> [range_end]", "Read a key, or the keys from <key> up to but excluding range_end", FLAGS,
         List.of("etcdctl get /colour/sky", "etcdctl get --prefix /colour/ --rev=2 -w json"), GetCommand::run);
   }
 

@@ -20,16 +20,16 @@ final class PutCommand {
   private static final String NEEDS = "put command needs 1 argument and input from stdin or 2 arguments";
 
   static final List<Flag> FLAGS = List.of(
-      Flag.truth("ignore-lease", "updates the key using its current lease"),
-      Flag.truth("ignore-value", "updates the key using its current value"),
-      Flag.text("lease", "0", "lease ID (in hexadecimal) to attach to the key"),
-      Flag.truth("prev-kv", "return the previous key-value pair before modification"));
+      Flag.truth("ignore-lease", "keep the key's current lease"),
+      Flag.truth("ignore-value", "keep the key's current value"),
+      Flag.text("lease", "0", "attach the key to the lease with this hexadecimal ID (0: no lease)"),
+      Flag.truth("prev-kv", "also print the key with its previous value"));
 
   private PutCommand() {}
 
   static Command<Session> command() {
     return new Command<>(
-        "put", "[options] <key> <value> (<value> can also be given from stdin)", "Puts the given key into the store",
+        "put", "[options] <key> [value]", "Set a key; read the value from stdin if it is omitted",
         FLAGS, List.of("etcdctl put /colour/sky blue", "etcdctl put /colour/sky --lease=694d77aa9e38260f < file"),
         PutCommand::run);
   }

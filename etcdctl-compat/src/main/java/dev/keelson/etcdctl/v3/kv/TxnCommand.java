@@ -17,8 +17,8 @@ final class TxnCommand {
 
   static Command<Session> command() {
     return new Command<>(
-        "txn", "[options]", "Txn processes all the requests in one transaction",
-        List.of(Flag.truth("interactive", "prompt for each block of input").letter('i')),
+        "txn", "[options]", "Run a transaction from stdin: comparisons, then requests on success, then on failure",
+        List.of(Flag.truth("interactive", "prompt for each of the three blocks; an empty line ends one").letter('i')),
         List.of("printf 'value(\"/lamp\") = \"on\"\\n\\nput /lamp off\\n\\nget /lamp\\n\\n' | etcdctl txn"),
         TxnCommand::run);
   }

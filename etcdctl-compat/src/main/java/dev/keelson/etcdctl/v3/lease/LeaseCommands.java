@@ -25,19 +25,20 @@ public final class LeaseCommands {
   public static @Nullable Command<Session> find(String path) {
     return switch (path) {
       case "lease grant" -> new Command<>(
-          path, "<ttl>", "Creates leases", List.of(), List.of("etcdctl lease grant 60"), LeaseCommands::grant);
+          path, "<ttl>", "Create a lease with a TTL in seconds", List.of(), List.of("etcdctl lease grant 60"),
+          LeaseCommands::grant);
       case "lease revoke" -> new Command<>(
-          path, "<leaseID>", "Revokes leases", List.of(), List.of("etcdctl lease revoke 694d77aa9e38260f"),
-          LeaseCommands::revoke);
+          path, "<leaseID>", "Revoke a lease and delete its keys", List.of(),
+          List.of("etcdctl lease revoke 694d77aa9e38260f"), LeaseCommands::revoke);
       case "lease timetolive" -> new Command<>(
-          path, "<leaseID> [options]", "Get lease information",
-          List.of(Flag.truth("keys", "get keys attached to this lease")),
+          path, "<leaseID> [options]", "Show the granted and the remaining TTL of a lease",
+          List.of(Flag.truth("keys", "also list the lease's keys")),
           List.of("etcdctl lease timetolive 694d77aa9e38260f --keys"), LeaseCommands::timeToLive);
       case "lease list" -> new Command<>(
-          path, "", "List all active leases", List.of(), List.of("etcdctl lease list"), LeaseCommands::list);
+          path, "", "List the IDs of all leases", List.of(), List.of("etcdctl lease list"), LeaseCommands::list);
       case "lease keep-alive" -> new Command<>(
-          path, "[options] <leaseID>", "Keeps leases alive (renew)",
-          List.of(Flag.truth("once", "reset the keep-alive time once and exit")),
+          path, "[options] <leaseID>", "Renew a lease until interrupted",
+          List.of(Flag.truth("once", "renew the lease once and exit")),
           List.of("etcdctl lease keep-alive 694d77aa9e38260f --once"), LeaseCommands::keepAlive);
       default -> null;
     };

@@ -37,7 +37,7 @@ public final class LeaseKeeper {
       call.send(request, true, deadline);
       var answer = call.receive(deadline);
       if (answer == null) {
-        throw new RpcException(StatusCode.UNAVAILABLE, "the server ended the stream without an answer");
+        throw new RpcException(StatusCode.UNAVAILABLE, "the server closed the keep-alive stream without a response");
       }
       return answer;
     }
@@ -66,7 +66,7 @@ public final class LeaseKeeper {
         call.send(request, false, expiry);
         var answer = call.receive(expiry);
         if (answer == null) {
-          throw new RpcException(StatusCode.UNAVAILABLE, "the server ended the stream");
+          throw new RpcException(StatusCode.UNAVAILABLE, "the server closed the keep-alive stream");
         }
         if (answer.getTTL() <= 0) {
           return;

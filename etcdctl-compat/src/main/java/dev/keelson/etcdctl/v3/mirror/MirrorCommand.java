@@ -19,23 +19,24 @@ public final class MirrorCommand {
   private static final Duration COUNT_PERIOD = Duration.ofSeconds(30);
 
   private static final List<Flag> FLAGS = List.of(
-      Flag.text("dest-cacert", "", "verify certificates of the destination using this CA bundle"),
-      Flag.text("dest-cert", "", "identify to the destination using this TLS certificate file"),
-      Flag.text("dest-key", "", "identify to the destination using this TLS key file"),
-      new Flag("dest-insecure-transport", '\0', Flag.Kind.TRUTH, "true", "no transport security to the destination"),
-      Flag.text("dest-password", "", "password at the destination, when --dest-user has none"),
-      Flag.text("dest-prefix", "", "a prefix to have in the destination instead of --prefix"),
-      Flag.text("dest-user", "", "username[:password] at the destination"),
-      Flag.number("max-txn-ops", 128, "maximum number of operations in one transaction"),
-      Flag.truth("no-dest-prefix", "mirror to the root of the destination"),
-      Flag.text("prefix", "", "the prefix of the keys to mirror"),
-      Flag.number("rev", 0, "the source's revision to start from; 0 copies all keys first"));
+      Flag.text("dest-cacert", "", "CA certificate file for verifying the destination"),
+      Flag.text("dest-cert", "", "TLS client certificate file for the destination"),
+      Flag.text("dest-key", "", "private key file for --dest-cert"),
+      new Flag("dest-insecure-transport", '\0', Flag.Kind.TRUTH, "true",
+          "like --insecure-transport, for the destination"),
+      Flag.text("dest-password", "", "password for the destination, if --dest-user does not include it"),
+      Flag.text("dest-prefix", "", "replace --prefix with this prefix in the destination"),
+      Flag.text("dest-user", "", "user[:password] for the destination"),
+      Flag.number("max-txn-ops", 128, "maximum number of operations per transaction in the destination"),
+      Flag.truth("no-dest-prefix", "strip --prefix from the keys in the destination"),
+      Flag.text("prefix", "", "mirror only keys with this prefix"),
+      Flag.number("rev", 0, "source revision to start from (0: copy all keys first)"));
 
   private MirrorCommand() {}
 
   public static Command<Session> command() {
     return new Command<>(
-        "make-mirror", "[options] <destination>", "Makes a mirror at the destination etcd cluster", FLAGS,
+        "make-mirror", "[options] <destination>", "Continuously copy keys to another cluster", FLAGS,
         List.of("etcdctl make-mirror --prefix /colour/ 10.0.0.9:2379"), MirrorCommand::run);
   }
 

@@ -105,7 +105,7 @@ final class Candidacy {
   RangeResponse own() throws RpcException, InterruptedException {
     var answer = client.ask(Rpcs.range(), RangeRequest.newBuilder().setKey(key).build(), never);
     if (answer.getKvsCount() == 0) {
-      throw new RpcException(StatusCode.ABORTED, "lost before it was held: the lease ran out");
+      throw new RpcException(StatusCode.ABORTED, "the lease expired while waiting for the lock or election");
     }
     return answer;
   }

@@ -13,12 +13,12 @@ public final class RecipeCommands {
   public static @Nullable Command<Session> find(String path) {
     return switch (path) {
       case "lock" -> new Command<>(
-          path, "<lockname> [exec-command arg1 arg2 ...]", "Acquires a named lock",
-          List.of(Flag.number("ttl", 10, "seconds until the lock goes to the next when we vanish")),
+          path, "<lockname> [exec-command arg1 arg2 ...]", "Hold a lock while a command runs, or until interrupted",
+          List.of(Flag.number("ttl", 10, "seconds until the lock is released if this client stops responding")),
           List.of("etcdctl lock nightly -- sh -c './backup; ./report'"), LockCommand::run);
       case "elect" -> new Command<>(
-          path, "<election-name> [proposal]", "Observes and participates in leader election",
-          List.of(Flag.truth("listen", "only observe who is elected").letter('l')),
+          path, "<election-name> [proposal]", "Campaign in a leader election, or observe one",
+          List.of(Flag.truth("listen", "print each elected leader without campaigning").letter('l')),
           List.of("etcdctl elect scheduler $(hostname)", "etcdctl elect scheduler --listen"), ElectCommand::run);
       default -> null;
     };

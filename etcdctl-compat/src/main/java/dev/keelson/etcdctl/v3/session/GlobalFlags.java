@@ -6,28 +6,29 @@ import java.util.List;
 /** The flags that every command accepts; all except help can also be set by {@code ETCDCTL_*}. */
 public final class GlobalFlags {
   public static final List<Flag> ALL = List.of(
-      Flag.texts("endpoints", "127.0.0.1:2379", "gRPC endpoints"),
-      Flag.text("write-out", "simple", "the output format (fields, json, protobuf, simple, table)").letter('w'),
-      Flag.truth("hex", "print byte strings as hex encoded strings"),
-      Flag.duration("dial-timeout", "2s", "dial timeout for client connections"),
-      Flag.duration("command-timeout", "5s", "timeout for short running command (excluding dial timeout)"),
-      Flag.duration("keepalive-time", "2s", "keepalive time for client connections"),
-      Flag.duration("keepalive-timeout", "6s", "keepalive timeout for client connections"),
-      Flag.number("max-request-bytes", 0, "the largest request to send (0: the server decides)"),
-      Flag.number("max-recv-bytes", 0, "the largest response to take (0: any)"),
-      Flag.text("user", "", "username[:password] for authentication"),
-      Flag.text("password", "", "password for authentication, when --user has none"),
-      Flag.text("cacert", "", "verify certificates of TLS-enabled secure servers using this CA bundle"),
-      Flag.text("cert", "", "identify secure client using this TLS certificate file"),
-      Flag.text("key", "", "identify secure client using this TLS key file"),
-      Flag.truth("insecure-skip-tls-verify", "skip server certificate verification (for tests only)"),
-      new Flag("insecure-transport", '\0', Flag.Kind.TRUTH, "true", "disable transport security"),
-      new Flag("insecure-discovery", '\0', Flag.Kind.TRUTH, "true", "accept insecure SRV records"),
-      Flag.text("discovery-srv", "", "domain name to query for SRV records of cluster endpoints").letter('d'),
-      Flag.text("discovery-srv-name", "", "service name to query when using DNS discovery"),
-      Flag.truth("debug", "enable client-side debug logging"));
+      Flag.texts("endpoints", "127.0.0.1:2379", "comma-separated client addresses of the members"),
+      Flag.text("write-out", "simple", "output format: simple, table, json, fields or protobuf").letter('w'),
+      Flag.truth("hex", "print keys and values in hexadecimal"),
+      Flag.duration("dial-timeout", "2s", "time to wait for a connection"),
+      Flag.duration("command-timeout", "5s", "time to wait for a short command, in addition to --dial-timeout"),
+      Flag.duration("keepalive-time", "2s", "interval between pings on an idle connection"),
+      Flag.duration("keepalive-timeout", "6s", "time to wait for the response to a ping"),
+      Flag.number("max-request-bytes", 0, "maximum request size in bytes (0: the server's limit)"),
+      Flag.number("max-recv-bytes", 0, "maximum response size in bytes (0: no limit)"),
+      Flag.text("user", "", "user[:password]; prompts for the password if it is omitted"),
+      Flag.text("password", "", "password, if --user does not include it"),
+      Flag.text("cacert", "", "CA certificate file for verifying servers"),
+      Flag.text("cert", "", "TLS client certificate file"),
+      Flag.text("key", "", "private key file for --cert"),
+      Flag.truth("insecure-skip-tls-verify", "accept any server certificate (insecure; for tests only)"),
+      new Flag("insecure-transport", '\0', Flag.Kind.TRUTH, "true",
+          "use no TLS for endpoints without a scheme, unless TLS files are given"),
+      new Flag("insecure-discovery", '\0', Flag.Kind.TRUTH, "true", "also use SRV records of endpoints without TLS"),
+      Flag.text("discovery-srv", "", "DNS domain whose SRV records list the endpoints").letter('d'),
+      Flag.text("discovery-srv-name", "", "suffix of the SRV service name"),
+      Flag.truth("debug", "print the settings in use to stderr"));
 
-  public static final Flag HELP = Flag.truth("help", "help for the command").letter('h');
+  public static final Flag HELP = Flag.truth("help", "print the command's help").letter('h');
 
   private GlobalFlags() {}
 }

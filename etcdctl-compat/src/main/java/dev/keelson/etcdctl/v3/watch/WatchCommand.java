@@ -11,17 +11,17 @@ import java.util.List;
 public final class WatchCommand {
   static final List<Flag> FLAGS = List.of(
       Flag.truth("interactive", "read watch and progress commands from stdin").letter('i'),
-      Flag.truth("prefix", "watch on a prefix"),
-      Flag.truth("prev-kv", "get the previous key-value pair before the event happens"),
-      Flag.truth("progress-notify", "get periodic watch progress notification from the server"),
-      Flag.number("rev", 0, "revision to start watching from"));
+      Flag.truth("prefix", "watch all keys that start with the given key"),
+      Flag.truth("prev-kv", "also print the previous value for each event"),
+      Flag.truth("progress-notify", "print the current revision periodically while there are no events"),
+      Flag.number("rev", 0, "start at this revision (0: only future changes)"));
 
   private WatchCommand() {}
 
   public static Command<Session> command() {
     return new Command<>(
         "watch", "[options] [key or prefix] [range_end] [--] [exec-command arg1 arg2 ...]",
-        "Watches events stream on keys or prefixes", FLAGS,
+        "Print changes to keys as they happen, and optionally run a command for each", FLAGS,
         List.of("etcdctl watch --prefix /colour/ --rev=1",
             "etcdctl watch /colour/sky -- sh -c 'echo $ETCD_WATCH_EVENT_TYPE $ETCD_WATCH_VALUE'"),
         WatchCommand::run);
