@@ -147,8 +147,8 @@ final class HistoryReader implements AutoCloseable {
     if (compacted) {
       return null;
     }
-    throw new StoreFailure("no version of " + event.key() + " for its event " + event.revision() + "/" + event.sub()
-        + ": the store is damaged");
+    throw new StoreFailure("the version of " + event.key() + " is missing for event " + event.revision() + "/"
+        + event.sub() + ": the store is damaged");
   }
 
   private static boolean isOf(Version version, EventRow event) {

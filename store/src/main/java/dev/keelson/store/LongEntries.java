@@ -58,7 +58,7 @@ final class LongEntries {
       whole.lockInterruptibly(); // after a failure in the middle of an entry, the lock is never released
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while a long entry is applied");
+      throw new InterruptedIOException("interrupted while applying a large log entry");
     }
     try {
       return copying.copy();
@@ -77,7 +77,7 @@ final class LongEntries {
     try {
       step.run();
     } catch (IOException failed) {
-      throw new StoreFailure("cannot apply a long entry: " + failed.getMessage(), failed);
+      throw new StoreFailure("cannot apply a large log entry: " + failed.getMessage(), failed);
     }
   }
 

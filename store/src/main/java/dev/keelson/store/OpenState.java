@@ -65,8 +65,9 @@ record OpenState(Engine engine, CommandApplier applier, Compactor compactor, Sor
       return StateRow.FRESH;
     }
     if (format.isEmpty() || format.get() != FORMAT) {
-      throw new IOException("the store in %s has format %s, this program reads format %d: run the release that wrote it"
-          .formatted(engine.directory(), format.map(String::valueOf).orElse("unknown"), FORMAT));
+      throw new IOException(
+          "the store in %s has format %s, but this release reads format %d: run the release that wrote it"
+              .formatted(engine.directory(), format.map(String::valueOf).orElse("unknown"), FORMAT));
     }
     return state.orElse(StateRow.FRESH);
   }

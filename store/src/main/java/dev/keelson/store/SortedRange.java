@@ -94,7 +94,7 @@ final class SortedRange implements RangeCursor {
     }
     Version version = keys.get(row.key());
     if (version == null) {
-      throw new StoreFailure("key " + row.key() + " was there a moment ago: the store is damaged");
+      throw new StoreFailure("key " + row.key() + " disappeared during a sorted read: the store is damaged");
     }
     return version.kv();
   }

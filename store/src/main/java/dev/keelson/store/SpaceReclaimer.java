@@ -97,7 +97,7 @@ final class SpaceReclaimer implements AutoCloseable {
         return false;
       }
       if (Files.getFileStore(directory).getUsableSpace() < store.sizeInUseBytes() + DISK_RESERVE_BYTES) {
-        LOG.warn("the disk has no room to rewrite the store's files: compacted history keeps its space for now");
+        LOG.warn("not enough free disk space to rewrite the store's files; compacted history still uses disk space");
         return true;
       }
       store.compactFiles();

@@ -256,7 +256,8 @@ public final class Store implements Applier, AutoCloseable {
   /** After a failure nothing is applied any more: the next entry would stand on one that is missing. */
   private <T> T unlessFailed(Supplier<T> work) {
     if (failure != null) {
-      throw new StoreFailure("the store has stopped applying: " + failure.getMessage(), failure);
+      throw new StoreFailure("the store no longer applies entries after an earlier failure: " + failure.getMessage(),
+          failure);
     }
     try {
       return work.get();
@@ -279,7 +280,7 @@ public final class Store implements Applier, AutoCloseable {
     try {
       StoreDirectory.delete(state);
     } catch (IOException e) {
-      LOG.warn("cannot remove {}, which is no longer used; the next start tries again", state, e);
+      LOG.warn("failed to remove the unused directory {}; will retry at the next start", state, e);
     }
   }
 }

@@ -19,7 +19,7 @@ final class StreamedTree implements TreeCursor {
   /** {@code image} is held by the caller at this moment, and {@code parts} are read from it. */
   static TreeReply start(Image image, TreeCursor parts) {
     if (!image.hold()) {
-      throw new IllegalStateException("the image is gone");
+      throw new IllegalStateException("the snapshot of the v2 tree is closed");
     }
     return new TreeReply.Listed(image.tree().index(), new StreamedTree(image, parts));
   }

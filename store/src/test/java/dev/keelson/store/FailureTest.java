@@ -30,7 +30,7 @@ class FailureTest {
       assertEquals("a=2", driver.all());
       assertEquals(1, driver.store().applied().index());
       var again = assertThrows(StoreFailure.class, () -> driver.put("a", "3"));
-      assertTrue(String.valueOf(again.getMessage()).startsWith("the store has stopped applying"), again::getMessage);
+      assertTrue(String.valueOf(again.getMessage()).startsWith("the store no longer applies"), again::getMessage);
       Files.move(directory.resolve("gone"), home.resolve("state-1"));
     }
   }

@@ -123,8 +123,8 @@ class SnapshotTest {
     }
     engine.release();
     var refused = assertThrows(IOException.class, () -> new StoreDriver(directory.resolve("store")));
-    assertEquals("the store in " + state + " has format 7, this program reads format 1: run the release that wrote it",
-        refused.getMessage());
+    assertEquals("the store in " + state
+        + " has format 7, but this release reads format 1: run the release that wrote it", refused.getMessage());
     assertThrows(IOException.class, () -> new StoreDriver(directory.resolve("store")));
   }
 
@@ -140,7 +140,7 @@ class SnapshotTest {
     driver.close();
     Files.delete(directory.resolve("store/live"));
     var refused = assertThrows(IOException.class, () -> new StoreDriver(directory.resolve("store")));
-    assertTrue(String.valueOf(refused.getMessage()).contains("has lost the file 'live'"), refused::getMessage);
+    assertTrue(String.valueOf(refused.getMessage()).contains("is missing the file 'live'"), refused::getMessage);
   }
 
   @Test
@@ -148,7 +148,7 @@ class SnapshotTest {
     driver.close();
     StoreDirectory.delete(directory.resolve("store/state-1"));
     var refused = assertThrows(IOException.class, () -> new StoreDriver(directory.resolve("store")));
-    assertTrue(String.valueOf(refused.getMessage()).contains("which is not there"), refused::getMessage);
+    assertTrue(String.valueOf(refused.getMessage()).contains("is missing its state directory"), refused::getMessage);
   }
 
   @Test

@@ -83,7 +83,8 @@ public final class ApplierGate {
   private void requireNext(LogPosition at) {
     long last = applier.applied().index();
     if (at.index() != last + 1) {
-      throw new IllegalStateException("the log goes on with entry " + at.index() + ", but the state ends with " + last);
+      throw new IllegalStateException("the log continues with entry " + at.index() + ", but the state ends with "
+          + last);
     }
   }
 

@@ -47,36 +47,36 @@ final class CheckpointReceiver {
 
   private LogPosition receiveAll(Iterator<byte[]> frames) throws IOException {
     if (!(next(frames) instanceof Frame.Begin(LogPosition position))) {
-      throw new IOException("a checkpoint without a beginning");
+      throw new IOException("the checkpoint does not start with a begin frame");
     }
     while (true) {
       switch (next(frames)) {
         case Frame.File(String path) -> openFile(path);
         case Frame.Known(String path) -> {
           Path known = target(path);
-          require(Files.isRegularFile(known), "a file that was never here: " + path);
+          require(Files.isRegularFile(known), "the checkpoint refers to a file that was not received earlier: " + path);
           files.add(known);
         }
         case Frame.Content(Bytes bytes) -> file().write(bytes);
         case Frame.FileEnd(int crc32c) -> endFile(crc32c);
         case Frame.End(int count) -> {
-          require(count == files.size(), count + " files were sent, " + files.size() + " came");
+          require(count == files.size(), count + " files were sent, " + files.size() + " were received");
           removeOthers();
           Trees.syncDirectories(directory);
           return position;
         }
-        case Frame.Begin _ -> throw new IOException("a checkpoint that begins twice");
+        case Frame.Begin _ -> throw new IOException("the checkpoint has a second begin frame");
       }
     }
   }
 
   private static Frame next(Iterator<byte[]> frames) throws IOException {
-    require(frames.hasNext(), "a checkpoint without an end");
+    require(frames.hasNext(), "the checkpoint is truncated");
     return Frame.of(frames.next());
   }
 
   private void openFile(String path) throws IOException {
-    require(open == null, "a file within a file: " + path);
+    require(open == null, "a checkpoint file starts before the previous one is complete: " + path);
     freeSpace.require();
     Path target = target(path);
     Files.createDirectories(target.resolveSibling("."));
@@ -86,7 +86,8 @@ final class CheckpointReceiver {
 
   private Path target(String path) throws IOException {
     Path target = directory.resolve(path).normalize();
-    require(target.startsWith(directory) && !target.equals(directory), "a file outside the checkpoint: " + path);
+    require(target.startsWith(directory) && !target.equals(directory),
+        "a file path is outside the checkpoint directory: " + path);
     return target;
   }
 
@@ -104,7 +105,7 @@ final class CheckpointReceiver {
 
   private void endFile(int crc32c) throws IOException {
     Incoming file = file();
-    require((int) file.crc.getValue() == crc32c, "checksum of " + file.target + " differs");
+    require((int) file.crc.getValue() == crc32c, "checksum mismatch in " + file.target);
     file.channel.force(true);
     closeFile();
     Files.move(unfinished(file.target), file.target, StandardCopyOption.ATOMIC_MOVE);
@@ -114,7 +115,7 @@ final class CheckpointReceiver {
   private Incoming file() throws IOException {
     Incoming file = open;
     if (file == null) {
-      throw new IOException("content without a file");
+      throw new IOException("the checkpoint has content outside any file");
     }
     return file;
   }

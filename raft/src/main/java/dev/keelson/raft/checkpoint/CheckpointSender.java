@@ -54,7 +54,7 @@ public final class CheckpointSender {
       to.end();
       sent.incrementAndGet();
     } catch (IOException | InterruptedException | RuntimeException broken) {
-      LOG.warn("a checkpoint was not sent: {}", broken.toString());
+      LOG.warn("failed to send a checkpoint: {}", broken.toString());
       to.fail(broken.toString());
     } finally {
       clear();
@@ -93,7 +93,7 @@ public final class CheckpointSender {
     try {
       Trees.remove(directory);
     } catch (IOException left) {
-      LOG.warn("{} could not be removed: {}", directory, left.toString());
+      LOG.warn("failed to remove {}: {}", directory, left.toString());
     }
   }
 }

@@ -58,7 +58,7 @@ sealed interface Frame {
       case 4 -> new FileEnd(in.getInt());
       case 5 -> new End(in.getInt());
       case 6 -> new Known(new String(bytes, 1, bytes.length - 1, UTF_8));
-      default -> throw new IllegalArgumentException("a checkpoint has no frame of type " + bytes[0]);
+      default -> throw new IllegalArgumentException("unknown checkpoint frame type " + bytes[0]);
     };
   }
 

@@ -19,7 +19,7 @@ interface FreeSpace {
   default void require() throws IOException {
     long free = freeBytes();
     if (free < FREE_BYTES_MIN) {
-      throw new IOException("the disk of this member has no room for the cluster's data: %d MiB are left; free some"
+      throw new IOException("not enough disk space to receive the cluster's data: %d MiB left; free some space"
           .formatted(free >> 20));
     }
   }

@@ -130,7 +130,7 @@ public final class LogKeeper implements AutoCloseable {
     thread.shutdownNow();
     try {
       if (!thread.awaitTermination(STOP_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
-        LOG.warn("the keeper of the log is still busy");
+        LOG.warn("timed out waiting for the flush and checkpoint thread to stop");
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -146,7 +146,7 @@ public final class LogKeeper implements AutoCloseable {
     try {
       thread.execute(() -> run(step));
     } catch (RejectedExecutionException stopping) {
-      LOG.debug("the member stops; the log has what is not flushed", stopping);
+      LOG.debug("flush skipped during shutdown; the unflushed changes are in the Raft log", stopping);
     }
   }
 
@@ -155,9 +155,9 @@ public final class LogKeeper implements AutoCloseable {
       step.run();
     } catch (IOException | RuntimeException broken) {
       if (thread.isShutdown()) {
-        LOG.info("the member stops before its state is on disk; the log has the rest: {}", broken.toString());
+        LOG.info("flush interrupted by shutdown; the unflushed changes are in the Raft log: {}", broken.toString());
       } else {
-        faults.fault("the state cannot be brought to disk", broken);
+        faults.fault("failed to flush the store to disk", broken);
       }
     }
   }
@@ -199,8 +199,8 @@ public final class LogKeeper implements AutoCloseable {
       received.incrementAndGet();
       return lastFlushed;
     } catch (IOException | RuntimeException lost) {
-      LOG.warn("no checkpoint from {}: {}", Long.toHexString(leaderId), lost.toString());
-      throw new IllegalStateException("no checkpoint", lost);
+      LOG.warn("failed to fetch a checkpoint from member {}: {}", Long.toHexString(leaderId), lost.toString());
+      throw new IllegalStateException("failed to fetch a checkpoint", lost);
     }
   }
 
@@ -215,7 +215,7 @@ public final class LogKeeper implements AutoCloseable {
     try {
       return gate.install(position, staging.incoming(), afterInstall);
     } catch (IOException | RuntimeException broken) {
-      faults.fault("a checkpoint cannot be installed", broken);
+      faults.fault("failed to install a checkpoint", broken);
       throw broken;
     }
   }

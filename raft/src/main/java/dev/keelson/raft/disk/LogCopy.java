@@ -35,7 +35,7 @@ public final class LogCopy implements AutoCloseable {
     }
     long last = Math.max(target.recover(state).next() - 1, state.index());
     if (last < applied.index()) {
-      throw new IOException("the log ends with entry %d, but the member has applied entry %d: copy another member"
+      throw new IOException("the log ends with entry %d, but the member has applied entry %d: back up another member"
           .formatted(last, applied.index()));
     }
   }

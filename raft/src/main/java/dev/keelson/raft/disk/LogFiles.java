@@ -29,9 +29,9 @@ import org.slf4j.LoggerFactory;
 public final class LogFiles {
   private static final Logger LOG = LoggerFactory.getLogger(LogFiles.class);
 
-  private static final String REMEDY = "; or, while other members have everything, remove this one (etcdctl member"
-      + " remove), empty its data directory and add it anew (etcdctl member add); a single member is restored from a"
-      + " snapshot";
+  private static final String REMEDY = "; or, if the other members are healthy, remove this one (etcdctl member"
+      + " remove), empty its data directory and add it again (etcdctl member add); restore a single-member cluster"
+      + " from a snapshot";
 
   /** With less free disk space, the log is not kept for other members; writes are refused at a fraction of it. */
   private static final long FREE_BYTES_MIN = 1L << 30;
@@ -102,8 +102,8 @@ public final class LogFiles {
    */
   public void requireFor(LogPosition durable) throws IOException {
     if (durable.index() >= 0 && !exists()) {
-      throw new IOException(("there is no log in %s, but the state ends with entry %d: mount its disk, or give the"
-          + " --wal-dir that this member had").formatted(directory, durable.index()) + REMEDY);
+      throw new IOException(("there is no log in %s, but the state ends with entry %d: mount its disk, or set the"
+          + " --wal-dir that this member used before").formatted(directory, durable.index()) + REMEDY);
     }
   }
 
@@ -123,7 +123,7 @@ public final class LogFiles {
     AtomicInteger entryBytesMax = new AtomicInteger();
     List<SegmentFile> segments = SegmentFile.in(directory);
     if (!segments.isEmpty() && segments.getFirst().first() > durable.index() + 1) {
-      throw new IOException("the log in %s begins with entry %d, but the state ends with entry %d: put back the state"
+      throw new IOException("the log in %s begins with entry %d, but the state ends with entry %d: restore the state"
           .formatted(directory, segments.getFirst().first(), durable.index()) + REMEDY);
     }
     long next = segments.isEmpty() ? 0 : segments.getFirst().first();
@@ -215,7 +215,7 @@ public final class LogFiles {
   }
 
   private static void cut(SegmentFile segment, long offset, long index) throws IOException {
-    LOG.warn("{} ends within entry {}, which was being written when the machine stopped: cut off at byte {}",
+    LOG.warn("{} ends with incomplete entry {}, left by a crash; truncating the file at byte {}",
         segment.path(), index, offset);
     try (FileChannel file = FileChannel.open(segment.path(), StandardOpenOption.WRITE)) {
       file.truncate(offset);
@@ -223,14 +223,14 @@ public final class LogFiles {
     }
   }
 
-  /** Somebody has removed a file, perhaps to free space. */
+  /** Handles a gap in the log: a file was removed, perhaps to free space. */
   private static void passOver(List<SegmentFile> segments, SegmentFile next, long missing, LogPosition durable)
       throws IOException {
     if (next.first() > durable.index() + 1) {
-      throw new IOException("entries %d to %d of the log are missing before %s: put back the file that had them"
+      throw new IOException("entries %d to %d of the log are missing before %s: restore the missing file"
           .formatted(missing, next.first() - 1, next.path()) + REMEDY);
     }
-    LOG.warn("entries {} to {} of the log are missing: what is before them is removed, since the state has all of that",
+    LOG.warn("log entries {} to {} are missing; removing the older log files, which the store has already applied",
         missing, next.first() - 1);
     remove(segments.subList(0, segments.indexOf(next)));
   }
@@ -244,10 +244,10 @@ public final class LogFiles {
       List<SegmentFile> segments, SegmentFile damaged, long offset, long index, LogPosition durable)
       throws IOException {
     if (damaged.grows() || damaged.last().getAsLong() > durable.index()) {
-      throw new IOException("%s is damaged at byte %d, where entry %d of the log begins: put back an undamaged copy"
+      throw new IOException("%s is damaged at byte %d, where entry %d of the log begins: restore an undamaged copy"
           .formatted(damaged.path(), offset, index) + REMEDY);
     }
-    LOG.warn("{} is damaged at byte {}: removed with what is before it, since the state has all of that",
+    LOG.warn("{} is damaged at byte {}; removing it and the older log files, which the store has already applied",
         damaged.path(), offset);
     remove(segments.subList(0, segments.indexOf(damaged) + 1));
     return damaged.last().getAsLong() + 1;

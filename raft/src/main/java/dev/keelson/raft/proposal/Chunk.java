@@ -23,7 +23,8 @@ public record Chunk(long term, long origin, long number, int count, Bytes propos
   public static Chunk of(byte[] bytes) {
     ByteBuffer head = ByteBuffer.wrap(bytes);
     if (bytes.length < HEAD_BYTES || head.getInt(HEAD_BYTES - Integer.BYTES) != EntryCodec.count(head, HEAD_BYTES)) {
-      throw new IllegalArgumentException("a chunk of " + bytes.length + " bytes lacks the proposals that it announces");
+      throw new IllegalArgumentException("a chunk of " + bytes.length
+          + " bytes does not have the number of proposals that its header declares");
     }
     return new Chunk(head.getLong(), head.getLong(), head.getLong(), head.getInt(),
         Bytes.wrap(Arrays.copyOfRange(bytes, HEAD_BYTES, bytes.length)));

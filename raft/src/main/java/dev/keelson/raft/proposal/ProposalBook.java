@@ -67,7 +67,7 @@ public final class ProposalBook {
       return false;
     }
     if (!Arrays.equals(proposal.command(), 0, proposal.command().length, entry, from, to)) {
-      throw new IllegalStateException("the log has another command than the one that was proposed");
+      throw new IllegalStateException("the command in the log differs from the one that was proposed");
     }
     return true;
   }

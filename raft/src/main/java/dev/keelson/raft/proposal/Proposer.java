@@ -56,7 +56,7 @@ public final class Proposer {
     return book.open(command, onlyTerm, timeout)
         .map(this::enqueue)
         .orElseGet(() -> CompletableFuture.failedFuture(
-            new ReplicationException(Kind.TOO_MANY_REQUESTS, "more proposals are waiting than may wait")));
+            new ReplicationException(Kind.TOO_MANY_REQUESTS, "too many pending proposals")));
   }
 
   /** Sends what can be sent now. Called when the leader changes, or a queue has space again. */
@@ -80,7 +80,7 @@ public final class Proposer {
   public void stateReplaced() {
     loop.assertOwned();
     book.all().stream().filter(Proposal::isHanded).forEach(proposal ->
-        book.fail(proposal, Kind.TIMED_OUT, "this member went on from a checkpoint; the outcome is unknown"));
+        book.fail(proposal, Kind.TIMED_OUT, "this member installed a checkpoint; the outcome is unknown"));
   }
 
   /** Ends what is due. */
@@ -118,7 +118,7 @@ public final class Proposer {
       }
       unsent.remove();
       if (!next.isFor(term)) {
-        book.fail(next, Kind.LEADER_CHANGED, "the term has ended for which it was meant");
+        book.fail(next, Kind.LEADER_CHANGED, "the leader changed before the proposal was appended");
       } else if (!next.reply().isDone()) {
         bytes += EntryCodec.bytes(next);
         next.hand(term, now);
@@ -153,9 +153,10 @@ public final class Proposer {
   private void expire(Proposal proposal) {
     boolean leaderless = leadership.memberRole() instanceof MemberRole.Leaderless;
     if (!proposal.isHanded() && leaderless) {
-      book.fail(proposal, Kind.NO_LEADER, "no leader appeared in time");
+      book.fail(proposal, Kind.NO_LEADER, "timed out waiting for a leader");
     } else {
-      book.fail(proposal, leadership.timeoutKind(proposal.startedNanos()), "not applied in time");
+      book.fail(proposal, leadership.timeoutKind(proposal.startedNanos()),
+          "timed out waiting for the proposal to be applied");
     }
   }
 }

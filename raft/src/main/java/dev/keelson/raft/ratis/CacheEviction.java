@@ -27,7 +27,7 @@ final class CacheEviction {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (Exception other) {
-      LOG.info("the log ends its threads by itself: {}", other.toString());
+      LOG.info("failed to stop Ratis' cache eviction thread early; Ratis will stop it: {}", other.toString());
     }
   }
 }

@@ -38,8 +38,8 @@ final class LivenessCheck {
       links.probe();
     } else if (time.monotonicNanos() - silentSinceNanos > OTHERS_ANSWER_MAX.toNanos()) {
       stopped = true;
-      faults.fault("the log has stopped", new IllegalStateException("it cannot be read or written; the lines before"
-          + " this one say why. Start this member again: it will go on, or name the file that is damaged"));
+      faults.fault("the Raft log has stopped", new IllegalStateException("it cannot be read or written; see the"
+          + " preceding log lines for the cause. Restart this member: it will recover or report the damaged file"));
     }
   }
 

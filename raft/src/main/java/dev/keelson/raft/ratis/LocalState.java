@@ -37,8 +37,8 @@ record LocalState(ApplierGate gate, LogFiles files, LogFiles.Contents contents, 
     if (alone) {
       if (replay.lacksAppliedEntries(flushed)) {
         throw new IOException(("this member has applied entry %d, which is neither in its state nor in a log in %s:"
-            + " mount the disk of its log, or give the --wal-dir that it had; to go on without the newest writes,"
-            + " remove %s").formatted(before.applied().index(), settings.directory(), markFile));
+            + " mount the disk of its log, or set the --wal-dir that it used before; to start without the newest"
+            + " writes, remove %s").formatted(before.applied().index(), settings.directory(), markFile));
       }
       SoleVoter.impose(settings, flushed, contents.next());
     }

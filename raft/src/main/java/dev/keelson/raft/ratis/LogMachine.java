@@ -92,7 +92,7 @@ final class LogMachine extends BaseStateMachine {
   public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
     TermBoundEntry boundEntry = handoffs.remove(request.getCallId());
     if (boundEntry == null) {
-      throw new IOException("this log takes entries from its own members only");
+      throw new IOException("the Raft log accepts entries only from cluster members");
     }
     return TransactionContext.newBuilder()
         .setStateMachine(this)

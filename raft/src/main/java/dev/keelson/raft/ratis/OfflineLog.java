@@ -48,7 +48,7 @@ public record OfflineLog(Path directory, long clusterId) {
   private void requireExists() throws IOException {
     if (!files().exists()) {
       throw new IOException("there is no log in " + directory + ", and the newest writes may be only in the log:"
-          + " give the --wal-dir of this member");
+          + " specify the --wal-dir of this member");
     }
   }
 }

@@ -41,7 +41,7 @@ final class OwnGroup implements MembershipReconciler.Group, LeaderTransfer.Group
   CompletableFuture<Void> handOver(Set<Long> voters, Duration timeout) {
     Set<Long> heirs = parts.transport.appenders.answered(voters, electionTimeout);
     return heirs.isEmpty()
-        ? CompletableFuture.failedFuture(new IllegalStateException("no other member has answered lately"))
+        ? CompletableFuture.failedFuture(new IllegalStateException("no other member has responded recently"))
         : moveTo(heirs, timeout);
   }
 

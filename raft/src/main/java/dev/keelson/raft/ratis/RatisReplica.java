@@ -156,7 +156,7 @@ public final class RatisReplica implements Replica {
     byte[] bytes = CommandCodec.encode(command);
     if (bytes.length > requestBytesMax + Limits.COMMAND_OVERHEAD_BYTES) {
       return failed(
-          Kind.TOO_LARGE, "a command of %d bytes, at most %d may be".formatted(bytes.length, requestBytesMax));
+          Kind.TOO_LARGE, "a command of %d bytes exceeds the limit of %d".formatted(bytes.length, requestBytesMax));
     }
     return closed.get() ? stopped() : proposing.apply(bytes);
   }
@@ -244,16 +244,16 @@ public final class RatisReplica implements Replica {
   public CompletableFuture<Void> transferLeadership(long memberId, Duration timeout) {
     RaftStatus now = status();
     if (!now.leads()) {
-      return failed(Kind.NOT_LEADER, "only the leader can hand leadership over");
+      return failed(Kind.NOT_LEADER, "only the leader can transfer leadership");
     }
     if (!isVoter(memberId)) {
-      return failed(Kind.BAD_TRANSFEREE, "member %x does not vote".formatted(memberId));
+      return failed(Kind.BAD_TRANSFEREE, "member %x is not a voting member".formatted(memberId));
     }
     if (memberId == parts.selfId) {
       return CompletableFuture.completedFuture(null);
     }
     return ticker.group.moveTo(Set.of(memberId), timeout).exceptionallyCompose(
-        _ -> failed(Kind.TIMED_OUT, "member %x did not take over in time".formatted(memberId)));
+        _ -> failed(Kind.TIMED_OUT, "timed out transferring leadership to member %x".formatted(memberId)));
   }
 
   /** By the newest configuration in this member's log, committed or not. */
@@ -275,7 +275,7 @@ public final class RatisReplica implements Replica {
         state.mark().stopped(state.gate().applied(), node.flushedIndex());
       }
     } catch (IOException late) {
-      LOG.warn("the log did not close properly", late);
+      LOG.warn("failed to close the Raft log cleanly", late);
     }
     transport.close();
   }
@@ -287,7 +287,7 @@ public final class RatisReplica implements Replica {
     try {
       ticker.group.handOver(node.configuration().voters(), HAND_OVER_MAX).get();
     } catch (ExecutionException refused) {
-      LOG.info("leadership was not handed over: {}", String.valueOf(refused.getCause()));
+      LOG.info("failed to transfer leadership before stopping: {}", String.valueOf(refused.getCause()));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

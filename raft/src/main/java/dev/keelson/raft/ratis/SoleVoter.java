@@ -49,7 +49,7 @@ final class SoleVoter {
       if (applied.index() < 0) {
         return; // no log yet: it begins with the members of the settings
       }
-      LOG.warn("the log is lost: this member goes on from its state, which ends with entry {}", applied.index());
+      LOG.warn("the Raft log is lost; continuing from the store, which ends with entry {}", applied.index());
       begin(directory, applied.term());
     }
     LogEntryProto entry = LogEntryProto.newBuilder()

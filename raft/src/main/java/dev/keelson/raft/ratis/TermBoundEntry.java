@@ -22,7 +22,7 @@ final class TermBoundEntry {
   void admit() throws StateMachineException {
     long now = currentTerm.getAsLong();
     if (now != term) {
-      throw new StateMachineException("an entry for term " + term + " came in term " + now, false);
+      throw new StateMachineException("an entry for term " + term + " arrived in term " + now, false);
     }
     appended.set(true);
   }

@@ -34,7 +34,8 @@ final class Transport {
       BooleanSupplier blank) {
     long selfId = settings.memberId();
     loop = NettyLoop.start(
-        "raft-" + Long.toHexString(selfId), broken -> dependencies.faults().fault("the loop broke", broken));
+        "raft-" + Long.toHexString(selfId),
+        broken -> dependencies.faults().fault("the Raft event loop failed", broken));
     links = new Links(loop, time, settings.clusterId(), selfId, urls(settings.members()),
         new Dialer(loop, RatisProperties.MESSAGE_BYTES_MAX, dependencies.tls()), settings.electionTimeout());
     listener = new PeerListener(loop, settings.clusterId(), selfId, RatisProperties.MESSAGE_BYTES_MAX,

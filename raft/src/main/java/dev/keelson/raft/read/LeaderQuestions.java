@@ -58,7 +58,7 @@ public final class LeaderQuestions {
     if (count.incrementAndGet() > QUESTIONS_MAX) {
       count.decrementAndGet();
       return CompletableFuture.failedFuture(
-          new ReplicationException(Kind.TOO_MANY_REQUESTS, "more questions are waiting than may wait"));
+          new ReplicationException(Kind.TOO_MANY_REQUESTS, "too many pending requests to the leader"));
     }
     long now = time.monotonicNanos();
     Question question = new Question(bytes, now, now + timeout.toNanos());
@@ -142,7 +142,8 @@ public final class LeaderQuestions {
   }
 
   private void fail(Question question, Kind kind) {
-    close(question).answer.completeExceptionally(new ReplicationException(kind, "the leader gave no answer in time"));
+    close(question).answer.completeExceptionally(new ReplicationException(kind,
+        "timed out waiting for the leader's response"));
   }
 
   private Question close(Question question) {

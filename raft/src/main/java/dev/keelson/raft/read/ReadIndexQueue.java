@@ -60,7 +60,7 @@ public final class ReadIndexQueue {
     if (count.incrementAndGet() > Limits.READS_MAX) {
       count.decrementAndGet();
       return CompletableFuture.failedFuture(
-          new ReplicationException(Kind.TOO_MANY_REQUESTS, "more reads are waiting than may wait"));
+          new ReplicationException(Kind.TOO_MANY_REQUESTS, "too many pending linearizable reads"));
     }
     long now = time.monotonicNanos();
     Read read = new Read(new CompletableFuture<>(), now, now + timeout.toNanos());
@@ -175,9 +175,9 @@ public final class ReadIndexQueue {
 
   private void expire(Read read) {
     if (leadership.memberRole() instanceof MemberRole.Leaderless) {
-      fail(read, Kind.NO_LEADER, "no leader appeared in time");
+      fail(read, Kind.NO_LEADER, "timed out waiting for a leader");
     } else {
-      fail(read, leadership.timeoutKind(read.startedNanos), "not confirmed in time");
+      fail(read, leadership.timeoutKind(read.startedNanos), "timed out waiting for the read index");
     }
   }
 

@@ -41,7 +41,7 @@ record Frame(Kind kind, long call, int method, Bytes payload) {
 
     private static Kind of(int number) {
       if (number >= BY_NUMBER.length) {
-        throw new IllegalArgumentException("a frame of kind " + number);
+        throw new IllegalArgumentException("unknown frame kind " + number);
       }
       return BY_NUMBER[number];
     }
@@ -72,7 +72,7 @@ record Frame(Kind kind, long call, int method, Bytes payload) {
   /** @throws IllegalArgumentException when the bytes are no frame */
   static Frame decode(ByteBuf bytes) {
     if (bytes.readableBytes() < HEAD_BYTES) {
-      throw new IllegalArgumentException("a frame of " + bytes.readableBytes() + " bytes");
+      throw new IllegalArgumentException("a truncated frame of " + bytes.readableBytes() + " bytes");
     }
     Kind kind = Kind.of(bytes.readUnsignedByte());
     long call = bytes.readLong();

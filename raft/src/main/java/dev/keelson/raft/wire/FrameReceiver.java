@@ -23,7 +23,7 @@ final class FrameReceiver extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    link.down(context.channel(), new IOException("closed by the other side"));
+    link.down(context.channel(), new IOException("connection closed by the peer"));
   }
 
   @Override

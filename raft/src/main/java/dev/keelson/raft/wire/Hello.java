@@ -17,7 +17,7 @@ record Hello(long clusterId, long from, long to) {
   static Hello of(byte[] bytes) {
     ByteBuffer words = ByteBuffer.wrap(bytes);
     if (bytes.length != BYTES || words.getLong() != MAGIC) {
-      throw new IllegalArgumentException("the caller does not speak this protocol");
+      throw new IllegalArgumentException("the peer does not use Keelson's peer protocol");
     }
     return new Hello(words.getLong(), words.getLong(), words.getLong());
   }

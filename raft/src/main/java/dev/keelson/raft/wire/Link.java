@@ -113,7 +113,7 @@ public final class Link {
   /** Sends a request with a response in many parts, on a connection of its own; the caller must close it. */
   Parts parts(Method method, byte[] request) {
     PeerUrl url = address.next()
-        .orElseThrow(() -> new IllegalStateException("nobody has said where member " + name() + " is"));
+        .orElseThrow(() -> new IllegalStateException("no peer URL is known for member " + name()));
     return PartStream.open(hello, method, request, url, dialer, Limits.PART_MAX);
   }
 
@@ -138,9 +138,9 @@ public final class Link {
     loop.assertOwned();
     long now = time.monotonicNanos();
     Map<Long, OpenCalls.Call> overdue = calls.overdue(now, sendProgress.check(channel.get(), now));
-    overdue.keySet().forEach(id -> lose(id, new TimeoutException("member " + name() + " did not answer in time")));
+    overdue.keySet().forEach(id -> lose(id, new TimeoutException("member " + name() + " did not respond in time")));
     if (overdue.values().stream().anyMatch(call -> !call.patient())) {
-      breakOff("it did not answer in time");
+      breakOff("it did not respond in time");
     }
     if (heard || (state.get() != State.CONNECTING && calls.isEmpty())) {
       heard = false;
@@ -157,7 +157,7 @@ public final class Link {
     if (silent != null && dialed.isPresent()) {
       var _ = dialer.hasMoved(dialed.get(), silent).thenAccept(moved -> loop.post(() -> {
         if (moved && silent.equals(channel.get())) {
-          breakOff("its name has a new address");
+          breakOff("its host name resolves to a new address");
           retryNow();
         }
       }));
@@ -177,7 +177,7 @@ public final class Link {
   private CompletableFuture<byte[]> call(Method method, Payload request, Duration timeout, boolean patient) {
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     if (!calls.reserve()) {
-      answer.completeExceptionally(new IOException("too many calls to member " + name() + " are open"));
+      answer.completeExceptionally(new IOException("too many pending requests to member " + name()));
       return answer;
     }
     OpenCalls.Call call = new OpenCalls.Call(answer, time.monotonicNanos() + timeout.toNanos(), patient);
@@ -244,18 +244,18 @@ public final class Link {
   private void breakOff(String why) {
     Channel now = channel.get();
     if (now != null) {
-      LOG.info("the connection to member {} is given up: {}", name(), why);
+      LOG.info("closing the connection to member {}: {}", name(), why);
       down(now, new IOException(why));
       ChannelFuture _ = now.close();
     }
   }
 
-  /** The connection broke, or there never was one. Loop-owned. */
+  /** Called on the loop when the connection is lost or could not be established. */
   void down(Channel lost, Throwable cause) {
     if (!channel.compareAndSet(lost, null)) {
       return;
     }
-    String what = "the connection to member " + name() + " broke";
+    String what = "lost the connection to member " + name();
     IOException why = state.get() == State.UP ? new ConnectionClosed(what, cause) : new IOException(what, cause);
     if (state.get() == State.CONNECTING) {
       retryDelay.attemptFailed();
@@ -306,12 +306,12 @@ public final class Link {
         }
         fail(frame.call(), new IOException(frame.text()));
       }
-      case HELLO, REQUEST, PART -> breakOff("it sent a frame of kind " + frame.kind() + " unasked");
+      case HELLO, REQUEST, PART -> breakOff("it sent an unexpected " + frame.kind() + " frame");
     }
   }
 
   private void refused(String reason) {
-    LOG.warn("member {} refuses this one: {}", name(), reason);
+    LOG.warn("member {} rejected this member's connection: {}", name(), reason);
     if (reason.equals(PeerListener.EXPELLED)) {
       expelled.run();
     }

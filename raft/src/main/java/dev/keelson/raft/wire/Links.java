@@ -148,6 +148,6 @@ public final class Links {
   }
 
   private static IllegalStateException noWay(long memberId) {
-    return new IllegalStateException("no way to member " + Long.toHexString(memberId));
+    return new IllegalStateException("no connection is configured for member " + Long.toHexString(memberId));
   }
 }

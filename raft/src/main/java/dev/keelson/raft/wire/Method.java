@@ -38,7 +38,7 @@ public enum Method {
   /** @throws IllegalArgumentException for a number that this release does not know */
   static Method of(int number) {
     if (number < 0 || number >= BY_NUMBER.length) {
-      throw new IllegalArgumentException("a member asks for method " + number + ", which this release does not know");
+      throw new IllegalArgumentException("a member requested method " + number + ", which this release does not know");
     }
     return BY_NUMBER[number];
   }

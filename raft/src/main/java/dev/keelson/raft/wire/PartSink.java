@@ -35,11 +35,11 @@ public final class PartSink {
   public void put(byte[] part) throws IOException, InterruptedException {
     while (!channel.isWritable()) {
       if (!channel.isActive() || !changes.tryAcquire(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new IOException("the receiver is gone, or took nothing for " + PATIENCE.toSeconds() + " s");
+        throw new IOException("the receiver disconnected, or read nothing for " + PATIENCE.toSeconds() + " s");
       }
     }
     if (!channel.isActive()) {
-      throw new IOException("the receiver is gone");
+      throw new IOException("the receiver disconnected");
     }
     send(Frame.encode(channel.alloc(), Frame.Kind.PART, call, Payload.of(part)));
   }

@@ -82,14 +82,14 @@ final class PartStream extends SimpleChannelInboundHandler<ByteBuf> implements P
       case PART -> items.add(new Item.Part(frame.payload()));
       case ANSWER -> items.add(new Item.End());
       case REFUSAL -> items.add(new Item.Failure(new IOException(frame.text())));
-      case HELLO, REQUEST -> throw new IllegalArgumentException("a frame of kind " + frame.kind() + " unasked");
+      case HELLO, REQUEST -> throw new IllegalArgumentException("unexpected " + frame.kind() + " frame");
     }
     context.channel().config().setAutoRead(items.size() < Limits.PARTS_WAITING_MAX);
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    items.add(new Item.Failure(new IOException("the connection broke")));
+    items.add(new Item.Failure(new IOException("the connection was lost")));
   }
 
   @Override
@@ -135,7 +135,7 @@ final class PartStream extends SimpleChannelInboundHandler<ByteBuf> implements P
     try {
       Item item = items.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
       if (item == null) {
-        return new Item.Failure(new IOException("nothing came for " + timeout));
+        return new Item.Failure(new IOException("no data received for " + timeout));
       }
       Channel from = channel;
       if (from != null && items.isEmpty()) {
@@ -145,7 +145,7 @@ final class PartStream extends SimpleChannelInboundHandler<ByteBuf> implements P
       return item;
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      return new Item.Failure(new InterruptedIOException("stopped waiting for the next part"));
+      return new Item.Failure(new InterruptedIOException("interrupted while waiting for the next part"));
     }
   }
 

@@ -164,7 +164,7 @@ public final class PeerListener {
 
   public void close() {
     if (!channels.close().awaitUninterruptibly(CLOSE_MAX_MILLIS)) {
-      LOG.warn("connections of peers are still closing");
+      LOG.warn("timed out waiting for peer connections to close");
     }
   }
 
@@ -221,7 +221,7 @@ public final class PeerListener {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      LOG.debug("a peer's connection ends: {}", cause.toString());
+      LOG.debug("closing a peer connection: {}", cause.toString());
       trouble.broke(context, cause);
       ChannelFuture _ = context.close();
     }
@@ -229,7 +229,7 @@ public final class PeerListener {
     private void greet(ChannelHandlerContext context, Frame frame) {
       Hello received = Hello.of(frame.kind() == Frame.Kind.HELLO ? frame.payload().array() : new byte[0]);
       if (received.clusterId() != expected.clusterId() || received.to() != expected.to()) {
-        String reason = "it looks for member %x of cluster %x, this is member %x of cluster %x".formatted(
+        String reason = "expected member %x of cluster %x, but reached member %x of cluster %x".formatted(
             received.to(), received.clusterId(), expected.to(), expected.clusterId());
         refuse(context, received, reason);
         return;
@@ -239,8 +239,8 @@ public final class PeerListener {
     }
 
     private static void refuse(ChannelHandlerContext context, Hello caller, String reason) {
-      LOG.warn("member {} at {} is refused: {}", Long.toHexString(caller.from()), context.channel().remoteAddress(),
-          reason);
+      LOG.warn("rejected a connection from member {} at {}: {}", Long.toHexString(caller.from()),
+          context.channel().remoteAddress(), reason);
       ChannelFuture _ = context.writeAndFlush(Frame.refusal(context.alloc(), 0, reason))
           .addListener(ChannelFutureListener.CLOSE);
     }
@@ -261,7 +261,8 @@ public final class PeerListener {
       }
       Handler handler = handlers.get(method);
       if (handler == null) {
-        ChannelFuture _ = context.writeAndFlush(Frame.refusal(context.alloc(), frame.call(), "no " + method + " here"));
+        ChannelFuture _ = context.writeAndFlush(
+            Frame.refusal(context.alloc(), frame.call(), "no handler for " + method));
         return;
       }
       long call = frame.call(); // the frame itself would stay in memory until the answer
@@ -280,7 +281,7 @@ public final class PeerListener {
     private static void answer(
         ChannelHandlerContext context, long call, @Nullable Payload answer, @Nullable Throwable refused) {
       ChannelFuture _ = context.writeAndFlush(answer == null
-          ? Frame.refusal(context.alloc(), call, refused == null ? "no answer" : String.valueOf(refused.getMessage()))
+          ? Frame.refusal(context.alloc(), call, refused == null ? "no response" : String.valueOf(refused.getMessage()))
           : Frame.encode(context.alloc(), Frame.Kind.ANSWER, call, answer));
     }
   }

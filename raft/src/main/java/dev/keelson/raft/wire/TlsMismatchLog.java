@@ -16,12 +16,12 @@ import org.slf4j.LoggerFactory;
 final class TlsMismatchLog {
   private static final Logger LOG = LoggerFactory.getLogger(TlsMismatchLog.class);
   private static final Duration SILENCE = Duration.ofMinutes(1);
-  private static final String SAME_KIND = "all members of a cluster need http:// peer URLs, or all https://. A cluster"
-      + " keeps the kind with which it began: correct --listen-peer-urls, --initial-advertise-peer-urls and"
+  private static final String SAME_KIND = "peer URLs must be all http:// or all https://, and a cluster keeps the"
+      + " scheme it was created with; correct --listen-peer-urls, --initial-advertise-peer-urls and"
       + " --initial-cluster of the members that were added or changed last";
-  private static final String SAME_AUTHORITY = "all members need certificates of authorities that the others trust:"
-      + " see --peer-trusted-ca-file; keelson server without that flag needs etcd/ca.crt and etcd/ca.key of --cert-dir"
-      + " copied from the first member";
+  private static final String SAME_AUTHORITY = "each member needs a certificate from a CA that the others trust"
+      + " (--peer-trusted-ca-file); for keelson server without that flag, copy etcd/ca.crt and etcd/ca.key in"
+      + " --cert-dir from the first member";
 
   private final Consumer<String> log;
   private Optional<Long> saidNanos = Optional.empty();
@@ -34,16 +34,16 @@ final class TlsMismatchLog {
     this.log = log;
   }
 
-  /** To a member that listens without TLS. */
+  /** Reports a peer that used TLS on a port without TLS. */
   void spokeTls(ChannelHandlerContext caller) {
-    say(caller, "speaks TLS, and this member does not: " + SAME_KIND);
+    say(caller, "uses TLS, but this member does not: " + SAME_KIND);
   }
 
   /** Must be called when a connection broke, for any reason; most are ignored here. */
   void broke(ChannelHandlerContext other, Throwable cause) {
     for (var why = cause; why != null; why = why.getCause()) {
       if (why instanceof NotSslRecordException) {
-        say(other, "speaks without TLS, and this member does not: " + SAME_KIND);
+        say(other, "does not use TLS, but this member does: " + SAME_KIND);
         return;
       }
       if (why instanceof SSLException) {
@@ -58,7 +58,7 @@ final class TlsMismatchLog {
     long now = other.executor().ticker().nanoTime();
     if (saidNanos.isEmpty() || now - saidNanos.get() >= SILENCE.toNanos()) {
       saidNanos = Optional.of(now);
-      log.accept("who is at " + other.channel().remoteAddress() + " " + what);
+      log.accept("the peer at " + other.channel().remoteAddress() + " " + what);
     }
   }
 }

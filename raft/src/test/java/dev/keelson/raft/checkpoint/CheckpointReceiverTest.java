@@ -59,7 +59,7 @@ final class CheckpointReceiverTest {
   void a_checkpoint_does_not_fill_the_disk() throws Exception {
     freeBytes = FreeSpace.FREE_BYTES_MIN - 1;
     IOException refused = assertThrows(IOException.class, () -> receive(BEGIN, new Frame.File("a"), end()));
-    assertTrue(String.valueOf(refused.getMessage()).contains("127 MiB are left"), refused::toString);
+    assertTrue(String.valueOf(refused.getMessage()).contains("127 MiB left"), refused::toString);
     assertEquals(List.of(), Trees.files(directory.resolve("in")));
   }
 

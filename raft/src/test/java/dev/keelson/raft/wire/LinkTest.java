@@ -155,7 +155,7 @@ class LinkTest {
         while (!lost.isDone()) {
           onLoop(_ -> links.sweep());
         }
-        assertEquals("its name has a new address", requireNonNull(failure(lost).getCause()).getMessage());
+        assertEquals("its host name resolves to a new address", requireNonNull(failure(lost).getCause()).getMessage());
         assertArrayEquals("hello".getBytes(UTF_8), ask("hello").get());
       }
     }
@@ -358,7 +358,7 @@ class LinkTest {
         PeerUrl.parse("http://127.0.0.1:" + address.getPort()).orElseThrow(),
         new Dialer(loop, PAYLOAD_BYTES_MAX, Optional.empty()), Duration.ofMillis(1))) {
       UncheckedIOException lost = assertThrows(UncheckedIOException.class, parts::hasNext);
-      assertTrue(lost.toString().contains("nothing came"), lost.toString());
+      assertTrue(lost.toString().contains("no data received"), lost.toString());
     }
   }
 

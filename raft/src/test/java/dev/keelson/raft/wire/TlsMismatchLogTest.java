@@ -33,7 +33,7 @@ class TlsMismatchLogTest {
       throw new AssertionError("this is no request for a page");
     }, trouble));
     plain.writeInbound(Unpooled.wrappedBuffer(new byte[] {22, 3, 1, 0, 5}));
-    assertTrue(said.getFirst().contains("speaks TLS, and this member does not"), said.toString());
+    assertTrue(said.getFirst().contains("uses TLS, but this member does not"), said.toString());
     assertTrue(!plain.isOpen(), "else it would wait for more");
   }
 
@@ -43,7 +43,7 @@ class TlsMismatchLogTest {
     engine.setUseClientMode(false);
     var secure = new EmbeddedChannel(new SslHandler(engine), new Receiver());
     secure.writeInbound(Unpooled.wrappedBuffer(new byte[64]));
-    assertTrue(said.getFirst().contains("speaks without TLS, and this member does not"), said.toString());
+    assertTrue(said.getFirst().contains("does not use TLS, but this member does"), said.toString());
   }
 
   @Test
@@ -54,6 +54,6 @@ class TlsMismatchLogTest {
     channel.pipeline().fireExceptionCaught(new IOException(new SSLHandshakeException("unknown authority")));
     channel.pipeline().fireExceptionCaught(new SSLHandshakeException("unknown authority"));
     assertEquals(1, said.size());
-    assertTrue(said.getFirst().contains("(unknown authority): all members need certificates"), said.toString());
+    assertTrue(said.getFirst().contains("(unknown authority): each member needs a certificate"), said.toString());
   }
 }

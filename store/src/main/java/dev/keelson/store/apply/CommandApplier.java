@@ -172,7 +172,8 @@ public final class CommandApplier implements AutoCloseable {
 
   private void requireNext(LogPosition at) {
     if (at.index() <= state.applied().index()) {
-      throw new IllegalArgumentException("entry " + at + " comes after " + state.applied() + " was applied");
+      throw new IllegalArgumentException("entry " + at + " is out of order: " + state.applied()
+          + " is already applied");
     }
   }
 }

@@ -63,7 +63,7 @@ final class TxnRunner {
       case Operation.Range(var query) -> range(query);
       case Operation.Put(var put) -> Putter.put(next, put, draft.newest().get(put.key()));
       case Operation.Delete(var delete) -> Deleter.delete(draft, next, delete, replyWanted, budget);
-      case Operation.Nested(var _) -> throw new IllegalStateException("a nested transaction is decided before");
+      case Operation.Nested(var _) -> throw new IllegalStateException("unresolved nested transaction");
     };
   }
 

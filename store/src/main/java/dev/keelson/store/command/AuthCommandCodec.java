@@ -54,7 +54,7 @@ public final class AuthCommandCodec {
       case DELETE_ROLE -> new AuthCommand.DeleteRole(in.text());
       case GRANT_PERMISSION -> new AuthCommand.GrantPermission(in.text(), readPermission(in));
       case REVOKE_PERMISSION -> new AuthCommand.RevokePermission(in.text(), in.bytes(), in.bytes());
-      default -> throw new IllegalArgumentException("change of users and roles of unknown kind " + kind);
+      default -> throw new IllegalArgumentException("auth command of unknown kind " + kind);
     };
   }
 

@@ -53,7 +53,7 @@ public final class FieldReader {
   public <E> E choice(List<E> all) {
     int ordinal = octet();
     if (ordinal < 0 || ordinal >= all.size()) {
-      throw new IllegalArgumentException("no choice " + ordinal + " in " + all);
+      throw new IllegalArgumentException("invalid ordinal " + ordinal + " for " + all);
     }
     return all.get(ordinal);
   }
@@ -88,7 +88,7 @@ public final class FieldReader {
 
   void requireEnd() {
     if (at != end) {
-      throw new IllegalArgumentException((end - at) + " bytes too many at the end of a command");
+      throw new IllegalArgumentException((end - at) + " unexpected bytes at the end of a command");
     }
   }
 

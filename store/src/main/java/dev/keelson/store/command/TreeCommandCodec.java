@@ -53,7 +53,7 @@ final class TreeCommandCodec {
       case DELETE -> new TreeCommand.Delete(path(in), bit(in), bit(in), in.number());
       case COMPARE_AND_DELETE -> new TreeCommand.CompareAndDelete(path(in), comparison(in), in.number());
       case SYNC -> new TreeCommand.Sync(in.number(), (int) in.number());
-      default -> throw new IllegalArgumentException("command of the tree of unknown kind " + kind);
+      default -> throw new IllegalArgumentException("v2 command of unknown kind " + kind);
     };
   }
 

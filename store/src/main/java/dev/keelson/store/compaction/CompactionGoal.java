@@ -71,7 +71,7 @@ final class CompactionGoal {
           throw failure;
         }
         if (stopped) {
-          throw new StoreFailure("the store closes before its compaction to " + wanted + " is done");
+          throw new StoreFailure("the store was closed before the compaction to revision " + wanted + " finished");
         }
         moved.await();
       }

@@ -70,7 +70,7 @@ public final class Compactor implements AutoCloseable {
         goal.done(step.done());
       }
     } catch (RuntimeException e) {
-      LOG.error("compaction stopped; it goes on when the store is opened again", e);
+      LOG.error("compaction failed; it will resume after a restart", e);
       goal.fail(new StoreFailure("compaction stopped: " + e.getMessage(), e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -87,8 +87,8 @@ public final class PrivateFiles {
     try {
       Files.setPosixFilePermissions(path, after);
     } catch (FileSystemException notOurs) {
-      LOG.warn("other accounts of this machine may read {}, which holds the store's data, and this one may not change"
-          + " that: {}; give the directory to the account that runs the server, with mode 700", path,
+      LOG.warn("failed to restrict access to {}: {}; other users of this machine can read the store's data. Make the"
+          + " user that runs the server its owner, and set mode 700", path,
           notOurs.getReason());
     }
   }

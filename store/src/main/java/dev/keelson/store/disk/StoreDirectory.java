@@ -34,16 +34,17 @@ public final class StoreDirectory {
     List<Path> states = states(directory);
     if (!Files.exists(pointer)) {
       if (!allEmpty(states)) {
-        throw new IOException("the store in " + directory + " has lost the file '" + POINTER + "', which names one of "
-            + states + " as its state: write that name into it, or remove the directory to start anew");
+        throw new IOException("the store in " + directory + " is missing the file '" + POINTER
+            + "', which names one of " + states + " as the current state: write that name into the file, or remove the"
+            + " directory to start empty");
       }
       PrivateFiles.create(directory.resolve(STATE_PREFIX + 1));
       point(directory, STATE_PREFIX + 1);
     }
     var home = new StoreDirectory(directory, directory.resolve(Files.readString(pointer).strip()));
     if (!Files.isDirectory(home.live)) {
-      throw new IOException("the store in " + directory + " has its state in " + home.live + ", which is not there: "
-          + "bring it back, or remove the directory to start anew");
+      throw new IOException("the store in " + directory + " is missing its state directory " + home.live
+          + ": restore it, or remove the store's directory to start empty");
     }
     for (Path state : states) {
       if (!state.equals(home.live)) {

@@ -85,6 +85,6 @@ public final class Batch implements AutoCloseable {
 
   /** A batch touches no disk: only its own limits, or a wrong use, make it fail. */
   private static IllegalStateException misuse(RocksDBException cause) {
-    return new IllegalStateException("a batch refused a row: " + cause.getMessage(), cause);
+    return new IllegalStateException("cannot add a row to a write batch: " + cause.getMessage(), cause);
   }
 }

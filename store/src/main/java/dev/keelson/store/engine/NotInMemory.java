@@ -5,6 +5,6 @@ public final class NotInMemory extends Exception {
   private static final long serialVersionUID = 1L;
 
   NotInMemory() {
-    super("only the disk can tell", null, false, false); // ordinary, so without a stack
+    super("the read needs disk access", null, false, false); // ordinary, so without a stack
   }
 }

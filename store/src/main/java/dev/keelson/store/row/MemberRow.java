@@ -17,6 +17,6 @@ public final class MemberRow {
     if (CommandCodec.decode(value) instanceof Command.BootstrapMembers(var members) && members.size() == 1) {
       return members.getFirst();
     }
-    throw new IllegalArgumentException("row of a member that holds something else");
+    throw new IllegalArgumentException("malformed member row");
   }
 }

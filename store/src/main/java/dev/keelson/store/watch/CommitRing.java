@@ -40,7 +40,7 @@ final class CommitRing {
 
   void add(Change.Committed committed) {
     if (committed.commit().revision() != next) {
-      throw new AssertionError("commit " + committed.commit().revision() + " came where " + next + " was due");
+      throw new AssertionError("commit " + committed.commit().revision() + " arrived, expected " + next);
     }
     if (next - first == slots.length) {
       dropFirst();

@@ -43,7 +43,7 @@ final class Limits {
 
   private static void require(boolean holds) {
     if (!holds) {
-      throw new AssertionError("limits contradict each other");
+      throw new AssertionError("the watch limits are inconsistent");
     }
   }
 }

@@ -204,7 +204,7 @@ public final class Appenders implements Heartbeats {
   private RaftServer.Division leading() {
     RaftServer.Division known = division.get();
     if (known == null) {
-      throw new IllegalStateException("asked before the start");
+      throw new IllegalStateException("the Raft server has not started yet");
     }
     return known;
   }

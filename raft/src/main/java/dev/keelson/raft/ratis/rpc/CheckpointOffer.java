@@ -41,7 +41,7 @@ final class CheckpointOffer {
       appender.getFollower().updateLastRpcResponseTime();
       answered(RaftMessages.parse(InstallSnapshotReplyProto.parser(), answer));
     } catch (ExecutionException | TimeoutException | InvalidProtocolBufferException refused) {
-      LOG.info("{}: the checkpoint was not announced: {}", appender, refused.toString());
+      LOG.info("{}: failed to offer a checkpoint to the follower: {}", appender, refused.toString());
     }
   }
 
@@ -51,7 +51,7 @@ final class CheckpointOffer {
       case SUCCESS, SNAPSHOT_UNAVAILABLE -> follower.setAttemptedToInstallSnapshot();
       case ALREADY_INSTALLED, SNAPSHOT_INSTALLED -> {
         long index = reply.getSnapshotIndex();
-        LOG.info("{}: the follower goes on from a checkpoint up to {}", appender, index);
+        LOG.info("{}: the follower installed a checkpoint up to index {}", appender, index);
         follower.setSnapshotIndex(index);
         follower.setAttemptedToInstallSnapshot();
         appender.getLeaderState().onFollowerCommitIndex(follower, index);
@@ -60,7 +60,7 @@ final class CheckpointOffer {
       case NOT_LEADER -> appender.onFollowerTerm(reply.getTerm());
       case IN_PROGRESS -> { } // it will be asked again
       case CONF_MISMATCH, SNAPSHOT_EXPIRED, UNRECOGNIZED ->
-          LOG.warn("{}: the follower does not take the checkpoint: {}", appender, reply.getResult());
+          LOG.warn("{}: the follower rejected the checkpoint: {}", appender, reply.getResult());
     }
   }
 }

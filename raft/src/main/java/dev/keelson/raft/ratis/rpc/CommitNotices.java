@@ -35,7 +35,7 @@ final class CommitNotices {
         link.sendOneWay(Method.APPEND, RaftMessages.payload(request));
       }
     } catch (RaftLogIOException | RuntimeException unreadable) {
-      LOG.debug("{}: no notice of the commit is sent", appender, unreadable); // the log is closing
+      LOG.debug("{}: failed to send the commit index", appender, unreadable); // the log is closing
     }
   }
 }

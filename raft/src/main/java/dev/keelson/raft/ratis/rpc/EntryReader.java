@@ -40,7 +40,7 @@ public record EntryReader(RaftLog log, Consumer<RaftLogIOException> unreadable) 
     try {
       LogEntryProto entry = log.get(index);
       if (entry == null) {
-        throw new RaftLogIOException("entry " + index + " is gone from the log");
+        throw new RaftLogIOException("entry " + index + " is no longer in the log");
       }
       return entry;
     } catch (RaftLogIOException failure) {

@@ -53,7 +53,7 @@ public final class FollowerSteps {
         pool.set(division, new Steps(others));
       }
     } catch (ReflectiveOperationException | RuntimeException other) {
-      LOG.info("appends end on Ratis' own threads: {}", other.toString());
+      LOG.info("failed to replace Ratis' append executor; using the default one: {}", other.toString());
     }
   }
 

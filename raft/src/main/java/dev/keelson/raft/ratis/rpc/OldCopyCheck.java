@@ -29,11 +29,11 @@ public final class OldCopyCheck {
     for (CommitInfoProto known : heartbeat.getCommitInfosList()) {
       if (known.getCommitIndex() > had && MemberIds.of(RaftPeerId.valueOf(known.getServer().getId())) == selfId) {
         faults.fault("this member has lost some of its data", new IllegalStateException(
-            "it ends with entry %d, and had committed entry %d before, as others remember: its data directory is an"
+            "its log ends with entry %d, but it had committed entry %d according to the leader: its data"
                 .formatted(last, known.getCommitIndex())
-                + " old copy, or its disk forgets what it has confirmed. Remove the member (etcdctl member remove %x),"
-                    .formatted(selfId)
-                + " add it anew (etcdctl member add), and start it with an empty --data-dir and"
+                + " directory is an old copy, or its disk lost synced writes. Remove the member"
+                + " (etcdctl member remove %x),".formatted(selfId)
+                + " add it again (etcdctl member add), and start it with an empty --data-dir and"
                 + " --initial-cluster-state existing"));
         return false;
       }

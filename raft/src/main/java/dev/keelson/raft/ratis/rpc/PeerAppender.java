@@ -116,7 +116,7 @@ final class PeerAppender extends LogAppenderBase {
         sent = isNearEnd() && link.isUsable() && append(false);
       }
     } catch (RaftLogIOException | RuntimeException unreadable) {
-      LOG.debug("{}: not sent from the loop", this, unreadable);
+      LOG.debug("{}: failed to send entries from the event loop", this, unreadable);
       sent = false;
     }
     if (!sent) {
@@ -145,7 +145,7 @@ final class PeerAppender extends LogAppenderBase {
     try {
       append(true);
     } catch (RaftLogIOException | RuntimeException unreadable) {
-      LOG.debug("{}: no heartbeat", this, unreadable); // the log is closing, or its own thread reports the fault
+      LOG.debug("{}: failed to send a heartbeat", this, unreadable); // the log is closing, or its thread reports it
     }
   }
 
@@ -249,7 +249,7 @@ final class PeerAppender extends LogAppenderBase {
     try {
       replyReceived(sent, RaftMessages.parse(AppendEntriesReplyProto.parser(), bytes));
     } catch (InvalidProtocolBufferException | RuntimeException broken) {
-      LOG.warn("{}: an answer came to nothing: {}", this, broken.toString()); // so when the log closed meanwhile
+      LOG.warn("{}: failed to process a response: {}", this, broken.toString()); // for example, the log has closed
     }
   }
 
@@ -270,7 +270,7 @@ final class PeerAppender extends LogAppenderBase {
           return;
         }
       }
-      case UNRECOGNIZED -> LOG.warn("{}: an answer of a kind unknown to this release", this);
+      case UNRECOGNIZED -> LOG.warn("{}: received a response of a type unknown to this release", this);
     }
     ElectionGate.settle(getServer(), getLeaderState(), follower);
     getLeaderState().onAppendEntriesReply(this, reply);

@@ -171,7 +171,7 @@ public final class PeerRpc implements RaftServerRpc {
       return RaftMessages.parse(parser, answer.get(2 * ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("stopped waiting for the answer to " + method);
+      throw new InterruptedIOException("interrupted while waiting for the response to " + method);
     } catch (ExecutionException | TimeoutException refused) {
       throw new IOException(method + ": " + refused.getMessage(), refused);
     }
