@@ -58,9 +58,9 @@ ctl --insecure-skip-tls-verify --endpoints https://127.0.0.1:23790 get a
   --endpoints 127.0.0.1:1 >gateway 2>&1 &
 if [[ $checks ]]; then # etcd 3.4 only looks whether somebody listens there
   until grep 'ready to proxy' gateway >/dev/null; do sleep 0.1; done
-  grep -o 'm1.named.test:22379 is left out' gateway
+  grep -o 'ignoring discovered endpoint https://m1.named.test:22379' gateway
 else
-  echo 'm1.named.test:22379 is left out'
+  echo 'ignoring discovered endpoint https://m1.named.test:22379'
 fi
 
 kill $(jobs -p)

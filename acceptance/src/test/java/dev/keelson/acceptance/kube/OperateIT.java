@@ -50,7 +50,7 @@ final class OperateIT {
       var peer = "http://127.0.0.1:" + taken.getLocalPort();
       assertSentence("(pid " + ProcessHandle.current().pid() + "); stop that process", "server", "--data-dir=port",
           "--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer);
-      assertSentence("make --name one of the names in --initial-cluster", "server", "--data-dir=name", "--name=c",
+      assertSentence("set --name to one of the names in --initial-cluster", "server", "--data-dir=name", "--name=c",
           "--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer, "--initial-cluster=a=" + peer);
     }
     Files.createFile(directory.resolve("file"));

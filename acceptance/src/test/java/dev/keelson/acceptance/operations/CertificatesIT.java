@@ -78,8 +78,8 @@ final class CertificatesIT {
       copy("ec.pem", "now.pem");
       assertEquals("server", shown());
       assertEquals("{\"health\":\"true\",\"reason\":\"\"}", run("curl -s --cacert ca.pem " + client + "/health"));
-      Await.until("the log says so", LIMIT, member::tail, () -> member.tail().contains("TLS files have changed and"
-          + " cannot be used; the ones before stay: now.pem and now.key cannot be used for TLS: tls: private key"));
+      Await.until("the log says so", LIMIT, member::tail, () -> member.tail().contains("failed to reload the changed"
+          + " TLS files; still using the previous ones: now.pem and now.key cannot be used for TLS: tls: private key"));
       copy("ec.key", "now.key");
       assertEquals("ec", shown());
     } finally {

@@ -150,7 +150,7 @@ final class EtcdutlIT {
         stop(server);
         run("cp -r real imported");
         var importing = start(Program.ours(), "imported");
-        assertTrue(importing.log().contains("keys of the v2 API, which are not imported"), importing::tail);
+        assertTrue(importing.log().contains("has v2 keys, which are not imported"), importing::tail);
         stop(importing);
       } else {
         server.kill();

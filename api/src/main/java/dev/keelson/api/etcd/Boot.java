@@ -43,7 +43,7 @@ record Boot(Identity identity, ReplicaSettings.Start start) {
     boolean alone = settings.cluster().forced() && directory.etcdDatabase().isPresent();
     if (settings.cluster().joins() && !alone) {
       if (settings.cluster().registry().isPresent()) {
-        throw new DirectoryException("discovery URL should not be set when joining existing initial cluster: name its"
+        throw new DirectoryException("discovery URL should not be set when joining existing initial cluster: list its"
             + " members in --initial-cluster");
       }
       return new Boot(join(described(settings), directory, tls), Start.JOINS);

@@ -27,13 +27,13 @@ final class ExitCauses implements FaultHandler, LeadershipListener {
       }
     }
 
-    /** Nothing is wrong: the others go on without this member. */
+    /** This member was removed from the cluster, which is not a failure. */
     record Expelled() implements Ending {}
   }
 
   @Override
   public void fault(String what, Throwable cause) {
-    LOG.error("this member cannot go on: {}", what, cause);
+    LOG.error("stopping this member after a fatal error: {}", what, cause);
     first.complete(new Ending.Fault(what, cause));
   }
 
@@ -53,7 +53,7 @@ final class ExitCauses implements FaultHandler, LeadershipListener {
     var _ = first.thenAccept(ending -> {
       switch (ending) {
         case Ending.Fault(String what, Throwable cause) -> fault.accept(what, cause);
-        case Ending.Expelled _ -> fault.accept("this member has left", new IllegalStateException(EXPELLED));
+        case Ending.Expelled _ -> fault.accept("this member was removed", new IllegalStateException(EXPELLED));
       }
     });
   }

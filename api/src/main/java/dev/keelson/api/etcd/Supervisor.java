@@ -16,7 +16,7 @@ public record Supervisor(Map<String, String> environment) {
     if (!socket.isEmpty()) {
       Thread.ofPlatform().daemon().name("notify").start(() -> {
         if (!NotifySocket.send(socket, "READY=1")) {
-          LOG.warn("systemd does not hear at {} that this member is ready", socket);
+          LOG.warn("failed to notify systemd of readiness through {}", socket);
         }
       });
     }

@@ -40,7 +40,7 @@ final class ThreadPriority {
         }
       }
     } catch (IOException unreadable) {
-      LOG.debug("threads keep their priorities: {}", unreadable.toString());
+      LOG.debug("failed to adjust thread priorities: {}", unreadable.toString());
     }
   }
 

@@ -246,7 +246,8 @@ final class Wiring {
   }
 
   private Loop loop(String name) {
-    return parts.add(ThreadLoop.start(name, time, cause -> exitCauses.fault("the loop " + name + " broke", cause)));
+    return parts.add(ThreadLoop.start(name, time,
+        cause -> exitCauses.fault("the event loop " + name + " failed", cause)));
   }
 
   private LeaseSettings leases() {

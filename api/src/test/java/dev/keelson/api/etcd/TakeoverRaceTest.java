@@ -69,7 +69,7 @@ class TakeoverRaceTest {
         writeDatabase(Files.createDirectories(home.resolve("m1/member/snap")).resolve("db"), KEYS);
         for (int tries = 0; tries < 2; tries++) { // nor when it is started again
           var refused = assertThrows(IllegalStateException.class, () -> start("m1", url(first), cluster));
-          assertTrue(String.valueOf(refused.getMessage()).contains("somebody has written to this cluster"),
+          assertTrue(String.valueOf(refused.getMessage()).contains("this cluster accepted writes before"),
               refused::toString);
         }
       }

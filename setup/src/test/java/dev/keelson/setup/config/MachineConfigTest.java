@@ -167,8 +167,8 @@ final class MachineConfigTest {
         arguments("node-labels: [zone]", 1, "name=value"),
         arguments("node-labels: {zone: a b}", 1, "a label's name and value"),
         arguments("system-reserved: {cpu: lots}", 1, "cpu=500m"),
-        arguments("name: a\nsnapshot-count: 1e3", 2, "give a whole number"),
-        arguments("name: a\nlog-level: loud", 2, "give one of"),
+        arguments("name: a\nsnapshot-count: 1e3", 2, "expected an integer"),
+        arguments("name: a\nlog-level: loud", 2, "expected one of"),
         arguments("join=abcdef." + SECRET + "@https://a: 1", 1, "unknown key \"join\""),
         arguments("join:abcdef." + SECRET + "@https://a:1", 1, "expected settings"),
         arguments("join: \"abcdef." + SECRET + "@https://a:1\nport: 1", 1, "invalid YAML"));

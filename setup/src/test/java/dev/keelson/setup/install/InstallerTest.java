@@ -323,7 +323,7 @@ final class InstallerTest {
   void bad_flags_and_files_change_nothing() throws Exception {
     refused("command line: invalid value \"x\" for \"max-pods\"", "init", "--max-pods=x");
     refused("give an IP address", "init", "--node-ip=m2");
-    refused("give one of", "init", "--log-level=loud");
+    refused("expected one of", "init", "--log-level=loud");
     refused("command line: --register-with-taints: invalid taint", "init", "--register-with-taints=a=b");
     refused("has no grace period", "join", nodeTicket, "--eviction-soft=memory.available<1Gi");
     refused("must be less than --image-gc-high-threshold", "init", "--image-gc-high-threshold=50");

@@ -22,16 +22,16 @@ public enum EtcdError {
 
   COMPACTED(Status.Code.OUT_OF_RANGE, "mvcc: required revision has been compacted"),
   FUTURE_REVISION(Status.Code.OUT_OF_RANGE, "mvcc: required revision is a future revision"),
-  /** Ours, as the two behind it: etcd takes the memory that it needs. */
-  ANSWER_TOO_LONG(Status.Code.RESOURCE_EXHAUSTED, "answer does not fit into memory: ask for fewer keys"),
+  /** This error and the next two are not etcd's, which does not limit its memory. */
+  ANSWER_TOO_LONG(Status.Code.RESOURCE_EXHAUSTED, "response does not fit into memory: request fewer keys"),
   DONE_UNANSWERED(Status.Code.RESOURCE_EXHAUSTED,
-      "request has been done, but its answer does not fit into memory: ask for fewer keys, or not for their values"),
+      "request was applied, but its response does not fit into memory: request fewer keys, or omit their values"),
   TOO_MUCH_TO_SORT(Status.Code.RESOURCE_EXHAUSTED,
-      "too many keys to sort in memory: ask with a limit, or in ascending order of the keys"),
+      "too many keys to sort in memory: set a limit, or sort by key in ascending order"),
   NO_SPACE(Status.Code.RESOURCE_EXHAUSTED, "mvcc: database space exceeded"),
   CORRUPT(Status.Code.DATA_LOSS, "corrupt cluster"),
-  /** Ours: an etcd reads its own files at once. */
-  IMPORTING(Status.Code.UNAVAILABLE, "the data of an etcd is being imported"),
+  /** Not one of etcd's errors: etcd needs no import to read its own files. */
+  IMPORTING(Status.Code.UNAVAILABLE, "etcd data is being imported"),
   TOO_MANY_REQUESTS(Status.Code.UNKNOWN, "too many requests"),
 
   LEASE_NOT_FOUND(Status.Code.NOT_FOUND, "requested lease not found"),

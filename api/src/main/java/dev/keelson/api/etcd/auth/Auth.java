@@ -59,11 +59,12 @@ public final class Auth implements AutoCloseable {
     var options = settings.tokenOptions();
     var unknown = options.keySet().stream().filter(option -> !JWT_OPTIONS.contains(option)).sorted().toList();
     if (!unknown.isEmpty()) {
-      LOG.warn("--auth-token has unknown JWT options: {}; known are {}", unknown, JWT_OPTIONS);
+      LOG.warn("--auth-token has unknown JWT options: {}; valid options are {}", unknown, JWT_OPTIONS);
     }
     var algorithm = JWSAlgorithm.parse(options.getOrDefault("sign-method", USUAL_ALGORITHM));
     Duration lifetime = options.containsKey("ttl")
-        ? GoDuration.find(options.get("ttl")).orElseThrow(() -> new IOException("--auth-token: ttl is no duration"))
+        ? GoDuration.find(options.get("ttl"))
+            .orElseThrow(() -> new IOException("--auth-token: ttl must be a duration, such as 5m"))
         : USUAL_LIFETIME;
     return new JwtTokens(JwtKeys.read(algorithm, options), algorithm, lifetime, time);
   }

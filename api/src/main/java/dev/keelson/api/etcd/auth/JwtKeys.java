@@ -41,14 +41,14 @@ record JwtKeys(Optional<JWSSigner> signer, JWSVerifier verifier) {
     String open = options.getOrDefault(PUBLIC, "");
     boolean shared = JWSAlgorithm.Family.HMAC_SHA.contains(algorithm);
     if (own.isEmpty() && (shared || open.isEmpty())) {
-      throw new IOException("auth: missing key data: --auth-token=jwt needs priv-key=FILE to make tokens"
-          + (shared ? "" : ", or pub-key=FILE only to read them"));
+      throw new IOException("auth: missing key data: --auth-token=jwt needs priv-key=FILE to sign tokens"
+          + (shared ? "" : ", or pub-key=FILE to only verify them"));
     }
     try {
       JwtKeys keys = shared ? secret(TextFile.bytes(Path.of(own))) : own.isEmpty()
           ? new JwtKeys(Optional.empty(), verifier(PemFiles.publicKey(open), open)) : pair(own, open);
       if (!keys.verifier.supportedJWSAlgorithms().contains(algorithm)) {
-        throw new IOException("--auth-token: the key is not for sign-method=" + algorithm + "; give one of "
+        throw new IOException("--auth-token: the key does not match sign-method=" + algorithm + "; use one of "
             + keys.verifier.supportedJWSAlgorithms().stream().map(JWSAlgorithm::getName).sorted().toList());
       }
       return keys;

@@ -47,7 +47,7 @@ final class JwtTokens implements Tokens {
       token.sign(signer);
       return token.serialize();
     } catch (JOSEException broken) {
-      throw new IllegalStateException("a token cannot be signed: " + broken.getMessage(), broken);
+      throw new IllegalStateException("failed to sign a token: " + broken.getMessage(), broken);
     }
   }
 

@@ -26,7 +26,7 @@ final class PasswordCache {
       digest.update(hash.getBytes(StandardCharsets.UTF_8)); // all of one length, so nothing has to part the two
       return digest.digest(password);
     } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java has SHA-256", impossible);
+      throw new IllegalStateException("SHA-256 is not available", impossible);
     }
   }
 

@@ -54,7 +54,7 @@ final class SimpleTokens implements Tokens {
     static Claims parse(String text) {
       String[] parts = text.split("\\.", -1);
       if (parts.length != PARTS) {
-        throw new IllegalArgumentException("not a token of ours");
+        throw new IllegalArgumentException("malformed token");
       }
       return new Claims(new String(Base64.getUrlDecoder().decode(parts[0]), UTF_8),
           Long.parseLong(parts[1]), Long.parseLong(parts[2]), Long.parseLong(parts[3]));
@@ -128,7 +128,7 @@ final class SimpleTokens implements Tokens {
       mac.init(new SecretKeySpec(secret.array(), SEAL));
       return ENCODER.encodeToString(mac.doFinal(text.getBytes(UTF_8)));
     } catch (GeneralSecurityException missing) {
-      throw new IllegalStateException("every Java has " + SEAL, missing);
+      throw new IllegalStateException(SEAL + " is not available", missing);
     }
   }
 }

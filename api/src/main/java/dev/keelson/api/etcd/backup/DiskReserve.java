@@ -31,7 +31,7 @@ final class DiskReserve {
     unseenBytes = 0;
     if (disk.getUsableSpace() < freeBytesMin) {
       throw new IOException("the snapshot does not fit on the disk of the data directory: free some space there, or"
-          + " take the snapshot of another member");
+          + " take the snapshot from another member");
     }
   }
 }

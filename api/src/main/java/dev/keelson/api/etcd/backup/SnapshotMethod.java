@@ -65,7 +65,7 @@ public final class SnapshotMethod {
         Files.delete(place);
       }
     } catch (IOException refused) {
-      LOG.warn("an unfinished snapshot stays in {}", directory, refused);
+      LOG.warn("failed to remove an unfinished snapshot from {}", directory, refused);
     }
   }
 
@@ -114,7 +114,7 @@ public final class SnapshotMethod {
       } catch (InterruptedException _) {
         outcome = Status.CANCELLED;
       } catch (IOException | RuntimeException broken) {
-        LOG.warn("a snapshot was not sent", broken);
+        LOG.warn("failed to send a snapshot", broken);
         outcome = Errors.status(broken);
       }
       call.close(outcome, new Metadata());
@@ -146,7 +146,7 @@ public final class SnapshotMethod {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("every Java has SHA-256", missing);
+      throw new IllegalStateException("SHA-256 is not available", missing);
     }
   }
 }

@@ -32,7 +32,7 @@ record SnapshotSource(long selfId, Store store, Replica replica, Duration timeou
       if (!hasServed()) {
         throw refusal("etcdserver: this member does not have the data of its cluster yet: wait until it is ready");
       }
-      LOG.warn("saving a snapshot without contact to a majority: other members may have newer writes");
+      LOG.warn("saving a snapshot without contact with a majority: other members may have newer writes");
     }
     View view = store.view();
     if (view.revision() == 1 && view.keyCount() > 0) {

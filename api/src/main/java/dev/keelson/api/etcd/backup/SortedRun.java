@@ -76,7 +76,7 @@ final class SortedRun {
   private void read(ByteBuffer target) throws IOException {
     int bytes = file.read(target, position);
     if (bytes <= 0) {
-      throw new EOFException("a file that was being sorted ends at " + position + " instead of " + end);
+      throw new EOFException("a temporary sort file ends at " + position + " instead of " + end);
     }
     position += bytes;
   }

@@ -85,7 +85,7 @@ public final class BoltReader implements AutoCloseable {
           int valueBytes = page.getInt(at + 3 * Integer.BYTES);
           visitor.visit(page.getInt(at), bytes(page, key, keyBytes), bytes(page, key + keyBytes, valueBytes));
         }
-        default -> throw new IOException("a page of kind " + kind + " where rows should be: the database is damaged");
+        default -> throw new IOException("unexpected page type " + kind + ": the database is damaged");
       }
     }
   }

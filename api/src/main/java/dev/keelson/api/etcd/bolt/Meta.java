@@ -37,7 +37,7 @@ record Meta(int pageBytes, long rootPage, long freeListPage, long pageCount, lon
       }
     }
     if (newest == null) {
-      throw new IOException("this is no database of bbolt, or a damaged one");
+      throw new IOException("the file is not a bbolt database, or is damaged");
     }
     return newest;
   }

@@ -76,7 +76,7 @@ public final class Unary {
         return;
       }
       if (answer == null) {
-        Throwable why = failure == null ? new IllegalStateException("a verb answered with nothing") : failure;
+        Throwable why = failure == null ? new IllegalStateException("the handler returned no response") : failure;
         call.close(Errors.status(why), new Metadata());
         return;
       }

@@ -106,7 +106,7 @@ public final class MemberChanges {
       case Reply.Refused(long _, var refusal) -> new Outcome.Refused(refusal);
       case Reply.Put _, Reply.DeleteRange _, Reply.Range _, Reply.Txn _, Reply.LeaseGranted _, Reply.Alarms _,
           Reply.Done _, Reply.Tree _ ->
-          throw new IllegalStateException("a change of members was answered with " + reply);
+          throw new IllegalStateException("unexpected reply to a membership change: " + reply);
     };
   }
 }

@@ -19,7 +19,7 @@ public final class QueryRouter implements LeaderQueries {
   public CompletableFuture<byte[]> answer(byte[] question) {
     LeaderQueries handler = question.length == 0 ? null : handlers.get(question[0]);
     return handler == null
-        ? CompletableFuture.failedFuture(new IllegalArgumentException("a question of a kind that is not known here"))
+        ? CompletableFuture.failedFuture(new IllegalArgumentException("unknown type of leader query"))
         : handler.answer(question);
   }
 }

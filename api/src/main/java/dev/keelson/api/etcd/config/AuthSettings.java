@@ -25,13 +25,13 @@ public record AuthSettings(
     TokenKind kind = switch (parts.isEmpty() ? "" : parts.getFirst()) {
       case "simple", "" -> TokenKind.SIMPLE;
       case "jwt" -> TokenKind.JWT;
-      default -> throw values.wrong("auth-token", "give 'simple', or 'jwt' with its options");
+      default -> throw values.wrong("auth-token", "expected 'simple', or 'jwt' with its options");
     };
     var options = new LinkedHashMap<String, String>();
     for (String option : parts.subList(Math.min(1, parts.size()), parts.size())) {
       int equals = option.indexOf('=');
       if (equals <= 0) {
-        throw values.wrong("auth-token", "options look like ttl=10m, and " + option + " does not");
+        throw values.wrong("auth-token", "expected options such as ttl=10m, got " + option);
       }
       options.put(option.substring(0, equals), option.substring(equals + 1));
     }

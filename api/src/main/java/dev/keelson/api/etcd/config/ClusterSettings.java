@@ -28,7 +28,7 @@ public record ClusterSettings(
   static ClusterSettings read(Values values, String ownName) throws ConfigException {
     if (values.isGiven("listen-client-urls") && !values.isGiven("advertise-client-urls")) {
       throw new ConfigException("--advertise-client-urls is required when --listen-client-urls is set explicitly. "
-          + "Give the URLs at which clients reach this member. See 'etcd --help'.");
+          + "Set it to the URLs at which clients reach this member. See 'etcd --help'.");
     }
     if (SOURCES.stream().filter(source -> !values.text(source).isEmpty()).count() > 1) {
       throw new ConfigException("multiple discovery or bootstrap flags are set. Choose one of \"initial-cluster\","

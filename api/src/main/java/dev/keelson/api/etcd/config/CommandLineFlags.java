@@ -45,7 +45,7 @@ final class CommandLineFlags {
     return text.toString();
   }
 
-  /** Brings Go's spellings to the one that Picocli is given: {@code --name=value}, also for true and false. */
+  /** Converts Go's spellings to {@code --name=value} for Picocli, including those of boolean flags. */
   private static List<String> normalized(List<String> arguments) throws ConfigException {
     List<String> normalized = new ArrayList<>();
     Iterator<String> rest = arguments.iterator();
@@ -89,7 +89,9 @@ final class CommandLineFlags {
         .abbreviateSynopsis(true)
         .sortOptions(false)
         .description(
-            "Starts an etcd server. Every flag can also be given as a variable: ETCD_DATA_DIR for --data-dir.");
+            "Start an etcd-compatible server. For the TCP proxy, see 'etcd gateway --help'.",
+            "Every flag can also be set as an environment variable, such as ETCD_DATA_DIR for --data-dir.",
+            "A <list> is comma-separated. A <duration> has a unit, such as 500ms, 10s or 1h30m.");
     int order = 0;
     for (Area area : Area.values()) {
       ArgGroupSpec.Builder group =
@@ -117,8 +119,8 @@ final class CommandLineFlags {
     String text = flag.initial().isEmpty() ? flag.help() : flag.help() + " Default: " + flag.initial();
     return switch (flag.meaning()) {
       case HERE -> text;
-      case NONE -> text + " (accepted, changes nothing)";
-      case NOT_BUILT -> text + " (not available yet)";
+      case NONE -> text + " (accepted for compatibility; has no effect)";
+      case NOT_BUILT -> text + " (not supported; the server refuses to start if it is set)";
     };
   }
 }

@@ -31,7 +31,7 @@ public record DiscoveryUrl(URI url, Proxy proxy) {
     }
     var proxy = address("discovery-proxy", text.contains("://") ? text : "http://" + text, values);
     if (proxy.getScheme().equals("https")) {
-      throw values.wrong("discovery-proxy", "give a proxy that is reached by http://");
+      throw values.wrong("discovery-proxy", "expected an http:// proxy URL");
     }
     return new Proxy(Proxy.Type.HTTP,
         InetSocketAddress.createUnresolved(proxy.getHost(), proxy.getPort() < 0 ? HTTP_PORT : proxy.getPort()));
@@ -46,7 +46,7 @@ public record DiscoveryUrl(URI url, Proxy proxy) {
     } catch (URISyntaxException unreadable) {
       // Said below.
     }
-    throw values.wrong(flag, "give a URL, such as http://10.0.0.9:2379"
+    throw values.wrong(flag, "expected a URL, such as http://10.0.0.9:2379"
         + (flag.equals("discovery") ? "/v2/keys/discovery/TOKEN" : ""));
   }
 }

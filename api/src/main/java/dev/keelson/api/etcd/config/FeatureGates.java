@@ -4,11 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code --feature-gates}, by which etcd 3.6 switches what had experimental flags before. */
+/** {@code --feature-gates}, which replaces the experimental flags in etcd 3.6. */
 record FeatureGates(Map<String, Boolean> given) {
   private static final String FLAG = "feature-gates";
   private static final String LEASE_CHECKPOINT = "LeaseCheckpoint";
-  /** Stands for each gate in alpha that is not named, as that of checkpoints. */
+  /** Sets every alpha gate that is not listed, including {@code LeaseCheckpoint}. */
   private static final String ALL_ALPHA = "AllAlpha";
 
   static FeatureGates read(Values values) throws ConfigException {
@@ -17,7 +17,7 @@ record FeatureGates(Map<String, Boolean> given) {
       int equals = gate.indexOf('=');
       var on = Values.parseBool(gate.substring(equals + 1).strip());
       if (equals <= 0 || on.isEmpty()) {
-        throw values.wrong(FLAG, "give NAME=true or NAME=false, with commas between");
+        throw values.wrong(FLAG, "expected a comma-separated list of NAME=true or NAME=false");
       }
       given.put(gate.substring(0, equals).strip(), on.get());
     }

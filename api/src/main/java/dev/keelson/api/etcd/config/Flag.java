@@ -6,7 +6,7 @@ import java.util.Locale;
  * A flag of etcd.
  *
  * @param name without dashes
- * @param initial its value when nobody gives one
+ * @param initial its default value
  * @param help one sentence
  */
 record Flag(String name, Kind kind, String initial, Area area, Meaning meaning, String help) {
@@ -20,7 +20,7 @@ record Flag(String name, Kind kind, String initial, Area area, Meaning meaning, 
     NUMBER("<number>"),
     /** A time as Go writes it: 300ms, 1.5h, 2h45m. */
     DURATION("<duration>"),
-    /** Several, with commas between. */
+    /** A comma-separated list. */
     LIST("<list>");
 
     private final String label;
@@ -57,13 +57,13 @@ record Flag(String name, Kind kind, String initial, Area area, Meaning meaning, 
     }
   }
 
-  /** What giving it does here. */
+  /** The effect of setting it. */
   enum Meaning {
     /** It does what it does in etcd. */
     HERE,
     /** It tunes something that this server does not have; it is accepted, and the log says so. */
     NONE,
-    /** It asks for something that is not built. Starting without it would be a lie, so the start is refused. */
+    /** It requests a feature that is not implemented, so the server refuses to start. */
     NOT_BUILT
   }
 

@@ -25,7 +25,7 @@ public record InitialCluster(Map<String, List<String>> peerUrls, boolean given) 
     for (String pair : values.list("initial-cluster")) {
       int equals = pair.indexOf('=');
       if (equals <= 0) {
-        throw values.wrong("initial-cluster", "give pairs like name=http://127.0.0.1:2380, and " + pair + " is none");
+        throw values.wrong("initial-cluster", "expected pairs such as name=http://127.0.0.1:2380, got " + pair);
       }
       String url = pair.substring(equals + 1);
       Urls.parse(values, "initial-cluster", url);

@@ -23,7 +23,7 @@ public record LogSettings(String level, List<String> outputs, boolean json) {
     values.choice("logger", List.of("zap", "capnslog"));
     List<String> outputs = values.list("log-outputs").stream().map(LogSettings::output).distinct().toList();
     if (outputs.isEmpty()) {
-      throw values.wrong("log-outputs", "give stderr, stdout or a file path");
+      throw values.wrong("log-outputs", "expected stderr, stdout or a file path");
     }
     return new LogSettings(
         values.choice("log-level", LEVELS),

@@ -42,7 +42,7 @@ public record MemberSettings(
     List<UnixSocket> sockets = Urls.sockets(values, "listen-peer-urls", peerTls);
     if (Stream.concat(places.stream().map(TcpAddress::secure), sockets.stream().map(UnixSocket::secure))
         .distinct().count() > 1) {
-      throw values.wrong("listen-peer-urls", "give http:// URLs or https:// URLs, not both; unix:// counts as http://,"
+      throw values.wrong("listen-peer-urls", "use http:// URLs or https:// URLs, not both; unix:// counts as http://,"
           + " and unixs:// as https://");
     }
     return new MemberSettings(

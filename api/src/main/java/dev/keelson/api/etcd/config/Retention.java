@@ -28,10 +28,10 @@ public sealed interface Retention {
     }
     if (mode.equals("revision")) {
       return new Revisions(number.orElseThrow(() ->
-          values.wrong("auto-compaction-retention", "give a number of revisions")));
+          values.wrong("auto-compaction-retention", "expected a number of revisions")));
     }
     Duration length = number.map(Duration::ofHours).or(() -> GoDuration.find(text)).orElseThrow(() ->
-        values.wrong("auto-compaction-retention", "give a duration, such as 30m, or a number of hours"));
+        values.wrong("auto-compaction-retention", "expected a duration, such as 30m, or a number of hours"));
     return length.isPositive() ? new Period(length) : new All();
   }
 }

@@ -21,6 +21,8 @@ public record Settings(
     AuthSettings auth,
     LogSettings log,
     List<String> notices) {
+  private static final String NO_EFFECT = " is accepted for compatibility and has no effect";
+
   /**
    * Features that can be switched on or off.
    *
@@ -105,9 +107,9 @@ public record Settings(
 
   private static Settings of(Values values, List<String> firstNotices) throws ConfigException {
     List<String> notices = new ArrayList<>(firstNotices);
-    values.check().forEach(flag -> notices.add("the flag --" + flag + " is accepted and changes nothing here"));
+    values.check().forEach(flag -> notices.add("the flag --" + flag + NO_EFFECT));
     FeatureGates gates = FeatureGates.read(values);
-    gates.idle().forEach(gate -> notices.add("the feature gate " + gate + " is accepted and changes nothing here"));
+    gates.idle().forEach(gate -> notices.add("the feature gate " + gate + NO_EFFECT));
     MemberSettings member = MemberSettings.read(values);
     return new Settings(
         member,

@@ -48,7 +48,7 @@ public record TlsSettings(
 
   private static final List<String> VERSIONS = List.of("TLS1.2", "TLS1.3");
 
-  /** Go's names for what has one more word elsewhere. */
+  /** Go's names of cipher suites that end in {@code _SHA256} in Java. */
   private static final Set<String> SHORT_NAMES =
       Set.of("TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305", "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305");
 
@@ -73,7 +73,7 @@ public record TlsSettings(
         values.list("peer-cert-allowed-hostname")));
   }
 
-  /** Whether there is something to show: files, or a certificate that will be made. */
+  /** Whether there is a certificate, from files or to be generated. */
   public boolean isGiven() {
     return !own.certificate().isEmpty() || selfSignedYears > 0;
   }
@@ -90,7 +90,7 @@ public record TlsSettings(
     var pair = new Pair(values.text(certificate), values.text(key));
     if (pair.certificate().isEmpty() != pair.key().isEmpty()) {
       throw new ConfigException("KeyFile and CertFile must both be present[key: " + pair.key() + ", cert: "
-          + pair.certificate() + "]: give --" + certificate + " and --" + key);
+          + pair.certificate() + "]: set both --" + certificate + " and --" + key);
     }
     return pair;
   }
@@ -101,7 +101,7 @@ public record TlsSettings(
         ? VERSIONS.size() - 1
         : VERSIONS.indexOf(values.choice("tls-max-version", VERSIONS));
     if (from > to) {
-      throw values.wrong("tls-max-version", "give no version older than --tls-min-version");
+      throw values.wrong("tls-max-version", "must not be older than --tls-min-version");
     }
     return new Dialect(
         VERSIONS.subList(from, to + 1).stream().map(version -> version.replace("TLS", "TLSv")).toList(),

@@ -21,7 +21,7 @@ final class Urls {
   static List<String> advertised(Values values, String name) throws ConfigException {
     List<String> urls = values.list(name);
     if (urls.isEmpty()) {
-      throw values.wrong(name, "give at least one URL");
+      throw values.wrong(name, "expected at least one URL");
     }
     for (String url : urls) {
       parse(values, name, url);
@@ -81,7 +81,7 @@ final class Urls {
     try {
       parsed = new URI(url);
     } catch (URISyntaxException unreadable) {
-      throw values.wrong(name, "URLs look like http://127.0.0.1:2379, and " + url + " does not");
+      throw values.wrong(name, "expected a URL such as http://127.0.0.1:2379, got " + url);
     }
     switch (String.valueOf(parsed.getScheme())) {
       case "unix", "unixs" -> checkSocket(values, name, parsed);
@@ -93,7 +93,7 @@ final class Urls {
 
   private static void checkSocket(Values values, String name, URI url) throws ConfigException {
     if (file(url).isEmpty()) {
-      throw values.wrong(name, "give the path of a socket, as in unix:///run/etcd.sock, instead of " + url);
+      throw values.wrong(name, "expected a socket path such as unix:///run/etcd.sock, got " + url);
     }
   }
 

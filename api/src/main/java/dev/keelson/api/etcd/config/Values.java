@@ -46,7 +46,7 @@ final class Values {
   }
 
   boolean bool(String name) throws ConfigException {
-    return parseBool(text(name)).orElseThrow(() -> wrong(name, "give true or false"));
+    return parseBool(text(name)).orElseThrow(() -> wrong(name, "expected true or false"));
   }
 
   /** A whole number within bounds. */
@@ -57,21 +57,21 @@ final class Values {
         return value;
       }
     } catch (NumberFormatException notANumber) {
-      throw wrong(name, "give a whole number, such as " + flag(name).initial());
+      throw wrong(name, "expected an integer, such as " + flag(name).initial());
     }
-    throw wrong(name, "give a number from " + min + " to " + max);
+    throw wrong(name, "expected a number from " + min + " to " + max);
   }
 
   Duration duration(String name) throws ConfigException {
     return GoDuration.find(text(name))
-        .orElseThrow(() -> wrong(name, "give a duration, such as " + flag(name).initial()));
+        .orElseThrow(() -> wrong(name, "expected a duration, such as " + flag(name).initial()));
   }
 
   /** One of some words. */
   String choice(String name, List<String> words) throws ConfigException {
     String value = text(name);
     if (!words.contains(value)) {
-      throw wrong(name, "give one of " + String.join(", ", words));
+      throw wrong(name, "expected one of " + String.join(", ", words));
     }
     return value;
   }
@@ -113,7 +113,7 @@ final class Values {
 
   private ConfigException notBuilt(Flag flag) {
     return new ConfigException("cannot start with " + source.nameOf(flag) + "=" + text(flag.name())
-        + ": this is not available yet; remove it to start.");
+        + ": this feature is not supported; remove the setting to start.");
   }
 
   static Optional<Boolean> parseBool(String text) {

@@ -30,7 +30,7 @@ final class Answers {
     try {
       return DynamicMessage.newBuilder(type).mergeFrom(bytes, 0, size).build();
     } catch (InvalidProtocolBufferException broken) {
-      throw new IllegalStateException("a service answered with what is no " + type.getName(), broken);
+      throw new IllegalStateException("the service's response is not a " + type.getName(), broken);
     }
   }
 
@@ -70,7 +70,7 @@ final class Answers {
       case Long number -> json.literal('"'
           + (field.getType() == FieldDescriptor.Type.UINT64 ? Long.toUnsignedString(number) : number.toString()) + '"');
       case EnumValueDescriptor constant -> json.text(constant.getName());
-      default -> throw new IllegalStateException("no answer has a field like " + field.getFullName());
+      default -> throw new IllegalStateException("unsupported type of response field " + field.getFullName());
     }
   }
 }

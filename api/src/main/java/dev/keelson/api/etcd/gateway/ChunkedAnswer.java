@@ -44,8 +44,8 @@ final class ChunkedAnswer {
   private void next() {
     try {
       readers.execute(this::read);
-    } catch (RuntimeException refused) { // too much waits, or this member stops
-      LOG.debug("an answer ends early", refused);
+    } catch (RuntimeException refused) { // the queue is full, or this member is stopping
+      LOG.debug("closing a streamed response early", refused);
       close();
       client.end();
     }
@@ -70,7 +70,7 @@ final class ChunkedAnswer {
       }
       client.write(text, () -> {});
     } catch (RuntimeException broken) {
-      LOG.error("an answer ends in its middle", broken);
+      LOG.error("failed to complete a streamed response", broken);
     }
     close();
     client.end();

@@ -169,7 +169,7 @@ public final class Gateway implements HttpHandler {
   }
 
   private static IllegalStateException noProtobuf(MethodDescriptor<?, ?> method) {
-    return new IllegalStateException(method.getFullMethodName() + " was not made from a .proto file");
+    return new IllegalStateException(method.getFullMethodName() + " was not generated from a .proto file");
   }
 
   /** A call with an address and without a TLS session counts as plain, so one over TLS gets no address. */

@@ -92,7 +92,7 @@ final class JsonPieces {
         int content = varintEnd(bytes, value);
         yield content == INCOMPLETE ? INCOMPLETE : content + varint(bytes, value);
       }
-      default -> throw new IllegalStateException("no answer has fields of a fixed size");
+      default -> throw new IllegalStateException("fixed-size response fields are not supported");
     };
     return end > bytes.length ? INCOMPLETE : (int) end;
   }

@@ -132,7 +132,7 @@ final class Requests {
       case INT -> Math.toIntExact(number(parser, field));
       case BOOLEAN -> bool(parser);
       case ENUM -> constant(parser, field.getEnumType());
-      case FLOAT, DOUBLE -> throw new BadJson("no request has a field like " + field.getName());
+      case FLOAT, DOUBLE -> throw new BadJson("unsupported type of request field " + field.getName());
     };
   }
 

@@ -29,7 +29,7 @@ final class StreamAnswer implements InProcessCall.Caller {
       case WireMessage.Whole held -> held;
       case WireMessage.Chunked chunks -> {
         chunks.close();
-        throw new IllegalStateException("streams answer in small messages");
+        throw new IllegalStateException("streaming calls do not support chunked responses");
       }
     };
     if (over) {

@@ -65,7 +65,7 @@ final class Commands {
       case REQUEST_PUT -> new Operation.Put(put(operation.getRequestPut()));
       case REQUEST_DELETE_RANGE -> new Operation.Delete(delete(operation.getRequestDeleteRange()));
       case REQUEST_TXN -> new Operation.Nested(txn(operation.getRequestTxn()));
-      case REQUEST_NOT_SET -> throw new IllegalArgumentException("an operation without content passed the checks");
+      case REQUEST_NOT_SET -> throw new IllegalArgumentException("an empty operation passed validation");
     };
   }
 

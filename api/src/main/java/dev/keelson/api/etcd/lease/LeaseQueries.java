@@ -106,6 +106,6 @@ final class LeaseQueries {
 
   static void refuse(CompletableFuture<byte[]> answer) {
     answer.completeExceptionally(new ReplicationException(
-        ReplicationException.Kind.LEADER_CHANGED, "this member does not keep lease times now"));
+        ReplicationException.Kind.LEADER_CHANGED, "this member is not the leader and does not track lease expiry"));
   }
 }

@@ -30,7 +30,7 @@ sealed interface LeaseQuestion {
     return switch (kind) {
       case RENEW -> new Renew(buffer.getLong());
       case REMAINING -> new Remaining(buffer.getLong());
-      default -> throw new IllegalArgumentException("a lease question of unknown kind " + kind);
+      default -> throw new IllegalArgumentException("unknown type of lease query " + kind);
     };
   }
 

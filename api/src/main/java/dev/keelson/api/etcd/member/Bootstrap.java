@@ -44,7 +44,7 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
         }
       }
     } catch (IOException unknown) {
-      throw new DirectoryException("--discovery-srv=" + discovery.domain() + " does not name the members: "
+      throw new DirectoryException("--discovery-srv=" + discovery.domain() + " found no members: "
           + unknown.getMessage());
     }
     if (!members.containsKey(ownName)) {
@@ -105,14 +105,14 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
     String there = members.stream().flatMap(member -> member.peerUrls().stream()).sorted()
         .collect(Collectors.joining(","));
     return new DirectoryException("error validating peerURLs: " + why + "; the cluster's members have the peer URLs "
-        + there + ": add this one there first (etcdctl member add), and name all of them in --initial-cluster");
+        + there + ": add this member first (etcdctl member add), and list all members in --initial-cluster");
   }
 
   private List<String> ownListed() throws DirectoryException {
     List<String> listed = peerUrls.get(ownName);
     if (listed == null) {
       throw new DirectoryException("couldn't find local name \"" + ownName
-          + "\" in the initial cluster configuration; make --name one of the names in --initial-cluster");
+          + "\" in the initial cluster configuration; set --name to one of the names in --initial-cluster");
     }
     refuseRepeatedUrls();
     refuseOtherUrls(listed);
@@ -125,7 +125,7 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
       for (String url : urls) {
         if (!seen.add(url)) {
           throw new DirectoryException("--initial-cluster has the peer URL " + url
-              + " twice; every member needs URLs of its own");
+              + " twice; each member needs its own URLs");
         }
       }
     }
@@ -135,7 +135,7 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
     if (!resolved(listed).equals(resolved(ownPeerUrls))) {
       throw new DirectoryException("--initial-cluster has " + ownName + "=" + String.join("," + ownName + "=", listed)
           + " but missing from --initial-advertise-peer-urls=" + String.join(",", ownPeerUrls)
-          + "; make both name the same URLs");
+          + "; both flags must list the same URLs");
     }
   }
 

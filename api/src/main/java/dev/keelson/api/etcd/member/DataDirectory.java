@@ -72,7 +72,7 @@ public final class DataDirectory implements AutoCloseable {
     }
     channel.close();
     throw new DirectoryException("the data directory " + dataDirectory
-        + " is in use by another process; stop that one or choose another --data-dir");
+        + " is in use by another process; stop that process or choose another --data-dir");
   }
 
   /** The identity of this member; empty if the directory is new. */
@@ -84,9 +84,8 @@ public final class DataDirectory implements AutoCloseable {
             + " no database in member/snap/db; choose another --data-dir");
       }
       if (known.isEmpty() && Files.exists(store().resolve("live"))) {
-        throw new DirectoryException("the data directory " + member.getParent() + " has a store and no file"
-            + " member/identity, as a backup that was broken off leaves it; make the backup again, or bring the file"
-            + " back");
+        throw new DirectoryException("the data directory " + member.getParent() + " has a store but no member/identity"
+            + " file, which can be the result of an interrupted backup; repeat the backup, or restore the file");
       }
       return known;
     } catch (IOException unreadable) {

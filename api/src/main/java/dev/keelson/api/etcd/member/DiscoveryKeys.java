@@ -95,7 +95,7 @@ record DiscoveryKeys(URI directory, Proxy proxy) {
     } catch (Refusal refused) {
       switch (refused.code) {
         case INDEX_CLEARED -> {}
-        case NO_KEYS -> throw new IOException("a watch ended", refused);
+        case NO_KEYS -> throw new IOException("the watch on the discovery service ended", refused);
         default -> throw refused;
       }
     }
@@ -104,7 +104,7 @@ record DiscoveryKeys(URI directory, Proxy proxy) {
   private Answer ask(String method, String rest, String form, Duration limit) throws IOException, Refusal {
     var url = URI.create(directory.toString().replaceFirst("/+$", "") + rest).toURL();
     if (!(url.openConnection(proxy) instanceof HttpURLConnection http)) {
-      throw new IOException("no HTTP there");
+      throw new IOException("the discovery URL is not an HTTP URL");
     }
     http.setConnectTimeout((int) CONNECT_MAX.toMillis());
     http.setReadTimeout((int) limit.toMillis());

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 record DiscoveryService(DiscoveryKeys keys, String memberId) {
   private static final Logger LOG = LoggerFactory.getLogger(DiscoveryService.class);
   private static final int DOUBLINGS_MAX = 8;
-  private static final String ANOTHER = "; use a new directory for each new cluster";
+  private static final String ANOTHER = "; use a new discovery URL for each new cluster";
 
   /**
    * Registers this member, and waits until there are enough of them. Blocks.
@@ -71,7 +71,8 @@ record DiscoveryService(DiscoveryKeys keys, String memberId) {
       // No number is as bad as 0.
     } catch (Refusal refused) {
       if (refused.code() == DiscoveryKeys.KEY_NOT_FOUND) {
-        throw failed("discovery: size key not found", "; first put the number of members into _config/size there");
+        throw failed("discovery: size key not found",
+            "; first set the key _config/size under that URL to the number of members");
       }
       throw refused;
     }
@@ -83,9 +84,9 @@ record DiscoveryService(DiscoveryKeys keys, String memberId) {
       keys.create(memberId, self);
     } catch (Refusal refused) {
       if (refused.code() == DiscoveryKeys.KEY_EXISTS) {
-        throw failed("discovery: found duplicate id", "; a member with these --initial-advertise-peer-urls has"
-            + " registered before: give each its own; if it was this one, give it the --data-dir that it had, or use a"
-            + " new directory for a new cluster");
+        throw failed("discovery: found duplicate id", "; a member with these --initial-advertise-peer-urls is already"
+            + " registered: give each member its own URLs; if it was this member, start it with its previous"
+            + " --data-dir, or use a new discovery URL for a new cluster");
       }
       throw refused;
     } catch (IOException lost) {
@@ -119,7 +120,7 @@ record DiscoveryService(DiscoveryKeys keys, String memberId) {
       }
     }
     if (members.size() != size) {
-      throw failed("discovery: found duplicate name", ": give each member a --name of its own" + ANOTHER);
+      throw failed("discovery: found duplicate name", ": give each member a unique --name" + ANOTHER);
     }
     return members;
   }

@@ -38,7 +38,7 @@ final class IdentityFile {
       return Optional.of(identity(lines));
     } catch (IndexOutOfBoundsException | IllegalArgumentException damaged) {
       throw new DirectoryException("the file " + path + " is damaged: " + damaged.getMessage()
-          + "; restore it from a backup, or remove this member and add it anew with an empty data directory");
+          + "; restore it from a backup, or remove this member and add it again with an empty data directory");
     }
   }
 

@@ -29,7 +29,7 @@ public final class MemberIds {
     try {
       return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(input)).getLong();
     } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("every Java has SHA-1", missing);
+      throw new IllegalStateException("SHA-1 is not available", missing);
     }
   }
 }

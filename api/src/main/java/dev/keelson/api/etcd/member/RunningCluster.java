@@ -63,7 +63,7 @@ public record RunningCluster(long clusterId, List<Member> members) {
     Matcher clusterId = CLUSTER_ID.matcher(headAndBody[0]);
     if (headAndBody.length < 2 || !clusterId.find()
         || !(new ObjectMapper().readTree(headAndBody[1]) instanceof ArrayNode list)) {
-      throw new IOException("it is no member of a cluster, or only one of the two uses TLS");
+      throw new IOException("it is not a cluster member, or only one side uses TLS");
     }
     return new RunningCluster(Long.parseUnsignedLong(clusterId.group(1), HEXADECIMAL),
         StreamSupport.stream(list.spliterator(), false).map(RunningCluster::member).toList());

@@ -60,7 +60,7 @@ public final class SoleMember {
     try {
       replica.propose(command, timeout).join();
     } catch (CompletionException late) {
-      throw new IOException("this member cannot go on alone: " + late.getCause() + "; start it again in the same way",
+      throw new IOException("--force-new-cluster failed: " + late.getCause() + "; restart with the same flags",
           late);
     }
   }

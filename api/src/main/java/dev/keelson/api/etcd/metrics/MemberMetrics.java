@@ -87,13 +87,13 @@ public final class MemberMetrics {
   private List<Family> writes() {
     return List.of(
         Family.histogram("keelson_write_proposed_duration_seconds",
-            "How long writes waited until they were handed to the leader's log.",
+            "Time from receiving a write to proposing it to the leader.",
             () -> replica.figures().writes().proposed()),
         Family.histogram("keelson_write_committed_duration_seconds",
-            "How long writes took from there until a majority had them on disk, and their turn to be applied came.",
+            "Time from proposing a write until it is committed by a majority and ready to be applied.",
             () -> replica.figures().writes().committed()),
         Family.histogram("keelson_write_applied_duration_seconds",
-            "How long writes took from there until they were applied here, and answered.",
+            "Time to apply a committed write on this member and respond.",
             () -> replica.figures().writes().applied()));
   }
 

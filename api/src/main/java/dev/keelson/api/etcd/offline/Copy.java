@@ -92,7 +92,7 @@ public record Copy(Path dataDirectory, Optional<Path> log) {
     if (!new StoppedMember(source).isOurs()) {
       Path snapshots = source.resolve("member").resolve("snap");
       throw new IOException(Files.exists(snapshots)
-          ? source + " is an etcd's: copy it with the etcdctl of that etcd"
+          ? source + " was written by etcd: back it up with etcd's own etcdctl"
           : "open " + snapshots + ": no such file or directory");
     }
   }

@@ -33,7 +33,7 @@ final class DatabaseLock implements AutoCloseable {
     var lock = new DatabaseLock(descriptor);
     if (call("flock", List.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT), descriptor, EXCLUSIVE_NOW) != 0) {
       lock.close();
-      throw new IOException(file + " is in use by an etcd that runs; stop it first");
+      throw new IOException(file + " is in use by a running etcd; stop it first");
     }
     return lock;
   }
@@ -46,7 +46,7 @@ final class DatabaseLock implements AutoCloseable {
           FunctionDescriptor.of(ValueLayout.JAVA_INT, shape.toArray(MemoryLayout[]::new)),
           Linker.Option.firstVariadicArg(shape.size())).invokeWithArguments(words);
     } catch (Throwable elsewhere) { // whatever a method handle throws
-      throw new IllegalStateException("this system locks no files by " + name, elsewhere);
+      throw new IllegalStateException("this system does not support file locking with " + name, elsewhere);
     }
   }
 

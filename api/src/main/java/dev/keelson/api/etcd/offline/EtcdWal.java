@@ -45,8 +45,8 @@ public record EtcdWal(Path directory) {
       if (has(segment, (_, entry) -> entry.index() > applied && isChange(entry))) {
         throw new IOException("the etcd that wrote " + database + " was not stopped cleanly: its log has changes after"
             + " entry " + applied + ", which may be acknowledged and missing in that database; start that etcd once,"
-            + " stop it with SIGTERM when it is ready, and use its data then; or remove " + directory
-            + ", to go on without them");
+            + " stop it with SIGTERM when it is ready, and try again; or remove " + directory
+            + " to continue without these changes");
       }
       if (firstIndex(segment) <= applied) {
         return;

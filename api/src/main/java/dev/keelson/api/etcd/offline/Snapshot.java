@@ -81,7 +81,7 @@ public record Snapshot(Path file) {
         throw new IOException("expected sha256 " + numbers(expected) + ", got " + numbers(found));
       }
     } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("every Java has SHA-256", missing);
+      throw new IllegalStateException("SHA-256 is not available", missing);
     }
   }
 

@@ -86,7 +86,7 @@ public record StoppedMember(Path dataDirectory) {
       });
     }
     if (found[0].isEmpty()) {
-      throw new IOException("missing term information: these files are of etcd 3.4 or older, which no migration takes;"
+      throw new IOException("missing term information: these files are from etcd 3.4 or older and cannot be migrated;"
           + " save a snapshot with that etcd, and restore it");
     }
     return found[0];
@@ -126,7 +126,8 @@ public record StoppedMember(Path dataDirectory) {
   }
 
   static Identity identity(DataDirectory directory) throws IOException, DirectoryException {
-    return directory.identity().orElseThrow(() -> new IOException(directory.path() + " has lost its file 'identity'"));
+    return directory.identity()
+        .orElseThrow(() -> new IOException(directory.path() + " is missing its 'identity' file"));
   }
 
   /**

@@ -71,7 +71,7 @@ record Transformer(String program) {
       return KeyValue.of(Bytes.wrap(kv.getKey().toByteArray()), kv.getCreateRevision(), kv.getModRevision(),
           kv.getVersion(), Bytes.wrap(kv.getValue().toByteArray()), 0);
     } catch (InvalidProtocolBufferException malformed) {
-      throw failure("its output is no mvccpb.KeyValue: " + malformed.getMessage());
+      throw failure("its output is not an mvccpb.KeyValue: " + malformed.getMessage());
     }
   }
 

@@ -37,8 +37,8 @@ public record V2Migration(
   public boolean run() throws IOException, DirectoryException {
     if (!new StoppedMember(dataDirectory).isOurs()) {
       throw new IOException(Files.exists(dataDirectory.resolve("member").resolve("wal"))
-          ? dataDirectory + " is an etcd's: migrate it with the etcdctl of that etcd, then start Keelson on it"
-          : dataDirectory + " is not the data directory of a member that has run");
+          ? dataDirectory + " was written by etcd: migrate it with etcd's own etcdctl, then start Keelson on it"
+          : dataDirectory + " is not an initialized data directory");
     }
     try (DataDirectory directory = DataDirectory.open(dataDirectory);
         Store store = StoppedMember.openWhole(directory, log)) {

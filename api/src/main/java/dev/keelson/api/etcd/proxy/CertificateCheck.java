@@ -36,7 +36,7 @@ record CertificateCheck(String domain, String authorities) {
 
   private boolean passes(Place place, SSLContext context) {
     if (!place.scheme().equals("https")) {
-      LOG.warn("{} is left out: it is insecure", place.url());
+      LOG.warn("ignoring discovered endpoint {}: it does not use TLS", place.url());
       return false;
     }
     try (var plain = new Socket()) {
@@ -50,7 +50,7 @@ record CertificateCheck(String domain, String authorities) {
         return true;
       }
     } catch (IOException refused) {
-      LOG.warn("{} is left out: {}", place.url(), refused.getMessage());
+      LOG.warn("ignoring discovered endpoint {}: {}", place.url(), refused.getMessage());
       return false;
     }
   }

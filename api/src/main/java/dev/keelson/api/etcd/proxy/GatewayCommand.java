@@ -17,15 +17,15 @@ import org.slf4j.LoggerFactory;
 public final class GatewayCommand {
   private static final String HELP = """
       Usage:    etcd gateway start [flags]
-                passes connections on to members, in turn
+                Run a TCP proxy that forwards client connections to etcd members, round-robin
 
-        --listen-addr=127.0.0.1:23790   where to listen
-        --endpoints=127.0.0.1:2379      members, with commas between
-        --discovery-srv=                a domain whose SRV records name them instead
-        --discovery-srv-name=           suffix of the records' names
-        --insecure-discovery            believe these records without looking at the members' certificates
-        --trusted-ca-file=              authorities of these certificates
-        --retry-delay=60s               how long a member that refused is left in peace
+        --listen-addr=127.0.0.1:23790   address to listen on
+        --endpoints=127.0.0.1:2379      comma-separated addresses of the members
+        --discovery-srv=                DNS domain whose SRV records list the members; overrides --endpoints
+        --discovery-srv-name=           suffix of the SRV service name
+        --insecure-discovery            trust the SRV records without verifying the members' certificates
+        --trusted-ca-file=              CA certificate file for verifying the discovered members
+        --retry-delay=60s               time to wait before retrying a member after a failed connection
       """;
 
   /** The only flag that needs no value. */
@@ -35,7 +35,7 @@ public final class GatewayCommand {
 
   private GatewayCommand() {}
 
-  /** What is wrong with the words, and what to write instead. */
+  /** An invalid command line. The message includes the remedy. */
   static final class Misused extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -66,7 +66,7 @@ public final class GatewayCommand {
       endpoints.add(address(endpoint));
     }
     var pause = GoDuration.find(flags.getOrDefault("retry-delay", ""))
-        .orElseThrow(() -> new Misused("--retry-delay is a duration, such as 60s or 1m30s"));
+        .orElseThrow(() -> new Misused("--retry-delay must be a duration, such as 60s or 1m30s"));
     var members = new Members(endpoints, pause, new SystemTime());
     int colon = listen.lastIndexOf(':');
     var address = new InetSocketAddress(listen.substring(0, colon), Integer.parseInt(listen.substring(colon + 1)));
@@ -76,7 +76,7 @@ public final class GatewayCommand {
     }
   }
 
-  /** What the domain names, if it does; else what the flag does. */
+  /** The endpoints in the domain's SRV records if there are any, else those of {@code --endpoints}. */
   private static List<String> discovered(Map<String, String> flags) throws IOException {
     var domain = flags.getOrDefault("discovery-srv", "");
     var places = List.<Discovery.Place>of();
@@ -102,7 +102,7 @@ public final class GatewayCommand {
       String word = words.get(i);
       if (!hasVerb && !word.startsWith("-")) {
         if (!word.equals("start")) {
-          throw new Misused("unknown command \"" + word + "\"; the only one is start");
+          throw new Misused("unknown command \"" + word + "\"; use 'etcd gateway start'");
         }
         hasVerb = true;
         continue;
@@ -110,7 +110,7 @@ public final class GatewayCommand {
       int equals = word.indexOf('=');
       String name = (equals < 0 ? word : word.substring(0, equals)).replaceFirst("^--?", "");
       if (!word.startsWith("-") || !flags.containsKey(name)) {
-        throw new Misused("unknown flag: " + word + "; etcd gateway --help lists them");
+        throw new Misused("unknown flag: " + word + "; see 'etcd gateway --help'");
       }
       if (equals < 0 && name.equals(INSECURE)) {
         flags.put(name, "true");
@@ -126,7 +126,7 @@ public final class GatewayCommand {
       }
     }
     if (!hasVerb) {
-      throw new Misused("the command is missing: write etcd gateway start");
+      throw new Misused("missing command; use 'etcd gateway start'");
     }
     flags.put("endpoints", endpoints.toString());
     return flags;
@@ -135,7 +135,7 @@ public final class GatewayCommand {
   private static String address(String text) throws Misused {
     var address = ADDRESS.matcher(text);
     if (!address.matches()) {
-      throw new Misused("\"" + text + "\" is no address like 127.0.0.1:2379");
+      throw new Misused("\"" + text + "\" is not a valid address; use HOST:PORT, such as 127.0.0.1:2379");
     }
     return address.group(1);
   }

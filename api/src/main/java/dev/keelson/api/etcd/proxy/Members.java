@@ -61,7 +61,7 @@ final class Members {
         socket.connect(new InetSocketAddress(place.host, place.port), (int) ANSWER_MAX.toMillis());
         return Optional.of(socket);
       } catch (IOException refused) {
-        LOG.warn("{} takes no connections: {}", place, refused.getMessage());
+        LOG.warn("failed to connect to endpoint {}: {}", place, refused.getMessage());
         rest(place);
         close(socket);
       }
@@ -90,7 +90,7 @@ final class Members {
     try {
       socket.close();
     } catch (IOException closed) {
-      LOG.debug("closed before", closed);
+      LOG.debug("failed to close a connection", closed);
     }
   }
 }

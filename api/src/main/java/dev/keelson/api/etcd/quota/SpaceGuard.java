@@ -19,11 +19,11 @@ import org.slf4j.LoggerFactory;
 public final class SpaceGuard {
   private static final Logger LOG = LoggerFactory.getLogger(SpaceGuard.class);
 
-  private static final String DISK_SHORT = "the disk of this member has less than 128 MiB left: free some, then"
-      + " 'etcdctl alarm disarm'";
+  private static final String DISK_SHORT = "the disk of this member has less than 128 MiB left: free some space, then"
+      + " run 'etcdctl alarm disarm'";
 
-  private static final String HISTORY_TOO_LONG = "deleted keys stay on the disk until they are compacted, and are"
-      + " written once more for that: the disk of this member has no room for so many; delete fewer at a time, and"
+  private static final String HISTORY_TOO_LONG = "not enough disk space on this member to delete so many keys: deleted"
+      + " keys are copied to the history, where they stay until compaction; delete fewer at a time, and"
       + " compact in between";
 
   /** So much is always deleted: single keys are as large, and there is a reserve for them. */

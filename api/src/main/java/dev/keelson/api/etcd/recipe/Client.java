@@ -80,7 +80,7 @@ final class Client {
       if (failed.getCause() instanceof StatusRuntimeException refused) {
         throw refused;
       }
-      throw new IllegalStateException(method.getFullMethodName() + " broke", failed);
+      throw new IllegalStateException(method.getFullMethodName() + " failed", failed);
     }
   }
 }

@@ -75,7 +75,7 @@ final class Events implements AutoCloseable {
       try {
         items.add(new Item.News(WatchResponse.parseFrom(InProcessCalls.bytes(answer)), answer.wireSize()));
       } catch (InvalidProtocolBufferException broken) {
-        throw new IllegalStateException("the watch service answered with no WatchResponse", broken);
+        throw new IllegalStateException("the watch service returned an invalid WatchResponse", broken);
       }
     }
 

@@ -18,7 +18,7 @@ record Observation(Client client, WaitingLine line, Consumer<LeaderResponse> ans
     while (!Thread.interrupted()) {
       observation.observeOne();
     }
-    throw new InterruptedException("the client has left");
+    throw new InterruptedException("the client disconnected");
   }
 
   private void observeOne() throws InterruptedException {

@@ -64,8 +64,8 @@ public final class Takeover {
       return;
     }
     if (!hasServed() && new EtcdWal(path.resolve("../../wal").normalize()).hasV2Keys(path.resolveSibling(""))) {
-      LOG.warn("the etcd that wrote {} has keys of the v2 API, which are not imported: copy them with a client, or"
-          + " convert them first with that etcd's etcdctl migrate", path);
+      LOG.warn("the etcd that wrote {} has v2 keys, which are not imported: copy them with a client, or convert them"
+          + " first with etcd's own 'etcdctl migrate'", path);
     }
     try (BoltReader database = BoltReader.open(path)) {
       State state = State.of(database);
@@ -74,7 +74,7 @@ public final class Takeover {
         return;
       }
       requireTaken(path);
-      LOG.info("taking over the keys of an etcd from {}, at revision {}", path, state.revision);
+      LOG.info("importing etcd's keys from {} at revision {}", path, state.revision);
       var parts = new Parts(state.source, part -> propose(new Command.Restore(part)));
       parts.begin();
       requireTaken(path);
@@ -82,11 +82,11 @@ public final class Takeover {
       database.read(KeyRow.BUCKET, (row, value) -> parts.add(version(row, value)));
       parts.finish(state.revision);
       if (store.revision() <= NEW_STORE) {
-        throw new IOException("the import of another state of etcd's database has begun and is not complete; start"
-            + " again when the member that began it is ready, or, if that was this one, remove identity, store, log"
-            + " and checkpoints from the directory 'member' first");
+        throw new IOException("an unfinished import of a different etcd database exists; restart when the member that"
+            + " began it is ready, or, if this member began it, first remove identity, store, log and checkpoints from"
+            + " the directory 'member'");
       }
-      LOG.info("took over {} keys at revision {}", keyCount(), store.revision());
+      LOG.info("imported {} keys at revision {}", keyCount(), store.revision());
     }
   }
 
@@ -109,7 +109,7 @@ public final class Takeover {
     if (compactedTo() <= NEW_STORE) {
       try (BoltReader database = BoltReader.open(path)) {
         if (State.of(database).revision > NEW_STORE) {
-          LOG.warn("the keys in {} are not imported, because this cluster was written to first", path);
+          LOG.warn("the keys in {} are not imported, because this cluster has already accepted writes", path);
         }
       }
     }
@@ -130,7 +130,7 @@ public final class Takeover {
     if (commands.isEmpty() || hasServed() || compactedTo() >= NEW_STORE) {
       return;
     }
-    LOG.info("taking over the leases, users and roles of an etcd from {}, which has no keys", path);
+    LOG.info("importing etcd's leases, users and roles from {}, which has no keys", path);
     for (Command command : commands) {
       if (compactedTo() < NEW_STORE) {
         propose(command);
@@ -141,14 +141,14 @@ public final class Takeover {
 
   /**
    * A restored state counts as compacted, so a store that has no older revisions and was never compacted is not one.
-   * Nobody would miss the keys before it is too late; so this member does not begin to serve without them.
+   * Missing keys could go unnoticed until it is too late, so this member refuses to serve without them.
    */
   private void requireTaken(Path path) throws IOException {
     try (var view = store.view()) {
       if (view.revision() > NEW_STORE && view.compactedTo() <= NEW_STORE && !hasServed()) {
-        throw new IOException("somebody has written to this cluster before the keys of an etcd could be imported from "
-            + path + ": begin again with this member alone, and add the others when it is ready; or remove that file,"
-            + " to go on without its keys");
+        throw new IOException("this cluster accepted writes before etcd's keys could be imported from "
+            + path + ": start over with only this member, and add the others when it is ready; or remove that file to"
+            + " continue without its keys");
       }
     }
   }
@@ -232,7 +232,7 @@ public final class Takeover {
       case TOO_LARGE -> throw new UncheckedIOException("cannot import etcd's database: " + refused.getMessage()
           + "; start with the --max-request-bytes that etcd had", new IOException(refused));
       case STOPPED -> throw new UncheckedIOException(
-          "the import of etcd's database goes on at the next start", new IOException(refused));
+          "the import of etcd's database resumes at the next start", new IOException(refused));
       case NO_LEADER, LEADER_CHANGED, TIMED_OUT, TIMED_OUT_LEADER_FAILURE, TIMED_OUT_CONNECTION_LOST,
           TOO_MANY_REQUESTS, NOT_LEADER, BAD_TRANSFEREE -> {}
     }
@@ -258,7 +258,7 @@ public final class Takeover {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("every Java has SHA-256", missing);
+      throw new IllegalStateException("SHA-256 is not available", missing);
     }
   }
 }

@@ -54,10 +54,10 @@ final class ContextFromFiles {
     try {
       var next = new Made(stamps, make());
       made.set(next);
-      LOG.info("TLS files have been read again: {}", files);
+      LOG.info("reloaded TLS files: {}", files);
       return next.context;
     } catch (IOException unusable) {
-      LOG.warn("TLS files have changed and cannot be used; the ones before stay: {}", unusable.getMessage());
+      LOG.warn("failed to reload the changed TLS files; still using the previous ones: {}", unusable.getMessage());
       made.set(new Made(stamps, last.context));
       return last.context;
     }

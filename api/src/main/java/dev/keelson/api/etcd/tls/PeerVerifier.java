@@ -49,7 +49,7 @@ final class PeerVerifier extends X509ExtendedTrustManager {
           .map(part -> part.getValue().toString())
           .findFirst().orElse("");
     } catch (InvalidNameException malformed) {
-      throw new CertificateException("a subject that is no name", malformed);
+      throw new CertificateException("the certificate's subject is malformed", malformed);
     }
   }
 

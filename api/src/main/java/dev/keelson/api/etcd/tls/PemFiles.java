@@ -97,8 +97,8 @@ public final class PemFiles {
       case ECPrivateKeyParameters curve -> new ECPublicKeyParameters(
           new FixedPointCombMultiplier().multiply(curve.getParameters().getG(), curve.getD()), curve.getParameters());
       case Ed25519PrivateKeyParameters edwards -> edwards.generatePublicKey();
-      case AsymmetricKeyParameter other -> throw new IOException("keys of the kind " + other.getClass().getSimpleName()
-          + " cannot be used; make an RSA, ECDSA or Ed25519 key");
+      case AsymmetricKeyParameter other -> throw new IOException("keys of type " + other.getClass().getSimpleName()
+          + " cannot be used; use an RSA, ECDSA or Ed25519 key");
     };
     return new JcaPEMKeyConverter().getPublicKey(SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(open));
   }
@@ -121,11 +121,11 @@ public final class PemFiles {
   /** In PEM or DER. */
   static X509CRL revocations(String file) throws IOException {
     var bytes = TextFile.bytes(Path.of(file));
-    var in = pemOrDer(PemText.decode(file, bytes), bytes, "no list of revoked certificates");
+    var in = pemOrDer(PemText.decode(file, bytes), bytes, "no certificate revocation list found");
     try {
       return (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(in);
     } catch (GeneralSecurityException unreadable) {
-      throw new IOException(file + ": no list of revoked certificates: " + unreadable.getMessage(), unreadable);
+      throw new IOException(file + ": no certificate revocation list found: " + unreadable.getMessage(), unreadable);
     }
   }
 

@@ -62,7 +62,7 @@ public final class PortTls implements TlsEngines, PeerTls {
         }
       }
     } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("every Java has TLS", missing);
+      throw new IllegalStateException("TLS is not available", missing);
     }
   }
 

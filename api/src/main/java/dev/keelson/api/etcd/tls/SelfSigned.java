@@ -59,7 +59,7 @@ final class SelfSigned {
       Files.writeString(key, pem(new JcaPKCS8Generator(keys.getPrivate(), null)));
       Files.writeString(certificate, pem(sign(keys, hosts, from, to)));
     } catch (GeneralSecurityException | OperatorCreationException broken) {
-      throw new IOException("cannot make a certificate: " + broken.getMessage(), broken);
+      throw new IOException("cannot generate a self-signed certificate: " + broken.getMessage(), broken);
     }
   }
 

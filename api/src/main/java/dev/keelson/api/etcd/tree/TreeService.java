@@ -104,6 +104,6 @@ public final class TreeService {
     if (reply instanceof Reply.Tree(long _, var answer)) {
       return answer;
     }
-    throw new IllegalStateException("the tree answered with " + reply);
+    throw new IllegalStateException("unexpected reply from the v2 store: " + reply);
   }
 }

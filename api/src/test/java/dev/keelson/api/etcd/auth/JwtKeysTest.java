@@ -39,7 +39,7 @@ class JwtKeysTest {
     assertTrue(refused(one.key().getAlgorithm().equals("EC") ? "ES256" : "RS256",
         Map.of("priv-key", own, "pub-key", other)).startsWith("auth: public and private keys don't match: "));
     assertTrue(refused("none", Map.of("priv-key", own))
-        .startsWith("--auth-token: the key is not for sign-method=none"));
+        .startsWith("--auth-token: the key does not match sign-method=none"));
     assertTrue(refused("RS256", Map.of()).startsWith("auth: missing key data: "));
     assertTrue(refused("HS256", Map.of("pub-key", other)).startsWith("auth: missing key data: "));
     assertEquals("open /nonexistent: no such file or directory", refused("HS256", Map.of("priv-key", "/nonexistent")));

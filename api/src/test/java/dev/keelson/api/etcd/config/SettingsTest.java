@@ -72,7 +72,7 @@ class SettingsTest {
   void a_wrong_value_names_flag_value_and_remedy() {
     var refused = assertThrows(ConfigException.class, () -> start("--snapshot-count=abc"));
 
-    assertEquals("invalid value \"abc\" for --snapshot-count: give a whole number, such as 10000. See 'etcd --help'.",
+    assertEquals("invalid value \"abc\" for --snapshot-count: expected an integer, such as 10000. See 'etcd --help'.",
         refused.getMessage());
   }
 
@@ -109,7 +109,7 @@ class SettingsTest {
 
   @Test
   void experimental_spellings_are_taken_and_noticed() throws ConfigException {
-    assertEquals(List.of("the flag --initial-corrupt-check is accepted and changes nothing here"),
+    assertEquals(List.of("the flag --initial-corrupt-check is accepted for compatibility and has no effect"),
         start("--experimental-initial-corrupt-check=true").notices());
     assertEquals(Duration.ofSeconds(5), start("--experimental-watch-progress-notify-interval=5s")
         .features().watchProgressInterval());
@@ -121,7 +121,8 @@ class SettingsTest {
 
     assertTrue(settings.features().leaseCheckpoints());
     assertEquals(
-        List.of("the feature gate InitialCorruptCheck is accepted and changes nothing here"), settings.notices());
+        List.of("the feature gate InitialCorruptCheck is accepted for compatibility and has no effect"),
+        settings.notices());
     assertTrue(start("--feature-gates=AllAlpha=true").features().leaseCheckpoints());
     assertFalse(start("--feature-gates=AllAlpha=true,LeaseCheckpoint=false").features().leaseCheckpoints());
     assertThrows(ConfigException.class, () -> start("--feature-gates=LeaseCheckpoint"));
@@ -131,7 +132,7 @@ class SettingsTest {
   void what_is_not_built_is_refused_rather_than_forgotten() {
     var refused = assertThrows(ConfigException.class, () -> start("--discovery-token=1"));
 
-    assertEquals("cannot start with --discovery-token=1: this is not available yet; remove it to start.",
+    assertEquals("cannot start with --discovery-token=1: this feature is not supported; remove the setting to start.",
         refused.getMessage());
   }
 
@@ -151,7 +152,7 @@ class SettingsTest {
     assertEquals(url, cluster.token());
     assertEquals(Optional.of(new DiscoveryUrl(URI.create(url),
         new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved("10.0.0.8", 3128)))), cluster.registry());
-    assertEquals("invalid value \"example.com\" for --discovery: give a URL, such as"
+    assertEquals("invalid value \"example.com\" for --discovery: expected a URL, such as"
         + " http://10.0.0.9:2379/v2/keys/discovery/TOKEN. See 'etcd --help'.",
         assertThrows(ConfigException.class, () -> start("--discovery=example.com")).getMessage());
     for (var other : List.of("--discovery-srv=example.com", "--initial-cluster=default=http://localhost:2380")) {
@@ -240,9 +241,9 @@ class SettingsTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      --advertise-client-urls=unix:// | URLs look like http://127.0.0.1:2379, and unix:// does not
-      --advertise-client-urls=unix:a  | give the path of a socket, as in unix:///run/etcd.sock, instead of unix:a
-      --listen-peer-urls=unix:a       | give the path of a socket, as in unix:///run/etcd.sock, instead of unix:a
+      --advertise-client-urls=unix:// | expected a URL such as http://127.0.0.1:2379, got unix://
+      --advertise-client-urls=unix:a  | expected a socket path such as unix:///run/etcd.sock, got unix:a
+      --listen-peer-urls=unix:a       | expected a socket path such as unix:///run/etcd.sock, got unix:a
       """)
   void a_socket_that_cannot_be_is_refused_with_the_reason(String flag, String reason) {
     var refused = assertThrows(ConfigException.class, () -> start(flag));

@@ -45,7 +45,7 @@ class DataDirectoryTest {
       var refused = assertThrows(DirectoryException.class, () -> DataDirectory.open(path));
 
       assertTrue(String.valueOf(refused.getMessage()).endsWith(
-          "is in use by another process; stop that one or choose another --data-dir"), refused.getMessage());
+          "is in use by another process; stop that process or choose another --data-dir"), refused.getMessage());
       assertEquals(Optional.empty(), first.identity());
     }
   }
@@ -120,7 +120,7 @@ class DataDirectoryTest {
     try (DataDirectory directory = DataDirectory.open(path)) {
       var refused = assertThrows(DirectoryException.class, directory::identity);
 
-      assertTrue(String.valueOf(refused.getMessage()).contains("no file member/identity"), refused.getMessage());
+      assertTrue(String.valueOf(refused.getMessage()).contains("no member/identity file"), refused.getMessage());
     }
   }
 

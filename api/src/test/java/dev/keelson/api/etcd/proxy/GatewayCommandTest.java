@@ -25,7 +25,7 @@ class GatewayCommandTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       stop              | unknown command "stop"
-      --endpoints=a:1   | the command is missing
+      --endpoints=a:1   | missing command
       --colour start    | unknown flag: --colour
       start --endpoints | flag needs an argument
       """)

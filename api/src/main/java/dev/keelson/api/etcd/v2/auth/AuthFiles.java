@@ -76,7 +76,7 @@ final class AuthFiles {
           return false;
         }
       }
-      throw new IllegalStateException("a file of users or roles was refused: " + refusal);
+      throw new IllegalStateException("the v2 store rejected a user or role record: " + refusal);
     }
     return true;
   }

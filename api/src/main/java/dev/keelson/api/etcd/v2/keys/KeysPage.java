@@ -108,7 +108,7 @@ public final class KeysPage implements HttpHandler {
       case TreeReply.Listed(var index, var cursor) ->
           new KeysListing(tree, cursor, call.begin(200, Answers.JSON, answers.headers(index))).start();
       case TreeReply.Refused(var refusal) -> answers.refuse(call, KeysError.of(refusal));
-      case TreeReply.Swept _ -> throw new IllegalStateException("nobody asks for a sweep over HTTP");
+      case TreeReply.Swept _ -> throw new IllegalStateException("unexpected expiry reply to an HTTP request");
     }
   }
 

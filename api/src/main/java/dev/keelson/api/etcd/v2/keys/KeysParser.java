@@ -34,7 +34,7 @@ final class KeysParser {
         case "PUT" -> new KeysRequest.Write(put(path, parameters), recursive, parameters.flags().silent());
         case "POST" -> new KeysRequest.Write(post(path, parameters), recursive, parameters.flags().silent());
         case "DELETE" -> new KeysRequest.Write(delete(path, parameters), recursive, false);
-        default -> throw new IllegalArgumentException("no method of /v2/keys: " + method);
+        default -> throw new IllegalArgumentException("unsupported method for /v2/keys: " + method);
       };
     } catch (Wrong wrong) {
       return new KeysRequest.Refused(wrong.error());

@@ -40,7 +40,7 @@ final class KeysWatch implements TreeSink {
   @Override
   public void ready(TreeWatcher watcher) {
     if (stream == null) {
-      throw new IllegalStateException("an event before the watch stands");
+      throw new IllegalStateException("received an event before the watch was established");
     }
     pass(watcher, stream);
   }
