@@ -28,9 +28,9 @@ final class HistoryReader implements AutoCloseable {
   private final BiPredicate<Event.Kind, Bytes> wanted;
   private final boolean previous;
   private final Rows history;
-  /** What the previous versions take in the revision that is being read. */
+  /** The size of the previous versions in the revision that is being read. */
   private long previousBytes;
-  /** What all its events take. */
+  /** The size of all events of that revision. */
   private long revisionBytes;
 
   HistoryReader(Image image, BiPredicate<Event.Kind, Bytes> wanted, boolean previous) {
@@ -107,7 +107,7 @@ final class HistoryReader implements AutoCloseable {
     return row.kind() == EventRow.Kind.DELETED ? Event.Kind.DELETE : Event.Kind.PUT;
   }
 
-  /** Returns what the event takes. */
+  /** Returns the size of the event. */
   private long add(List<Event> events, EventRow row) {
     Event.Kind kind = kind(row);
     KeyValue kv = kind == Event.Kind.DELETE

@@ -91,7 +91,7 @@ final class SpaceReclaimer implements AutoCloseable {
       long removed = store.removedBytes();
       long kept = store.dataBytes();
       long size = store.sizeBytes();
-      // The counter sees what compression hides; the size sees what was removed before this process started.
+      // The counter is unaffected by compression; the size includes history removed before this process started.
       long gain = Math.max(removed - removedAtRewrite, size - kept);
       if (gain < Math.max(GAIN_BYTES_MIN, kept / KEPT_PER_GAINED_MAX)) {
         return false;

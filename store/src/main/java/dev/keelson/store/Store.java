@@ -253,7 +253,7 @@ public final class Store implements Applier, AutoCloseable {
     }
   }
 
-  /** After a failure nothing is applied any more: the next entry would stand on one that is missing. */
+  /** After a failure nothing more is applied, because the next entry would depend on the missing one. */
   private <T> T unlessFailed(Supplier<T> work) {
     if (failure != null) {
       throw new StoreFailure("the store no longer applies entries after an earlier failure: " + failure.getMessage(),

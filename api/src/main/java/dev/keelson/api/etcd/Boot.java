@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * start. Without data, {@code --force-new-cluster} is ignored. With data, an interrupted start with that flag is
  * completed.
  *
- * @param start who votes before the log says it
+ * @param start the voters to assume until the log has a configuration
  */
 record Boot(Identity identity, ReplicaSettings.Start start) {
   private static final Logger LOG = LoggerFactory.getLogger(Boot.class);
@@ -53,7 +53,7 @@ record Boot(Identity identity, ReplicaSettings.Start start) {
     return new Boot(chosen, Start.FOUNDS);
   }
 
-  /** Before anything is written beside the files of an etcd. If that had a --wal-dir, it is this member's, too. */
+  /** Runs before anything is written next to etcd's files. If etcd had a --wal-dir, this member has the same one. */
   private static void requireWholeDatabase(Settings settings, DataDirectory directory) throws DirectoryException {
     Optional<Path> database = directory.etcdDatabase();
     if (database.isEmpty()) {

@@ -18,9 +18,9 @@ final class ExitCauses implements FaultHandler, LeadershipListener {
 
   private final CompletableFuture<Ending> first = new CompletableFuture<>();
 
-  /** Why. */
+  /** The reason for the exit. */
   sealed interface Ending {
-    /** Something broke. */
+    /** A fatal error. */
     record Fault(String what, Throwable cause) implements Ending {
       String sentence() {
         return what + ": " + cause.getMessage();
@@ -48,7 +48,7 @@ final class ExitCauses implements FaultHandler, LeadershipListener {
   @Override
   public void leadershipLost() {}
 
-  /** Reports faults to embedders that have no texts of their own for the end of a member. */
+  /** Reports fatal errors to embedding programs that have no messages of their own for a member's exit. */
   void onFault(BiConsumer<String, Throwable> fault) {
     var _ = first.thenAccept(ending -> {
       switch (ending) {
@@ -58,7 +58,7 @@ final class ExitCauses implements FaultHandler, LeadershipListener {
     });
   }
 
-  /** Waits for the first. */
+  /** Waits for the first reason to exit. */
   Ending await() {
     return first.join();
   }

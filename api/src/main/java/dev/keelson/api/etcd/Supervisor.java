@@ -27,7 +27,7 @@ public record Supervisor(Map<String, String> environment) {
    * for a failure, and a shell would continue its loop. Returns if there was no signal.
    */
   void ended() {
-    if (!environment.containsKey("KEELSON_AOT_TRAINING")) { // Java writes what it has learnt at an exit of its own
+    if (!environment.containsKey("KEELSON_AOT_TRAINING")) { // Java writes its AOT training data only on a normal exit
       StopSignal.received().ifPresent(signal -> Libc.endBy(signal.number()));
     }
   }

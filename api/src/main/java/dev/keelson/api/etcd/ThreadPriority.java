@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets threads of the Java machine wait for those that serve clients. Linux. */
+/** Lowers the priority of JVM threads below that of the threads that serve clients. Linux only. */
 final class ThreadPriority {
   private static final Logger LOG = LoggerFactory.getLogger(ThreadPriority.class);
 
-  /** As Linux shortens its name. */
+  /** The thread's name as truncated by Linux. */
   private static final String OPTIMIZING_COMPILER = "C2 CompilerThre";
 
   /** Beside a busy thread, it gets a tenth of a core. */
@@ -21,14 +21,14 @@ final class ThreadPriority {
   private ThreadPriority() {}
 
   /**
-   * Lowers the priority of Java's optimizing compiler, which took a third of a busy member's processor time in its
-   * first half minute. With 100 clients, such a member makes half as many puts a second more this way. Returns at once.
+   * Lowers the priority of the C2 compiler, which took a third of a busy member's CPU time in its first half minute.
+   * With 100 clients, this raises such a member's put rate by half. Returns at once.
    */
   static void lowerCompiler() {
     Thread.ofPlatform().daemon().name("priority").start(() -> lower(OPTIMIZING_COMPILER));
   }
 
-  /** Lowers all threads of that name, relative to the process. Where that is not possible, everything stays. */
+  /** Lowers the priority of all threads of that name, relative to the process. Does nothing if that is not possible. */
   static void lower(String name) {
     if (!Files.isDirectory(THREADS)) {
       return;

@@ -188,7 +188,7 @@ final class Wiring {
     return parts.add(new WatchHub(loop("watch"), WatchOrigin.of(store), history, random.split(), watchSettings));
   }
 
-  /** A member that starts alone leaves the others for good. */
+  /** A member started with --force-new-cluster leaves the other members permanently. */
   private void strikeOthers(Store store, Replica replica) throws IOException {
     if (begin == ReplicaSettings.Start.ALONE) {
       new SoleMember(identity, replica, requestTimeout()).strikeOthers(store);
@@ -196,7 +196,7 @@ final class Wiring {
     }
   }
 
-  /** Before clients may come and leases may end: either would write in between, and the rest would be left out. */
+  /** Must run before clients connect and leases expire: a write in between would stop the rest of the import. */
   private void takeOver(Store store, Replica replica) throws IOException {
     Optional<Path> database = directory.etcdDatabase();
     if (database.isPresent()) {

@@ -46,7 +46,7 @@ public final class Call<Q extends MessageLite, A extends MessageLite> implements
     return micros <= TIMEOUT_MICROS_MAX ? micros + "u" : Math.min(micros / 1_000, TIMEOUT_MICROS_MAX) + "m";
   }
 
-  /** One message there, one back. */
+  /** A unary call: one request, one response. */
   public static <Q extends MessageLite, A extends MessageLite> A unary(
       Rpc<Q, A> rpc, Q request, Metadata metadata, Connection connection, Deadline deadline, Runnable unavailable)
       throws RpcException, InterruptedException {
@@ -60,7 +60,7 @@ public final class Call<Q extends MessageLite, A extends MessageLite> implements
     }
   }
 
-  /** What became of a request that has been sent already. */
+  /** The outcome of a request that has already been sent. */
   public static <Q extends MessageLite, A extends MessageLite> A sent(
       Rpc<Q, A> rpc, Exchange exchange, Deadline deadline) throws RpcException, InterruptedException {
     try (var call = new Call<>(rpc, exchange, () -> {})) {

@@ -59,7 +59,7 @@ final class ConnectionReader {
     try {
       writer.goAway(broken.code());
     } catch (IOException gone) {
-      // It will not receive it, and need not.
+      // The write failed, but the connection is being closed anyway.
       return;
     }
   }
@@ -119,7 +119,7 @@ final class ConnectionReader {
     deliver(frame.stream(), new Arrival.Reset(ErrorCode.of(frame.payload().getInt())), true);
   }
 
-  /** A stream that we have given up may still get what was under way; that is dropped. */
+  /** Frames still in flight for a cancelled stream are dropped. */
   private void deliver(int stream, Arrival arrival, boolean last) throws IOException {
     var mailbox = table.mailbox(stream);
     if (mailbox == null) {

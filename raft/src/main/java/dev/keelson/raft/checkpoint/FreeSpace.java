@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Keeps a checkpoint from filling the disk that it comes to: what else is there needs some, the log first of all. */
+/** Keeps an incoming checkpoint from filling the disk, because the log and other files need space too. */
 @FunctionalInterface
 interface FreeSpace {
   /** With less, a member takes no writes from clients either. */

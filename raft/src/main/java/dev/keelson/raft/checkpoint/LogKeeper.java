@@ -37,7 +37,7 @@ public final class LogKeeper implements AutoCloseable {
    */
   private static final long FLUSH_BYTES = 32L << 20;
 
-  /** Log on disk for members that are behind. Beyond it another checkpoint is the shorter way. */
+  /** The maximum size of the log kept for lagging members. Beyond it, sending a checkpoint is faster. */
   static final long KEPT_BYTES_MAX = 1L << 30;
 
   /** Ratis has some hundred bytes of heap for each entry of the log, however short. */
@@ -65,10 +65,10 @@ public final class LogKeeper implements AutoCloseable {
     /** The state up to here is on disk. */
     void durableTo(LogPosition position);
 
-    /** Entries up to here are wanted no more. */
+    /** Entries up to this index are no longer needed. */
     void purge(long index);
 
-    /** The first entry that a member lacks which can be reached; {@link Long#MAX_VALUE} when none lacks any. */
+    /** The lowest index that a reachable member lacks; {@link Long#MAX_VALUE} if none lacks any. */
     long needed();
 
     /** Whether the log is longer than that, or its disk is almost full. */
@@ -93,7 +93,7 @@ public final class LogKeeper implements AutoCloseable {
     }
   }
 
-  /** Brings to disk what has been applied by now, however little it is, and leaves the log as it is. Any thread. */
+  /** Flushes everything applied so far, however little, without purging the log. Any thread. */
   public void save() {
     soon(gate::flush);
   }

@@ -36,7 +36,7 @@ public final class LogFiles {
   /** With less free disk space, the log is not kept for other members; writes are refused at a fraction of it. */
   private static final long FREE_BYTES_MIN = 1L << 30;
 
-  /** Directories that Ratis makes one in the other for a log, and ours around them. */
+  /** The number of nested directories that Ratis and this module create for a log. */
   private static final int LEVELS = 4;
 
   /** Has the term and the vote; Ratis makes it with the log, and never removes it. */
@@ -46,12 +46,12 @@ public final class LogFiles {
   private final Disk disk;
   private @Nullable Path growing; // the log's thread's
 
-  /** What is below the system's memory. */
+  /** The durable storage below the page cache. */
   @FunctionalInterface
   interface Disk {
     Disk REAL = FileSync::sync;
 
-    /** The content of a file, or the names in a directory, are there when it returns. */
+    /** Forces the content of a file, or the entries of a directory, to disk. */
     void force(Path path) throws IOException;
   }
 
@@ -88,15 +88,15 @@ public final class LogFiles {
     return directory;
   }
 
-  /** Whether there is one, be it without entries. */
+  /** Whether a log exists, even an empty one. */
   public boolean exists() {
     return Files.exists(directory.resolve(VOTE));
   }
 
   /**
-   * Refuses to go on from a state whose log is gone: what was acknowledged after the state was last brought to disk is
-   * nowhere else here, and this member does not know for whom it has voted. So it is when a disk was replaced or is not
-   * mounted, and when the log was said to be elsewhere at the last start.
+   * Refuses to start from a state whose log is missing: writes acknowledged after the last flush would be lost, and so
+   * would this member's vote. This happens when a disk was replaced or is not mounted, or when the log directory
+   * differs from that of the last start.
    *
    * @param durable up to here the state is on disk
    */
@@ -108,7 +108,7 @@ public final class LogFiles {
   }
 
   /**
-   * Before Ratis opens the log: makes it whole and brings it to disk.
+   * Repairs the log and forces it to disk. Must run before Ratis opens it.
    *
    * @param durable up to here the state is on disk
    * @throws IOException when an entry that the state needs cannot be read, with the remedy
@@ -175,7 +175,7 @@ public final class LogFiles {
     }
   }
 
-  /** Names that have changed are on disk when it returns. Any thread. */
+  /** Forces created and renamed file names to disk. Any thread. */
   public void forceNames() throws IOException {
     Path named = directory;
     for (int level = 0; level < LEVELS; level++) {
@@ -184,7 +184,7 @@ public final class LogFiles {
     }
   }
 
-  /** The same, if another segment grows than the last time; costs next to nothing if not. The log's thread. */
+  /** The same, but only if the open segment has changed since the last call. Called by the log's thread. */
   public void forceNewSegment() throws IOException {
     Path known = growing;
     if (known != null && Files.exists(known)) {
@@ -236,7 +236,7 @@ public final class LogFiles {
   }
 
   /**
-   * What the state has on disk already, the log need not have; anything else is lost with the entry.
+   * Damaged entries can be dropped only if the state on disk already contains them.
    *
    * @return the first entry that may come next
    */

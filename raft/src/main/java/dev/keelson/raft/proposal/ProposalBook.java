@@ -35,7 +35,7 @@ public final class ProposalBook {
     this.time = time;
   }
 
-  /** Opens a proposal, unless as much waits already as may wait. */
+  /** Registers a proposal, unless the limit of pending proposals is reached. */
   Optional<Proposal> open(byte[] command, long onlyTerm, Duration timeout) {
     if (count.incrementAndGet() > Limits.PROPOSALS_MAX) {
       count.decrementAndGet();
@@ -57,7 +57,7 @@ public final class ProposalBook {
   }
 
   /**
-   * Whether the proposal is open that an entry has between two offsets.
+   * Whether the proposal between two offsets of an entry is still pending.
    *
    * @throws IllegalStateException if the log has another command than was proposed: it must not be acknowledged
    */

@@ -51,7 +51,7 @@ public final class Proposer {
     return propose(command, Proposal.ANY_TERM, timeout);
   }
 
-  /** For the log in that term only; fails when it turns out that another one has begun before. Any thread. */
+  /** Proposes for that term only; fails if a later term has begun. Any thread. */
   public CompletableFuture<Reply> propose(byte[] command, long onlyTerm, Duration timeout) {
     return book.open(command, onlyTerm, timeout)
         .map(this::enqueue)
@@ -83,7 +83,7 @@ public final class Proposer {
         book.fail(proposal, Kind.TIMED_OUT, "this member installed a checkpoint; the outcome is unknown"));
   }
 
-  /** Ends what is due. */
+  /** Fails the proposals whose deadline has passed. */
   public void sweep() {
     loop.assertOwned();
     long now = time.monotonicNanos();
@@ -129,8 +129,8 @@ public final class Proposer {
   }
 
   /**
-   * These did not come into the log in {@code term}. A leader may say so after the next one has begun: what has gone to
-   * that one meanwhile, or waits for it, must not go twice.
+   * These proposals were not appended in {@code term}. A leader can report that after the next term has begun;
+   * proposals already sent to the new leader, or queued for it, must not be sent twice.
    */
   void takeBack(List<Proposal> refused, long term) {
     requeue(refused, proposal -> proposal.isHandedIn(term));

@@ -43,7 +43,7 @@ final class LivenessCheck {
     }
   }
 
-  /** From now on an end is meant. */
+  /** From now on, a stop of Ratis is expected. */
   void stop() {
     stopped = true;
   }

@@ -141,7 +141,7 @@ final class LogMachine extends BaseStateMachine {
     events.leadershipChanged();
   }
 
-  /** Ratis is about to force entries to disk: without its name the file would be lost with them. */
+  /** Ratis is about to fsync entries. The file's directory entry must be on disk too, or they could be lost. */
   @Override
   public CompletableFuture<Void> flush(long index) {
     try {

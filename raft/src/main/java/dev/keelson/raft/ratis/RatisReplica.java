@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class RatisReplica implements Replica {
   private static final Logger LOG = LoggerFactory.getLogger(RatisReplica.class);
 
-  /** Of the two seconds that a stop may take. */
+  /** A part of the two seconds that a shutdown may take. */
   private static final Duration HAND_OVER_MAX = Duration.ofMillis(800);
   private static final Duration VOTER_POLL = Duration.ofMillis(20);
 
@@ -113,7 +113,7 @@ public final class RatisReplica implements Replica {
     try {
       node.start();
       if (state.begins()) {
-        state.files().forceNames(); // the next start wants to find the log, also when a checkpoint was all that came
+        state.files().forceNames(); // the next start requires a log, even if only a checkpoint was received
       }
     } catch (IOException | RuntimeException refused) {
       closed.set(true);

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Sends questions to the current leader. Loop-owned except for {@link #ask}.
  *
- * <p>A question goes again when its leader is gone or says no: asking twice does no harm.
+ * <p>A query is sent again when its leader is lost or rejects it; queries are idempotent.
  */
 public final class LeaderQuestions {
   /** A client that cannot be answered gives up after seconds; more than this at once is an attack. */
@@ -79,7 +79,7 @@ public final class LeaderQuestions {
     turn();
   }
 
-  /** Ends what is due. */
+  /** Fails the queries whose deadline has passed. */
   public void sweep() {
     loop.assertOwned();
     long now = time.monotonicNanos();

@@ -86,7 +86,7 @@ public final class ReadIndexQueue {
     } while (!behind.isEmpty() && behind.firstKey() <= applied.index()); // it may have advanced before the await
   }
 
-  /** Ends what is due. */
+  /** Fails the reads whose deadline has passed. */
   public void sweep() {
     loop.assertOwned();
     long now = time.monotonicNanos();

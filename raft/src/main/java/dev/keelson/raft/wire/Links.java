@@ -45,20 +45,20 @@ public final class Links {
     expelled.set(action);
   }
 
-  /** These members are reached there from now on; others stay as they are. The loop. */
+  /** Sets the peer URLs of these members; others are unchanged. Called on the loop. */
   public void reach(Map<Long, List<String>> peerUrls) {
     loop.assertOwned();
     peerUrls.forEach(this::reach);
   }
 
-  /** Gives up the ways to these. The loop. */
+  /** Closes the links to these members. Called on the loop. */
   public void drop(Set<Long> memberIds) {
     loop.assertOwned();
     memberIds.stream().map(links::remove).filter(Objects::nonNull).forEach(Link::close);
   }
 
   /**
-   * The way to one other member.
+   * The link to one other member.
    *
    * @throws IllegalStateException when there is no such member
    */
@@ -67,8 +67,8 @@ public final class Links {
   }
 
   /**
-   * The way to a member that Raft's configuration names. The list of members, which says where it is, may come later,
-   * or name it no more.
+   * The link to a member of the Raft configuration. The member list, which has its URLs, may not contain it yet, or any
+   * more.
    */
   public Link toNamed(long memberId) {
     return links.computeIfAbsent(memberId, id -> link(id, List.of()));
@@ -104,7 +104,7 @@ public final class Links {
     return traffic;
   }
 
-  /** Measures how long each other member takes to answer what costs it nothing. */
+  /** Measures the round-trip time to each other member. */
   public void probe() {
     links.keySet().forEach(id -> {
       CompletableFuture<Void> _ = probe(id);
@@ -112,9 +112,8 @@ public final class Links {
   }
 
   /**
-   * Completes when that member answers; fails when it does not in time, or cannot be reached. A connection without an
-   * answer is given up: after an outage the system would try it again only when as much time has passed once more, and
-   * votes and writes would wait for that.
+   * Completes when that member responds; fails on a timeout or if it is unreachable. A connection without a response is
+   * closed: after an outage, TCP's retransmission backoff would delay votes and writes for as long again.
    */
   public CompletableFuture<Void> probe(long memberId) {
     long asked = time.monotonicNanos();

@@ -4,7 +4,7 @@ package dev.keelson.raft.wire;
 public enum Method {
   /** Raft: entries, or a heartbeat. */
   APPEND(0),
-  /** Raft: a vote, or a vote before the vote. */
+  /** Raft: a vote or a pre-vote. */
   VOTE(1),
   /** Raft: the leader no longer has the entries; fetch a checkpoint. */
   ANNOUNCE_CHECKPOINT(2),
@@ -18,7 +18,7 @@ public enum Method {
   ASK(6),
   /** The leader's state, in many parts. */
   CHECKPOINT(7),
-  /** Nothing; how long the answer takes is the question. */
+  /** An empty request that measures the round-trip time. */
   PROBE(8),
   /** Whether the member that asks has taken part before. */
   REMEMBER(9);

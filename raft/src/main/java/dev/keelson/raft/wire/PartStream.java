@@ -139,7 +139,7 @@ final class PartStream extends SimpleChannelInboundHandler<ByteBuf> implements P
       }
       Channel from = channel;
       if (from != null && items.isEmpty()) {
-        // On the loop, or it could come between the loop's look at the queue and what the loop makes of it.
+        // Must run on the loop, or it could race with the loop's check of the queue.
         from.eventLoop().execute(() -> from.config().setAutoRead(true));
       }
       return item;

@@ -188,7 +188,7 @@ public final class PeerListener {
       } else if (expelled.get().contains(caller.from())) {
         refuse(context, caller, EXPELLED);
       } else if (!admission.admits(caller.from(), caller.to())) {
-        lost = true; // silence; and as TCP loses nothing in the middle, no more from this connection
+        lost = true; // no response; TCP leaves no gaps, so nothing later is read from this connection either
       } else if (lost) {
         ChannelFuture _ = context.close();
       } else {
@@ -255,7 +255,7 @@ public final class PeerListener {
         return;
       }
       if (newest.merge(caller.from(), visit, Math::max) != visit) {
-        // It has given up this connection, and asked again on another: what still comes here has been done, or is old.
+        // The peer has abandoned this connection and retried on another, so requests here are duplicates or stale.
         ChannelFuture _ = context.close();
         return;
       }

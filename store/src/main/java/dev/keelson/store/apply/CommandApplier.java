@@ -132,7 +132,7 @@ public final class CommandApplier implements AutoCloseable {
     };
   }
 
-  /** Only logically: readers below are refused from now on. The rows go in the background, at each member's leisure. */
+  /** Logical compaction: reads below the revision are refused. Each member deletes the rows in the background. */
   private static Reply compact(Draft draft, long revision) {
     if (revision <= draft.compactedTo()) {
       return new Reply.Refused(draft.revision(), new Refusal.Compacted(revision, draft.compactedTo()));

@@ -48,7 +48,7 @@ final class CompactionGoal {
     }
   }
 
-  /** Waits for something to do; empty when it is time to go. */
+  /** Waits for work; returns empty when the store closes. */
   OptionalLong next() throws InterruptedException {
     lock.lock();
     try {
@@ -61,7 +61,7 @@ final class CompactionGoal {
     }
   }
 
-  /** Waits until what is the goal now is done. */
+  /** Waits until the current goal is reached. */
   void await() throws InterruptedException {
     lock.lock();
     try {

@@ -24,10 +24,10 @@ public final class PrivateFiles {
 
   private PrivateFiles() {}
 
-  /** What is below the system's memory. */
+  /** The durable storage below the page cache. */
   @FunctionalInterface
   interface Disk {
-    /** The names in a directory are there when it returns, whatever happens to the machine. */
+    /** Forces the entries of a directory to disk. */
     void force(Path directory) throws IOException;
   }
 

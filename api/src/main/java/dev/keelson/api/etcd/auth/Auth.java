@@ -36,7 +36,7 @@ public final class Auth implements AutoCloseable {
   }
 
   /**
-   * Puts them together.
+   * Creates the parts and connects them.
    *
    * @throws IOException when a key for tokens cannot be read, with its name
    */
@@ -84,12 +84,12 @@ public final class Auth implements AutoCloseable {
     return passwords;
   }
 
-  /** For pages that are no services. */
+  /** For HTTP endpoints that are not gRPC services. */
   public RootRights rootRights() {
     return rootRights;
   }
 
-  /** For pages that are no services. */
+  /** For HTTP endpoints that are not gRPC services. */
   public RemoteGuard remoteGuard() {
     return remoteGuard;
   }

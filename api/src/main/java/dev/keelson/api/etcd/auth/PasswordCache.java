@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * the newest one is kept. A changed password has another hash, so old entries no longer match.
  */
 final class PasswordCache {
-  /** Some 100 KiB when they are all taken. */
+  /** About 100 KiB when all slots are in use. */
   private static final int PLACES = 1 << 10;
 
   private final AtomicReferenceArray<byte @Nullable []> places = new AtomicReferenceArray<>(PLACES);

@@ -27,21 +27,21 @@ final class SimpleTokens implements Tokens {
   private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
   private static final long SECOND_NANOS = 1_000_000_000L;
 
-  /** More than clients that are busy at a time; past it those that have ended are swept out. */
+  /** More than the expected number of active clients; above it, expired tokens are evicted. */
   private static final int SEEN_MAX = 10_000;
 
   private final Duration idleMax;
   private final WallTime time;
   private final Map<String, Seen> seen = new ConcurrentHashMap<>();
 
-  /** A token that was found good, when it was last used. */
+  /** A verified token and the time of its last use. */
   private record Seen(Claims claims, Bytes secret, long lastNanos) {}
 
   /**
-   * What a token says.
+   * The content of a token.
    *
    * @param since {@link User#since}
-   * @param revision that its maker had applied
+   * @param revision the revision that the issuing member had applied
    */
   private record Claims(String user, long since, long revision, long issuedSeconds) {
     private static final int PARTS = 4;

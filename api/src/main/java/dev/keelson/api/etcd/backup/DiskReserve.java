@@ -7,10 +7,10 @@ import java.nio.file.Path;
 
 /** Aborts a snapshot before it uses the disk space that the member itself needs. One thread. */
 final class DiskReserve {
-  /** Twice of what has to be left for clients' writes: with less, the cluster gets the alarm NOSPACE. */
+  /** Twice the free space that client writes need; below that, the NOSPACE alarm is raised. */
   static final long FREE_BYTES_MIN = 256L << 20;
 
-  /** Between two looks. */
+  /** Bytes written between two checks of the free space. */
   static final long UNSEEN_BYTES_MAX = 16L << 20;
 
   private final FileStore disk;
@@ -22,7 +22,7 @@ final class DiskReserve {
     this.freeBytesMin = freeBytesMin;
   }
 
-  /** So many bytes are about to be written. */
+  /** Must be called before writing this many bytes. */
   void take(long bytes) throws IOException {
     unseenBytes += bytes;
     if (unseenBytes < UNSEEN_BYTES_MAX) {

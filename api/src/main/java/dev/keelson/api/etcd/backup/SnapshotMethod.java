@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotMethod {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotMethod.class);
 
-  /** etcd's, too. */
+  /** The same as in etcd. */
   private static final int PIECE_BYTES = 32 << 10;
 
   static final String PREFIX = "snapshot-";
@@ -41,7 +41,7 @@ public final class SnapshotMethod {
     this.directory = directory;
   }
 
-  /** The method; in {@code directory}, on the disk that has the data, are files that live as long as a call. */
+  /** Creates the method. Each call keeps temporary files in {@code directory}, which is on the data disk. */
   public static ServerMethodDefinition<SnapshotRequest, SnapshotResponse> define(
       Backend backend, Duration timeout, Path directory) {
     sweep(directory);

@@ -48,7 +48,7 @@ public final class BoltReader implements AutoCloseable {
     return names;
   }
 
-  /** How much of the file is the database; a snapshot has a sum behind it. */
+  /** The length of the database within the file; in a snapshot, a checksum follows it. */
   public long sizeBytes() {
     return meta.pageCount() * meta.pageBytes();
   }
@@ -96,7 +96,7 @@ public final class BoltReader implements AutoCloseable {
     return Bytes.wrap(bytes);
   }
 
-  /** With the pages behind it that belong to it. */
+  /** Includes its overflow pages. */
   private ByteBuffer page(long number) throws IOException {
     long at = number * meta.pageBytes();
     ByteBuffer head = Meta.read(file, at, Pages.HEAD_BYTES);

@@ -12,7 +12,7 @@ record Meta(int pageBytes, long rootPage, long freeListPage, long pageCount, lon
   private static final int VERSION = 2;
   private static final int SUMMED_BYTES = 56;
 
-  /** The sizes that there are; the second one begins where the first page ends. */
+  /** The possible page sizes. The second header begins where the first page ends. */
   private static final int PAGE_BYTES_MAX = 64 << 10;
 
   private static final long FNV_START = 0xcbf29ce484222325L;
@@ -26,7 +26,7 @@ record Meta(int pageBytes, long rootPage, long freeListPage, long pageCount, lon
     page.putLong(sum(page, start));
   }
 
-  /** The one that counts. */
+  /** Returns the header with the higher transaction id. */
   static Meta newest(FileChannel file) throws IOException {
     Meta newest = null;
     for (int at = 0; at <= PAGE_BYTES_MAX && at + Pages.SIZE <= file.size(); at = at == 0 ? Pages.SIZE : at * 2) {

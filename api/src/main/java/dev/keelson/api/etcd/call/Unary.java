@@ -29,7 +29,7 @@ public final class Unary {
     return method(descriptor.toBuilder(descriptor.getRequestMarshaller(), WireMarshaller.INSTANCE).build(), verb);
   }
 
-  /** A verb's way to say no at once. */
+  /** Thrown by a verb to reject a request immediately. */
   public static <A> CompletableFuture<A> refused(EtcdError error) {
     return CompletableFuture.failedFuture(error.exception());
   }

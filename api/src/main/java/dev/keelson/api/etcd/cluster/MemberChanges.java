@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /** Adds, removes and changes members, for both APIs. Never blocks. */
 public final class MemberChanges {
-  /** A promotion is answered when the vote counts, so that another member may go then; etcdctl waits five seconds. */
+  /** A promotion returns once the new vote counts, so another member can then be removed. etcdctl waits 5 s. */
   private static final Duration VOTE_MAX = Duration.ofSeconds(4);
 
   private final Backend backend;
@@ -50,7 +50,7 @@ public final class MemberChanges {
     });
   }
 
-  /** {@code peerUrls} are sound and sorted. The id hangs on the second, as in etcd: the same URLs may come again. */
+  /** {@code peerUrls} must be valid and sorted. As in etcd, the id depends on the time, so URLs can be reused. */
   public CompletableFuture<Outcome> add(List<String> peerUrls, boolean learner) {
     long unixSeconds = TimeUnit.NANOSECONDS.toSeconds(time.unixNanos());
     long id = MemberIds.member(peerUrls, Long.toString(unixSeconds));
@@ -81,7 +81,7 @@ public final class MemberChanges {
         : CompletableFuture.completedFuture(outcome));
   }
 
-  /** Other members find it there from now on. */
+  /** Changes the peer URLs of a member. */
   public CompletableFuture<Outcome> move(long id, List<String> peerUrls) {
     return change(id, new Command.ChangeMember(id, peerUrls));
   }

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Passes a question for the leader on to whoever answers its kind, which is its first byte. */
+/** Routes a query for the leader to the handler of its type, which is its first byte. */
 public final class QueryRouter implements LeaderQueries {
   private final Map<Byte, LeaderQueries> handlers = new ConcurrentHashMap<>();
 

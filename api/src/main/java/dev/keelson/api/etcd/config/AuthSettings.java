@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * How users authenticate.
  *
- * @param tokenOptions what stands behind the kind of tokens in {@code --auth-token}, by name
+ * @param tokenOptions the options that follow the token type in {@code --auth-token}, by name
  * @param certificateNames whether the name in a client's certificate is that of a user
  */
 public record AuthSettings(

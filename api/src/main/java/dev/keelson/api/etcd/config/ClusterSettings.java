@@ -17,7 +17,7 @@ import java.util.Optional;
 public record ClusterSettings(
     List<String> peerUrls, List<String> clientUrls, InitialCluster initial, Optional<Discovery> discovery,
     Optional<DiscoveryUrl> registry, String token, boolean joins, boolean forced) {
-  /** What tells the members of a new cluster. */
+  /** The flags that select how the members of a new cluster are found. */
   private static final List<String> SOURCES = List.of("initial-cluster", "discovery", "discovery-srv");
 
   public ClusterSettings {

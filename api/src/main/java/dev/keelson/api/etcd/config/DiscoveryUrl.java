@@ -44,7 +44,7 @@ public record DiscoveryUrl(URI url, Proxy proxy) {
         return url;
       }
     } catch (URISyntaxException unreadable) {
-      // Said below.
+      // Reported below.
     }
     throw values.wrong(flag, "expected a URL, such as http://10.0.0.9:2379"
         + (flag.equals("discovery") ? "/v2/keys/discovery/TOKEN" : ""));

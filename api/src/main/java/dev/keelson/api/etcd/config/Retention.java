@@ -7,13 +7,13 @@ import java.util.Optional;
 
 /** How much history auto-compaction keeps ({@code --auto-compaction-mode}, {@code --auto-compaction-retention}). */
 public sealed interface Retention {
-  /** Everything. */
+  /** Keeps all history. */
   record All() implements Retention {}
 
-  /** What is younger. */
+  /** Keeps the history that is younger than a duration. */
   record Period(Duration length) implements Retention {}
 
-  /** The newest ones. */
+  /** Keeps a number of the newest revisions. */
   record Revisions(long count) implements Retention {}
 
   /** In periodic mode a bare number means hours, as it always has. */

@@ -7,9 +7,9 @@ import java.util.Set;
  * TLS of the client ports, or of the peer ports. A file name is empty if it was not set.
  *
  * @param prefix of the flags: empty, or {@code peer-}
- * @param own what this member shows as a server
- * @param asClient what it shows to other members
- * @param selfSignedYears how long a certificate of its own making lasts; 0 = none is made
+ * @param own the server certificate of this member
+ * @param asClient the client certificate that it presents to other members
+ * @param selfSignedYears the lifetime of a generated certificate; 0 if none is generated
  */
 public record TlsSettings(
     String prefix, Pair own, Pair asClient, Clients clients, int selfSignedYears, Dialect dialect) {
@@ -34,7 +34,7 @@ public record TlsSettings(
   }
 
   /**
-   * What is spoken.
+   * The allowed TLS versions and cipher suites.
    *
    * @param protocols as Java names them
    * @param ciphers of TLS 1.2; empty = the usual ones

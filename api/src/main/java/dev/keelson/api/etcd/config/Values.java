@@ -18,13 +18,13 @@ final class Values {
   private final Map<String, String> given;
   private final GivenFlags.Source source;
 
-  /** The {@code source} is where most of them come from; sentences name flags as it does. */
+  /** Most values come from {@code source}; error messages name flags in its notation. */
   Values(Map<String, String> given, GivenFlags.Source source) {
     this.given = Map.copyOf(given);
     this.source = source;
   }
 
-  /** With keys for members, unless some were given. */
+  /** Adds the default peer TLS settings, unless some were set. */
   Values completed(Function<Path, Map<String, String>> peerKeys) {
     if (given.keySet().stream().anyMatch(name -> name.startsWith("peer-"))) {
       return this;
@@ -67,7 +67,7 @@ final class Values {
         .orElseThrow(() -> wrong(name, "expected a duration, such as " + flag(name).initial()));
   }
 
-  /** One of some words. */
+  /** The value, which must be one of the given words. */
   String choice(String name, List<String> words) throws ConfigException {
     String value = text(name);
     if (!words.contains(value)) {
@@ -76,14 +76,14 @@ final class Values {
     return value;
   }
 
-  /** The sentence about a wrong value: which flag, what it was given, what to do. */
+  /** The error for an invalid value, with the flag, the value and the remedy. */
   ConfigException wrong(String name, String remedy) {
     return new ConfigException(source.exitCode(),
         "invalid value \"" + text(name) + "\" for " + source.nameOf(flag(name)) + ": " + remedy
             + ". See 'etcd --help'.");
   }
 
-  /** Refuses what is not built, checks the form of what changes nothing, and says which those are. */
+  /** Rejects unsupported flags, validates the flags that have no effect, and returns the names of the latter. */
   List<String> check() throws ConfigException {
     List<String> idle = Flags.ALL.stream()
         .filter(flag -> flag.meaning() == Flag.Meaning.NONE && given.containsKey(flag.name()))

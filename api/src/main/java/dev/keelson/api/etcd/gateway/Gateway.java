@@ -33,7 +33,7 @@ public final class Gateway implements HttpHandler {
   private static final String NOW = "/v3/";
   private static final String OLDER = "/v3beta/";
 
-  /** Of every path that is the gateway's, known or not. */
+  /** The prefix of all gateway paths, including unknown ones. */
   public static final List<String> PREFIXES = List.of(NOW, OLDER);
 
   private static final String METADATA = "grpc-metadata-";

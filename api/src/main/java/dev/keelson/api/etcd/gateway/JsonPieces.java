@@ -69,7 +69,7 @@ final class JsonPieces {
     }
   }
 
-  /** Where the last field ends that is there in full. */
+  /** The end offset of the last complete field. */
   private static int wholeFields(byte[] bytes) {
     int end = 0;
     for (int next = 0; next != INCOMPLETE; next = fieldEnd(bytes, end)) {

@@ -25,7 +25,7 @@ final class Requests {
   /** Deeper than any request that makes sense; a transaction in a transaction takes three. */
   private static final int DEPTH_MAX = 100;
 
-  /** Two brackets are a message, which takes twenty times their memory; this is far more than any transaction needs. */
+  /** An empty message is two bytes of JSON but takes twenty times that in memory. No transaction needs this many. */
   private static final long TOKENS_MAX = 1_000_000;
 
   private static final JsonFactory JSON = JsonFactory.builder()
@@ -179,7 +179,7 @@ final class Requests {
     return value;
   }
 
-  /** Go puts the names of what is nested into one word. */
+  /** Go joins the names of nested types into one identifier. */
   private static String goName(GenericDescriptor type) {
     String inPackage = type.getFullName().substring(type.getFile().getPackage().length() + 1);
     return type.getFile().getPackage() + "." + inPackage.replace('.', '_');

@@ -30,7 +30,7 @@ final class LeaseQueries {
   private final ReplicatedLeases replicated;
   private final WorkMetrics work;
 
-  /** Those that wait for the end of a lease that is over. */
+  /** Queries that wait for the revocation of an expired lease. */
   private final Map<Long, List<CompletableFuture<byte[]>>> untilRevoked = new HashMap<>();
 
   LeaseQueries(Loop loop, Time time, Lessor lessor, ReplicatedLeases replicated, WorkMetrics work) {
@@ -58,7 +58,7 @@ final class LeaseQueries {
     }
   }
 
-  /** It could not be revoked: whoever waits may ask again, or has gone meanwhile. */
+  /** The revocation failed: waiting clients can retry, or have disconnected. */
   void keptOn(long id) {
     List<CompletableFuture<byte[]>> waiting = untilRevoked.remove(id);
     if (waiting != null) {
@@ -66,7 +66,7 @@ final class LeaseQueries {
     }
   }
 
-  /** This member leads no more: whoever waits must ask another one. */
+  /** This member is no longer the leader: waiting clients must query the new one. */
   void stop() {
     untilRevoked.values().forEach(waiting -> waiting.forEach(LeaseQueries::refuse));
     untilRevoked.clear();

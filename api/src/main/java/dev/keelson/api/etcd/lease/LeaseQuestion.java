@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 
 /** Questions that members ask the leader about a lease. Both have a number of seconds as the answer. */
 sealed interface LeaseQuestion {
-  /** Start its time again. Answer: the TTL, 0 when there is no such lease. */
+  /** Renews the lease. Response: the TTL, or 0 if there is no such lease. */
   record Renew(long id) implements LeaseQuestion {}
 
-  /** What is left of it. Answer: whole seconds, -1 when there is no such lease. */
+  /** Reads the remaining TTL. Response: whole seconds, or -1 if there is no such lease. */
   record Remaining(long id) implements LeaseQuestion {}
 
   long id();

@@ -27,8 +27,8 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
   }
 
   /**
-   * By the records of a domain. A record for one of our own addresses is ours, if its scheme is, too. Names of others
-   * mean nothing, so each is called by its URL.
+   * Finds the members in the SRV records of a domain. A record is this member's if its address and scheme match. The
+   * names of other members do not matter, so each is named after its URL.
    */
   public static Bootstrap discovered(String ownName, List<String> ownPeerUrls, Discovery discovery, String token)
       throws DirectoryException {
@@ -75,7 +75,7 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
     return new Identity(MemberIds.cluster(members), MemberIds.member(listed, token), members, false);
   }
 
-  /** The same member, by itself. */
+  /** This member as a single-member cluster. */
   public Bootstrap alone() {
     return new Bootstrap(ownName, ownPeerUrls, Map.of(ownName, ownPeerUrls), token);
   }

@@ -68,7 +68,7 @@ public final class DataDirectory implements AutoCloseable {
         return channel;
       }
     } catch (OverlappingFileLockException heldHere) {
-      // Another server in this process: the sentence below fits it as well.
+      // Locked by another server in this process; the error below covers that too.
     }
     channel.close();
     throw new DirectoryException("the data directory " + dataDirectory
@@ -94,7 +94,7 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** What an etcd has left here: its database, which is only read. */
+  /** The database that etcd left here. It is never written. */
   public Optional<Path> etcdDatabase() {
     return Optional.of(member.resolve("snap").resolve("db")).filter(Files::exists);
   }
@@ -115,12 +115,12 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** Whether this member has begun to go on alone, and others may still be in its list of members. */
+  /** Whether --force-new-cluster has begun, so that the member list may still contain other members. */
   public boolean isLeavingOthers() {
     return Files.exists(leaving());
   }
 
-  /** Remembers that for good, or that the others are gone: what was begun has to be brought to its end. */
+  /** Durably records that --force-new-cluster has begun or finished, so that a restart can complete it. */
   public void setLeavingOthers(boolean begun) throws IOException {
     if (begun) {
       Files.write(leaving(), new byte[0]);
@@ -142,7 +142,7 @@ public final class DataDirectory implements AutoCloseable {
     return member.resolve("log");
   }
 
-  /** For states on their way: beside the store, wherever the log is. */
+  /** The directory for checkpoints in transfer: next to the store, even if the log is elsewhere. */
   public Path checkpoints() {
     return member.resolve("checkpoints");
   }

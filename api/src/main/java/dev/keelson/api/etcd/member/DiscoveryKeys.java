@@ -25,7 +25,7 @@ record DiscoveryKeys(URI directory, Proxy proxy) {
   static final int KEY_NOT_FOUND = 100;
   static final int KEY_EXISTS = 105;
   private static final int INDEX_CLEARED = 401;
-  /** No etcd's code: the answer is something else. */
+  /** Not one of etcd's error codes: the response is not from the v2 keys API. */
   private static final int NO_KEYS = 0;
 
   /** As in etcd. */
@@ -33,7 +33,7 @@ record DiscoveryKeys(URI directory, Proxy proxy) {
 
   private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
 
-  /** Then the directory is read again: a connection may have ended without a word. */
+  /** After this time the directory is read again, because the connection may have been lost silently. */
   private static final Duration CHANGE_MAX = Duration.ofMinutes(1);
 
   /** The last part of a key, and its value. */

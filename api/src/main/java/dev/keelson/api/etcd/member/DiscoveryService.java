@@ -68,7 +68,7 @@ record DiscoveryService(DiscoveryKeys keys, String memberId) {
         return size;
       }
     } catch (NumberFormatException _) {
-      // No number is as bad as 0.
+      // A size that is not a number is treated like 0, which is invalid.
     } catch (Refusal refused) {
       if (refused.code() == DiscoveryKeys.KEY_NOT_FOUND) {
         throw failed("discovery: size key not found",
@@ -129,13 +129,13 @@ record DiscoveryService(DiscoveryKeys keys, String memberId) {
     return Stream.concat(some.stream(), more.stream()).sorted().toList();
   }
 
-  /** A question to the other etcd. */
+  /** A request to the discovery service. */
   @FunctionalInterface
   private interface Question<T> {
     T ask() throws IOException, Refusal, DirectoryException;
   }
 
-  /** Asks until there is an answer. The pauses are etcd's. */
+  /** Retries until there is a response, with etcd's backoff. */
   private <T> T retried(Question<T> question) throws Refusal, DirectoryException, InterruptedException {
     for (int tries = 1;; tries++) {
       try {

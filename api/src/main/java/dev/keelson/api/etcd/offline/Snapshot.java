@@ -57,7 +57,7 @@ public record Snapshot(Path file) {
     }
   }
 
-  /** Nothing has happened in between, so it counts as compacted. */
+  /** The skipped revisions have no events, so they are marked as compacted. */
   private static Map<String, Optional<Bytes>> raised(long revision) {
     var row = Optional.of(Bytes.wrap(
         ByteBuffer.allocate(2 * Long.BYTES + 1).putLong(revision).put((byte) '_').putLong(0).array()));

@@ -73,7 +73,7 @@ public record StoppedMember(Path dataDirectory) {
     }
   }
 
-  /** Which etcd an etcd's files are for, as {@code X.Y}. They name it since 3.6, and have had a term since 3.5. */
+  /** The storage version of etcd's files, as {@code X.Y}. It is recorded since 3.6; files of 3.5 record a term. */
   public String storageVersion() throws IOException {
     String[] found = {""};
     try (BoltReader database = BoltReader.open(database())) {
@@ -93,8 +93,8 @@ public record StoppedMember(Path dataDirectory) {
   }
 
   /**
-   * Makes an etcd's database one of another release: since 3.6 it names its version, and earlier ones must not see
-   * that.
+   * Changes the storage version of an etcd database. The version is recorded since 3.6, and must be absent for earlier
+   * releases.
    */
   public void migrate(Optional<String> version) throws IOException {
     new Rewrite(Set.of(), Map.of("storageVersion",

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells members that a domain names from what others put into its records: they have a certificate for that domain.
+ * Filters out forged SRV records: a real member has a certificate for the discovery domain.
  *
  * @param authorities a file; empty = those that Java trusts
  */
@@ -23,7 +23,7 @@ record CertificateCheck(String domain, String authorities) {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateCheck.class);
   private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
 
-  /** Connects to each, and leaves out who has no such certificate. */
+  /** Connects to each endpoint and drops those without such a certificate. */
   List<Place> passing(List<Place> places) throws IOException {
     try {
       var context = SSLContext.getInstance("TLS");

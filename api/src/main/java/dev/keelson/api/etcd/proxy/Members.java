@@ -69,7 +69,7 @@ final class Members {
     return Optional.empty();
   }
 
-  /** Those that rest come last. */
+  /** Addresses that are waiting for their retry delay come last. */
   private synchronized List<Place> roundRobin() {
     List<Place> ready = new ArrayList<>();
     List<Place> resting = new ArrayList<>();

@@ -26,7 +26,7 @@ public final class SpaceGuard {
       + " keys are copied to the history, where they stay until compaction; delete fewer at a time, and"
       + " compact in between";
 
-  /** So much is always deleted: single keys are as large, and there is a reserve for them. */
+  /** Deletions up to this size are always allowed: a single key can be as large, and space is reserved for it. */
   private static final long DELETION_BYTES_SMALL = 1L << 20;
 
   private final Quota quota;
@@ -75,20 +75,20 @@ public final class SpaceGuard {
   }
 
   /**
-   * Whether keys may be deleted that take so many bytes. They become history, which is written anew, and sorted in by
-   * and by. A member whose disk becomes full of that ends, and again at each start, since the log has the deletion.
+   * Whether keys of this total size may be deleted. Deleted keys are written again as history. If that filled the disk,
+   * the member would exit, and would do so again at each start, because the deletion is in the log.
    */
   public boolean allowsDeletion(long bytes) {
     return bytes <= DELETION_BYTES_SMALL
         || space.get().diskFreeBytes() - bytes - bytes / 2 > Quota.DISK_FREE_BYTES_MIN / 2;
   }
 
-  /** The same for all keys at once: then nobody has to measure. */
+  /** Whether even deleting all keys would fit, in which case a deletion need not be measured. */
   public boolean allowsDeletionOfAll() {
     return allowsDeletion(space.get().storedBytes());
   }
 
-  /** The answer to a deletion that does not fit. No alarm: a smaller one does. */
+  /** The error for a deletion that does not fit. It raises no alarm, because a smaller deletion can succeed. */
   public static StatusRuntimeException deletionRefusal() {
     return EtcdError.NO_SPACE.status().augmentDescription(HISTORY_TOO_LONG).asRuntimeException();
   }
@@ -108,7 +108,7 @@ public final class SpaceGuard {
     });
   }
 
-  /** An etcd knows no such limit, so there is no text that clients wait for beyond its beginning. */
+  /** etcd has no such limit, so clients depend only on the beginning of the message. */
   private StatusRuntimeException refusal() {
     return Quota.isDiskShort(space.get())
         ? EtcdError.NO_SPACE.status().augmentDescription(DISK_SHORT).asRuntimeException()

@@ -20,7 +20,7 @@ import java.util.concurrent.ExecutionException;
 
 /** Calls this member's own services on behalf of a client, with the client's permissions. Its methods block. */
 final class Client {
-  /** What etcd gives to a lock or a candidate that brings no lease. */
+  /** The TTL that etcd uses for a lock or candidate without a lease. */
   private static final long LEASE_SECONDS = 60;
 
   private final InProcessCalls services;

@@ -39,7 +39,7 @@ public final class Takeover {
   private final Replica replica;
   private final Duration timeout;
 
-  /** For one member; {@code timeout} is that of a try, of which there are as many as it takes. */
+  /** {@code timeout} applies to each attempt; the number of attempts is unlimited. */
   public Takeover(Identity identity, Store store, Replica replica, Duration timeout) {
     this.identity = identity;
     this.store = store;
@@ -167,7 +167,7 @@ public final class Takeover {
     }
   }
 
-  /** Leases, users and roles come before the keys; once these are there, they are for clients to change. */
+  /** Leases, users and roles are imported before the keys; after that, only clients may change them. */
   private void prepare(Command command) {
     if (store.revision() <= NEW_STORE) {
       propose(command);
@@ -211,7 +211,7 @@ public final class Takeover {
     untilDone(() -> replica.propose(command, timeout));
   }
 
-  /** Doing it twice does no harm. */
+  /** The command is idempotent, so it can be retried. */
   private static void untilDone(Supplier<CompletableFuture<?>> step) {
     while (true) {
       try {

@@ -44,7 +44,7 @@ final class ContextFromFiles {
     this.made = new AtomicReference<>(new Made(stamps(), make()));
   }
 
-  /** With what the files say now; with what they said before while they cannot be read. */
+  /** The context from the current files, or the previous context while the files cannot be read. */
   SSLContext now() {
     Made last = made.get();
     List<String> stamps = stamps();

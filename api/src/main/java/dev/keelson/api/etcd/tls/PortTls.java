@@ -34,7 +34,7 @@ public final class PortTls implements TlsEngines, PeerTls {
   /**
    * Reads the files, or makes a certificate.
    *
-   * @param directory where certificates of our own making are kept
+   * @param directory where generated certificates are stored
    * @param hosts that such a certificate names
    * @throws IOException when a file cannot be used, with its name
    */

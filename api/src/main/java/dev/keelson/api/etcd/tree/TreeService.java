@@ -90,7 +90,7 @@ public final class TreeService {
     return tree.index();
   }
 
-  /** Counts a get that etcd makes by the way, and that is not made here: of its v2 auth flag, of its health. */
+  /** Counts a get that etcd performs implicitly and this member does not: of the v2 auth flag, or for health. */
   public void gotten(boolean success) {
     tree.gotten(success);
   }

@@ -92,7 +92,7 @@ final class HealthCommand {
     return false;
   }
 
-  /** Servers write it as a string or as a truth value. */
+  /** Servers send it as a string or as a boolean. */
   private static boolean saysItIsWell(Session session, String url) throws HttpException, JsonException {
     var answer = session.caller().call(Endpoint.parse(url), HttpRequest.get("/health"), session.timeout());
     var health = JsonReader.read(answer.body()).field("health");

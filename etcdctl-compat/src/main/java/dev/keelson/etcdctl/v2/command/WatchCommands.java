@@ -53,7 +53,7 @@ final class WatchCommands {
     if (words.size() < 2) {
       throw Failures.badArguments("key and command to exec required");
     }
-    // Without dashes between them, the key is the last word: so etcdctl has always had it.
+    // Without "--", the key is the last argument, as in etcdctl.
     boolean dashes = words.indexOf("--") == 1;
     var key = dashes ? words.getFirst() : words.getLast();
     var command = dashes ? words.subList(2, words.size()) : words.subList(0, words.size() - 1);
@@ -79,7 +79,7 @@ final class WatchCommands {
     }
   }
 
-  /** Its end is not waited for. */
+  /** Does not wait for the command to exit. */
   private static void start(KeyEvent event, List<String> command) {
     var builder = new ProcessBuilder(command).inheritIO();
     Program.asCalled(builder.environment());

@@ -35,7 +35,7 @@ public final class AuthCommands {
     };
   }
 
-  /** The root user has to have the root role; where only that is missing, it is mended on the way. */
+  /** The root user must have the root role. If only that is missing, the role is granted first. */
   private static void enable(Session session) throws InterruptedException {
     UserCommands.words(session, 0, "auth enable command does not accept any arguments");
     try {

@@ -107,7 +107,7 @@ final class MemberCommands {
     return List.of(text.split(",", -1));
   }
 
-  /** etcd's client looks at the URLs of a new member before it asks, and at those of a known one not. */
+  /** etcd's client validates the URLs of a new member before sending them, but not those of an update. */
   private static List<String> soundPeers(Session session) {
     var peers = peers(session);
     try {

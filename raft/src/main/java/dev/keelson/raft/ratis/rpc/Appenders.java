@@ -130,7 +130,7 @@ public final class Appenders implements Heartbeats {
     loop.post(task);
   }
 
-  /** The first entry that a follower lacks which can be reached. */
+  /** The lowest index that a reachable follower lacks. */
   public long needed() {
     return current.values().stream()
         .filter(appender -> appender.hasAnswered(PeerAppender.ANSWER_MAX))
@@ -185,7 +185,7 @@ public final class Appenders implements Heartbeats {
     }
   }
 
-  /** A follower that does not have the entries yet comes by here again with its answer to them. */
+  /** For a follower that lacks the entries, this runs again when it acknowledges them. */
   private static void sendCommit(PeerAppender appender, long committed) {
     FollowerInfo follower = appender.getFollower();
     if (follower.getCommitIndex() < committed && follower.getMatchIndex() >= committed) {

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a follower how far entries are committed, by heartbeats that are not answered. What gets lost the next real
- * heartbeat says again. Any thread.
+ * Sends the commit index to a follower in heartbeats that need no response. If one is lost, the next regular heartbeat
+ * repeats it. Any thread.
  */
 final class CommitNotices {
   private static final Logger LOG = LoggerFactory.getLogger(CommitNotices.class);

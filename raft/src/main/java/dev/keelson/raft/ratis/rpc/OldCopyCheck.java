@@ -6,9 +6,9 @@ import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * Notices that this member had more once: somebody has put back an old copy of its disk, or that has lost what it was
- * forced to keep. Then others count on acknowledgements that this one has forgotten. They remember how far it had
- * committed, and a leader says so in its heartbeats. Loop-owned.
+ * Detects that this member has lost entries, because an old copy of its disk was restored or the disk lost synced
+ * writes. The other members rely on its earlier acknowledgements. They know its last commit index, which the leader
+ * includes in heartbeats. Loop-owned.
  */
 public final class OldCopyCheck {
   private final long selfId;
@@ -20,7 +20,7 @@ public final class OldCopyCheck {
   }
 
   /**
-   * Whether this member has all that it ever committed. It ends if not.
+   * Whether this member has all entries that it ever committed. If not, it exits.
    *
    * @param last the last entry that it has, in the log or in the state
    */

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 final class PeerAppender extends LogAppenderBase {
   private static final Logger LOG = LoggerFactory.getLogger(PeerAppender.class);
 
-  /** Entries so few before the end of the log lie in memory. */
+  /** Entries within this distance of the end of the log are in memory. */
   private static final int ENTRIES_NEW_MAX = 2 * Limits.ENTRIES_IN_FLIGHT_MAX;
 
   /** A follower that has not answered a request for so long is tried on a new connection. */
@@ -284,7 +284,7 @@ final class PeerAppender extends LogAppenderBase {
     open.answered(sent);
   }
 
-  /** What was sent after the entry that does not fit does not fit either. */
+  /** Entries sent after a rejected one will be rejected too. */
   private synchronized void goBack(long next) {
     open.forget();
     getFollower().setNextIndex(next);

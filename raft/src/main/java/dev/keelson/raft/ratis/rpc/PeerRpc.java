@@ -56,7 +56,7 @@ public final class PeerRpc implements RaftServerRpc {
   private final AtomicBoolean started = new AtomicBoolean();
   private final AppendConfirmations confirmations = new AppendConfirmations();
 
-  /** What a replica brings along. */
+  /** The dependencies that a replica provides. */
   public record Parts(
       Links links, PeerListener peerListener, List<SocketAddress> listen, Appenders appenders, FollowerSteps steps,
       ApplyBacklog backlog, BlankMemberCheck blankMember, OldCopyCheck oldCopy, LogFiles files) {
@@ -133,11 +133,11 @@ public final class PeerRpc implements RaftServerRpc {
         ? tcp : new InetSocketAddress(InetAddress.getLoopbackAddress(), 0); // Ratis has no unix sockets
   }
 
-  /** The ways to members come from the list of members. */
+  /** The connections to members are set up from the member list. */
   @Override
   public void addRaftPeers(Collection<RaftPeer> peers) {}
 
-  /** A link looks after itself. */
+  /** A link reconnects by itself. */
   @Override
   public void handleException(RaftPeerId member, Exception failure, boolean reconnect) {}
 

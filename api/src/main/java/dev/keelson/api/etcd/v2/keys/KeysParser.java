@@ -41,7 +41,7 @@ final class KeysParser {
     }
   }
 
-  /** The way here was tidied before; only a slash at the end is left. */
+  /** The path is already normalized, except for a trailing slash. */
   private static TreePath path(String octets) {
     int end = octets.endsWith("/") ? octets.length() - 1 : octets.length();
     return end <= PREFIX.length()
