@@ -67,8 +67,10 @@ public final class BlankMemberCheck {
 
   private void ask(long memberId, CompletableFuture<Void> admitted, int tries, int hangUps) {
     if (tries == 0) {
-      LOG.warn("member {} does not say whether it knows this one", Long.toHexString(memberId));
-      admitted.completeExceptionally(new IllegalStateException("this member is new, and you do not answer it"));
+      LOG.warn("member {} did not respond to the check whether this new member has run before",
+          Long.toHexString(memberId));
+      admitted.completeExceptionally(new IllegalStateException(
+          "this new member cannot accept requests until the sender responds to its startup check"));
       return;
     }
     byte[] self = ByteBuffer.allocate(Long.BYTES).putLong(selfId).array();
@@ -102,9 +104,9 @@ public final class BlankMemberCheck {
 
   private void refuse(long memberId) {
     faults.fault("this member has lost its data", new IllegalStateException(
-        "member %x has already been bootstrapped, as member %x remembers, but its data directory is new; with it, a"
+        "member %x has already been bootstrapped according to member %x, but its data directory is new, so the"
             .formatted(selfId, memberId)
-            + " majority could forget what was acknowledged. Remove it (etcdctl member remove %x), add it anew (etcdctl"
+            + " cluster could lose acknowledged writes. Remove it (etcdctl member remove %x), add it again (etcdctl"
             .formatted(selfId)
             + " member add), and start it with an empty --data-dir and --initial-cluster-state existing"));
   }

@@ -71,7 +71,8 @@ public final class MembershipReconciler {
   private void step(Configuration next) {
     stepping = true;
     boolean stays = next.voters().contains(selfId);
-    LOG.info(stays ? "the configuration is to be {}" : "this member leaves the configuration; it hands over: {}", next);
+    LOG.info(stays ? "changing the Raft configuration to {}"
+        : "transferring leadership, because this member is not a voter in the next Raft configuration: {}", next);
     var _ = (stays ? group.configure(next) : group.handOver(next.voters()))
         .whenComplete((_, failed) -> loop.post(() -> stepped(failed)));
   }
@@ -79,7 +80,7 @@ public final class MembershipReconciler {
   private void stepped(@Nullable Throwable failed) {
     stepping = false;
     if (failed != null) {
-      LOG.warn("the configuration stays as it is for now: {}", failed.toString());
+      LOG.warn("failed to change the Raft configuration; will retry: {}", failed.toString());
       present.clear();
       restUntilNanos = time.monotonicNanos() + PAUSE.toNanos();
     }

@@ -116,7 +116,7 @@ final class RatisNode implements LeaderLog, AutoCloseable {
   }
 
   private static IOException doesNotStart(Path directory, Exception cause) {
-    return new IOException("the log in %s does not start: %s".formatted(directory, cause), cause);
+    return new IOException("failed to start the Raft log in %s: %s".formatted(directory, cause), cause);
   }
 
   /** Where Ratis keeps the log. */

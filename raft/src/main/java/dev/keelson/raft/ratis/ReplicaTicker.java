@@ -106,8 +106,9 @@ final class ReplicaTicker {
     long elsewhere =
         StalledLogCheck.ofMajority(voters.size(), transport.appenders.reached(voters, group.electionTimeout()));
     if (stalledLogCheck.isStalled(here, elsewhere)) {
-      LOG.warn("the disk of the log does not answer, and others are ahead: one of them is to lead");
-      var _ = group.handOver(voters).whenComplete((_, refused) -> LOG.info("handed over: {}", refused == null));
+      LOG.warn("writes to the Raft log are stalled and other members are ahead; transferring leadership");
+      var _ = group.handOver(voters).whenComplete((_, refused) -> LOG.info("leadership transferred: {}",
+          refused == null));
     }
   }
 
@@ -128,7 +129,7 @@ final class ReplicaTicker {
     try {
       node.finishInstall();
     } catch (IOException refused) {
-      LOG.info("the checkpoint is not taken up yet: {}", refused.toString()); // the next tick tries again
+      LOG.info("failed to finish installing the checkpoint; will retry: {}", refused.toString());
     }
   }
 

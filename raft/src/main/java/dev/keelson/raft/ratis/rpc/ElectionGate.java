@@ -57,7 +57,8 @@ final class ElectionGate {
           settle.invoke(follower);
         }
       } catch (ReflectiveOperationException | RuntimeException other) {
-        LOG.debug("{} stays a newcomer until the next leader comes: {}", follower, other.toString());
+        LOG.debug("failed to mark {} as caught up; it counts as new until the next election: {}", follower,
+            other.toString());
       }
     }
   }
