@@ -1,6 +1,7 @@
 package dev.keelson.serving.log;
 
 import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.encoder.EncoderBase;
@@ -27,10 +28,24 @@ final class ZapEncoder extends EncoderBase<ILoggingEvent> {
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
   private static final JsonFactory JSON = new JsonFactory();
 
+  /**
+   * A method reference has no stack frame, so in {@code list.forEach(LOG::warn)} the list seems to call the logger.
+   * Frames of these packages are skipped to find the code that passed the reference.
+   */
+  private static final List<String> NEVER_CALLERS = List.of("java.", "jdk.", "sun.", "com.google.common.");
+
   private final boolean json;
 
   ZapEncoder(boolean json) {
     this.json = json;
+  }
+
+  @Override
+  public void start() {
+    if (getContext() instanceof LoggerContext loggers && !loggers.getFrameworkPackages().containsAll(NEVER_CALLERS)) {
+      loggers.getFrameworkPackages().addAll(NEVER_CALLERS);
+    }
+    super.start();
   }
 
   @Override
