@@ -13,6 +13,9 @@ import dev.keelson.serving.http.HttpHandler;
 import dev.keelson.serving.http.HttpLimits;
 import dev.keelson.serving.http.Tunnel;
 import dev.keelson.serving.http.WebSocket;
+import dev.keelson.serving.http.client.ClientConnection;
+import dev.keelson.serving.http.client.ClientRequest;
+import dev.keelson.serving.http.client.Parsing;
 import dev.keelson.serving.http.h2.RequestBudget;
 import dev.keelson.serving.http.server.HttpServerLimits;
 import dev.keelson.serving.http.server.ListenAddress;
@@ -63,7 +66,7 @@ final class HttpTargets {
     return (start + new String(input, ISO_8859_1)).getBytes(ISO_8859_1);
   }
 
-  /** The requests do not depend on how TCP splits the bytes. The input is also a pod's response to a probe. */
+  /** The requests do not depend on how TCP splits the bytes. The input is also a response to the HTTP client. */
   static final class Http1 implements FuzzTarget {
     @Override
     public void check(byte[] input) throws Exception {
@@ -74,8 +77,16 @@ final class HttpTargets {
       assertEquals(whole, split);
       boolean isHttp2 = new String(input, ISO_8859_1).startsWith(Http2.PREFACE);
       assertTrue(isHttp2 || output.isEmpty() || output.startsWith("HTTP/1."), output);
-      try {
-        Internals.callStatic("agent.pod.probe.wire.HttpReply", "read", new ByteArrayInputStream(input));
+      for (var parsing : Parsing.values()) {
+        checkAsResponse(input, parsing);
+      }
+    }
+
+    private static void checkAsResponse(byte[] input, Parsing parsing) {
+      var in = new ByteArrayInputStream(input);
+      try (var connection = new ClientConnection(in, in, OutputStream.nullOutputStream())) {
+        var head = connection.send(new ClientRequest("GET", "/", "h", List.of(), new byte[0]), parsing);
+        assertTrue(connection.body(head).readAllBytes().length < input.length);
       } catch (IOException invalid) {
         assertNotNull(invalid.getMessage());
       }

@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.net.HttpURLConnection;
 import java.util.Map;
 import java.util.Set;
 
@@ -88,8 +89,8 @@ final class ArchitectureTest {
       .should().dependOnClassesThat().resideInAnyPackage("dev.keelson.orchestrator..");
 
   /**
-   * Agents use the Kubernetes API like every other client. In addition, they use gRPC's health protocol, TLS that
-   * accepts any certificate for probes, and the acceptor for their small servers. Only the listed packages need more.
+   * Agents use the Kubernetes API like every other client. In addition, they use the HTTP client, gRPC's health
+   * protocol and TLS for probes, and the acceptor for their small servers. Only the listed packages need more.
    */
   @ArchTest
   static final ArchRule agents_are_clients = noClasses()
@@ -99,17 +100,19 @@ final class ArchitectureTest {
           "dev.keelson.agent.runtime.containerd.."))))
       .should().dependOnClassesThat(resideInAPackage("dev.keelson..").and(not(resideInAnyPackage(
           "dev.keelson.agent..", "dev.keelson.serving.accept..", "dev.keelson.serving.http.tls..",
+          "dev.keelson.serving.http", "dev.keelson.serving.http.client..",
           "dev.keelson.api.proto.health..", "dev.keelson.gotext..",
           "dev.keelson.orchestrator.client..", "dev.keelson.orchestrator.value..", "dev.keelson.orchestrator.status..",
           "dev.keelson.orchestrator.selector..", "dev.keelson.orchestrator.object..",
           "dev.keelson.orchestrator.pod.."))));
 
-  /** There, any certificate can be accepted. */
+  /** The TLS package can accept any certificate, so its use is restricted. */
   @ArchTest
-  static final ArchRule only_probes_servers_and_joining_nodes_have_tls_of_their_own = noClasses()
+  static final ArchRule only_probes_servers_and_joining_nodes_use_http_and_tls_directly = noClasses()
       .that(resideInAPackage("dev.keelson.agent..").and(not(resideInAnyPackage(
           "dev.keelson.agent.pod.probe.wire..", "dev.keelson.agent.server..", "dev.keelson.agent.node.join.."))))
-      .should().dependOnClassesThat().resideInAPackage("dev.keelson.serving.http.tls..");
+      .should().dependOnClassesThat().resideInAnyPackage(
+          "dev.keelson.serving.http", "dev.keelson.serving.http.client..", "dev.keelson.serving.http.tls..");
 
   /** What clients and server share is in orchestrator/model; the rest belongs to the server. */
   @ArchTest
@@ -212,13 +215,18 @@ final class ArchitectureTest {
           "dev.keelson.agent.runtime.cri..", "dev.keelson.agent.pod.probe.wire..");
 
   /**
-   * Who joins a cluster has no credentials for the client yet. Probes, webhooks and the relay write HTTP/1 themselves:
-   * they need upgrades, addresses that they have checked, or headers that Java's client keeps for itself.
+   * A joining node has no credentials for the Kubernetes client yet. Probes, webhooks and the relay use {@code
+   * serving.http.client}: they need upgrades, checked addresses, or headers that Java's client does not allow.
    */
   @ArchTest
   static final ArchRule only_clients_of_the_kubernetes_api_use_javas_http_client =
       onlyIn("java.net.http..", "dev.keelson.dist.training..",
           "dev.keelson.orchestrator.client.https..", "dev.keelson.orchestrator.client.join..");
+
+  @ArchTest
+  static final ArchRule the_api_server_and_the_agent_do_not_use_url_connections = noClasses()
+      .that().resideInAnyPackage("dev.keelson.orchestrator..", "dev.keelson.agent..")
+      .should().dependOnClassesThat().areAssignableTo(HttpURLConnection.class);
 
   @ArchTest
   static final ArchRule etcdctl_shares_only_messages_texts_and_discovery_with_the_server = noClasses()

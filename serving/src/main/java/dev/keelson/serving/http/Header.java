@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A response header. Names may repeat; HTTP/2 gets them in lower case. Constants are encoded only once, so use them
+ * A header to be sent. Names may repeat; HTTP/2 gets them in lower case. Constants are encoded only once, so use them
  * where possible.
  */
 public final class Header {
@@ -14,11 +14,16 @@ public final class Header {
   private final String value;
   private final byte[] line;
 
-  /** Throws IllegalArgumentException when these cannot stand in a head, such as line breaks. */
+  /** Throws IllegalArgumentException if the name or value is invalid, for example has a line break. */
   public Header(String name, String value) {
     this.name = name;
     this.value = value;
     this.line = AnswerHead.line(name, value);
+  }
+
+  /** Whether the text is a valid header name. */
+  public static boolean isName(String text) {
+    return AnswerHead.isName(text);
   }
 
   public String name() {
@@ -29,7 +34,7 @@ public final class Header {
     return value;
   }
 
-  /** As HTTP/1.1 has it. For reading only. */
+  /** The header encoded for HTTP/1.1. Do not modify the array. */
   public byte[] line() {
     return line;
   }

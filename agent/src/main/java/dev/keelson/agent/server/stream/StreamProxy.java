@@ -1,10 +1,10 @@
 package dev.keelson.agent.server.stream;
 
-import dev.keelson.agent.server.stream.RuntimeConnection.Head;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.serving.http.BlockingWebSocket;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.client.ResponseHead;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -105,7 +105,7 @@ public final class StreamProxy {
   }
 
   /** In the runtime's words. */
-  private static void refuse(HttpCall call, RuntimeConnection line, Head head) throws IOException {
+  private static void refuse(HttpCall call, RuntimeConnection line, ResponseHead head) throws IOException {
     var headers = head.headers().stream()
         .filter(header -> header.name().toLowerCase(Locale.ROOT).startsWith("x-accepted-stream")).toList();
     call.respond(head.status(), head.first("content-type"), line.error(head), headers);

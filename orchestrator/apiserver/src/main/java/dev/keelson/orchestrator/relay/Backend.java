@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.relay;
 
+import dev.keelson.serving.http.client.Sockets;
+
 /**
  * The destination of a forwarded request: host, port and role.
  *
@@ -12,18 +14,18 @@ public record Backend(Role role, boolean secure, String host, int port, boolean 
 
   /** The role of a backend decides which addresses it may have, and whether it gets the caller's name. */
   public enum Role {
-    /** The agent of a node, asked for what this server itself has put together. */
+    /** A node's agent, for requests that this server builds. */
     AGENT,
 
-    /** The agent of a node, asked for what a user wants. */
+    /** A node's agent, for requests with a path that the user chooses. */
     PROXIED_AGENT,
 
-    /** What runs in a pod. It learns nothing of this server, which may do more than its users. */
+    /** A process in a pod. It never gets this server's credentials, which allow more than a user's. */
     POD
   }
 
   /** As in a URL. */
   String authority() {
-    return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    return Sockets.authority(host, port);
   }
 }

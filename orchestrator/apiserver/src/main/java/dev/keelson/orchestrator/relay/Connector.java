@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.relay;
 
+import dev.keelson.serving.http.client.DialException;
 import java.time.Duration;
 
 /** Opens connections to backends. */

@@ -4,7 +4,11 @@ import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.PkiLimits;
 import dev.keelson.orchestrator.relay.Backend.Role;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.serving.http.client.DialException;
+import dev.keelson.serving.http.client.Sockets;
 import dev.keelson.serving.http.tls.AnyCertificate;
+import dev.keelson.serving.http.tls.KeyStores;
+import dev.keelson.serving.http.tls.KnownAuthorities;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.security.GeneralSecurityException;
@@ -39,7 +43,7 @@ public final class Dialer implements Connector {
   private final SSLContext anonymous;
   private final AtomicReference<Known> known;
 
-  /** How agents know this server, until it needs a new certificate. */
+  /** TLS contexts with this server's client certificate, and when that must be renewed. */
   private record Known(SSLContext tls, SSLContext verifying, Instant until) {}
 
   /**
@@ -77,11 +81,12 @@ public final class Dialer implements Connector {
   private static SSLContext tls(Optional<Identity> own, List<X509Certificate> authorities) {
     try {
       var tls = SSLContext.getInstance("TLS");
-      tls.init(own.isPresent() ? Sockets.keys(own.get()) : new KeyManager[0],
-          authorities.isEmpty() ? new TrustManager[] {new AnyCertificate()} : Sockets.trust(authorities), null);
+      TrustManager trust = authorities.isEmpty() ? new AnyCertificate() : KnownAuthorities.of(authorities);
+      tls.init(own.isPresent() ? KeyStores.presenting(own.get().key(), own.get().chain()) : new KeyManager[0],
+          new TrustManager[] {trust}, null);
       return tls;
     } catch (GeneralSecurityException | IOException unfit) {
-      throw new IllegalStateException("this server's key for nodes cannot be used", unfit);
+      throw new IllegalStateException("failed to set up TLS for connections to nodes", unfit);
     }
   }
 
@@ -106,7 +111,7 @@ public final class Dialer implements Connector {
       var socket = Sockets.secure(isPod ? anonymous : forAgent(backend), plain, backend.host(), verified, limit);
       return new BackendConnection(backend, socket);
     } catch (IOException refused) {
-      throw new DialException(backend, refused);
+      throw new DialException(backend.host(), backend.port(), refused);
     }
   }
 }

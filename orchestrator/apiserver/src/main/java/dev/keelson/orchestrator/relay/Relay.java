@@ -3,7 +3,6 @@ package dev.keelson.orchestrator.relay;
 import dev.keelson.orchestrator.authn.BearerToken;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.call.TextSocket;
-import dev.keelson.orchestrator.relay.BackendConnection.Head;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
@@ -12,6 +11,8 @@ import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.http.PacedStream;
 import dev.keelson.serving.http.Tunnel;
+import dev.keelson.serving.http.client.DialException;
+import dev.keelson.serving.http.client.ResponseHead;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -32,13 +33,14 @@ public final class Relay {
   private static final int ANSWER_BYTES_MAX = 16 << 20;
 
   /**
-   * What concerns one connection only (RFC 9110, 7.6.1), what has been answered already, and what is the user's secret.
+   * Request headers that are not forwarded: hop-by-hop headers (RFC 9110, 7.6.1), those that this server has already
+   * handled, and credentials.
    */
   private static final Set<String> KEPT_BACK = Set.of("connection", "keep-alive", "proxy-connection", "te", "trailer",
       "transfer-encoding", "upgrade", "host", "content-length", "expect", "authorization",
       "impersonate-user", "impersonate-group", "impersonate-uid", BearerToken.PROTOCOLS);
 
-  /** Headers of answers that a backend has no say in. */
+  /** Response headers that this server sets itself. */
   private static final Set<String> OURS = Set.of("connection", "keep-alive", "proxy-connection", "trailer",
       "transfer-encoding", "upgrade", "content-length", "content-type", "date", "audit-id", "cache-control",
       "x-kubernetes-pf-flowschema-uid", "x-kubernetes-pf-prioritylevel-uid");
@@ -62,16 +64,16 @@ public final class Relay {
   }
 
   /**
-   * A short answer, for this server itself.
+   * Fetches a short response for this server's own use.
    *
-   * @throws IOException when there is none, or not in time
+   * @throws IOException if the request fails or times out
    */
   public byte[] read(Destination destination, User reader, Duration limit) throws IOException {
     try (var backend = dialer.open(destination.backend(), limit); var _ = backend.within(limit)) {
       var headers = new ArrayList<>(introduction.apply(reader));
       headers.add(new Header("Connection", "close"));
       headers.add(new Header("Accept", "application/json"));
-      var head = backend.ask("GET", destination.target(), headers, new byte[0]);
+      var head = backend.send("GET", destination.target(), headers, new byte[0]);
       var body = backend.body(head).readNBytes(ANSWER_BYTES_MAX);
       if (head.status() != 200) {
         throw new IOException("bad status from " + destination.url() + ": " + head.status());
@@ -83,7 +85,7 @@ public final class Relay {
   /** A stream of bytes that the client reads, such as a log; refusals of the backend become a Status. */
   public void stream(ApiCall call, Destination destination) {
     try (var backend = dialer.open(destination.backend())) {
-      var head = backend.ask("GET", destination.target(), List.of(new Header("Connection", "close")), new byte[0]);
+      var head = backend.send("GET", destination.target(), List.of(new Header("Connection", "close")), new byte[0]);
       if (head.status() >= 300) {
         throw refusal(head, backend.body(head));
       }
@@ -97,7 +99,7 @@ public final class Relay {
     }
   }
 
-  /** By WebSocket a stream is a row of messages. */
+  /** Sends the stream as a sequence of WebSocket messages. */
   private static void messages(ApiCall call, InputStream body, BackendConnection backend) {
     var socket = call.socket(backend::close);
     try {
@@ -111,7 +113,7 @@ public final class Relay {
     }
   }
 
-  /** Any call, with its body; what the backend says is the answer. */
+  /** Forwards any request with its body, and returns the backend's response. */
   public void pass(ApiCall call, Destination destination) {
     if (wantsUpgrade(call.http())) {
       upgrade(call, destination);
@@ -127,7 +129,7 @@ public final class Relay {
       headers.removeIf(header -> header.name().equalsIgnoreCase("accept-encoding"));
     }
     try (var backend = dialer.open(destination.backend())) {
-      var head = backend.ask(call.http().method(), destination.target(), headers, call.http().body());
+      var head = backend.send(call.http().method(), destination.target(), headers, call.http().body());
       if (links.isNeeded() && head.first("content-type").startsWith("text/html")) {
         page(call, head, backend, links);
       } else {
@@ -138,7 +140,7 @@ public final class Relay {
     }
   }
 
-  /** A change of protocols: from the backend's 101 on, bytes pass both ways until one side ends. */
+  /** Forwards a protocol upgrade: after the backend's 101, bytes are copied both ways until one side closes. */
   public void upgrade(ApiCall call, Destination destination) {
     var http = call.http();
     if (!wantsUpgrade(http) || !http.canUpgrade()) {
@@ -148,8 +150,8 @@ public final class Relay {
     headers.add(new Header("Connection", "Upgrade"));
     http.header("upgrade").ifPresent(protocol -> headers.add(new Header("Upgrade", protocol)));
     try (var backend = dialer.open(destination.backend())) {
-      var head = backend.ask(http.method(), destination.target(), headers, http.body());
-      if (head.status() == 101) {
+      var head = backend.send(http.method(), destination.target(), headers, http.body());
+      if (head.isUpgrade()) {
         pipe(http.upgrade(head.headers()), backend);
       } else {
         answer(call, head, backend, "");
@@ -210,12 +212,12 @@ public final class Relay {
     }
   }
 
-  /** What the path of a call has before that of its destination. */
+  /** Rewrites links with the proxy prefix of the request's path. */
   private static LinkRewriter links(ApiCall call, Destination destination) {
     return new LinkRewriter(prefix(call.http().target(), destination.target()), destination.backend().authority());
   }
 
-  /** Behind a path that ends with the proxy's own, the backend is asked for a slash that the call has not got. */
+  /** The proxy prefix of a target. If nothing follows the prefix, {@code passedOn} has a slash that it lacks. */
   static String prefix(String target, String passedOn) {
     int length = target.length() - passedOn.length();
     return length <= 0 ? "" : target.substring(0, target.charAt(length) == '/' ? length : length + 1);
@@ -236,7 +238,8 @@ public final class Relay {
     return true;
   }
 
-  private static void page(ApiCall call, Head head, BackendConnection backend, LinkRewriter links) throws IOException {
+  private static void page(ApiCall call, ResponseHead head, BackendConnection backend, LinkRewriter links)
+      throws IOException {
     var html = new String(backend.body(head).readNBytes(ANSWER_BYTES_MAX), StandardCharsets.ISO_8859_1);
     var stream = new PacedStream(call.begin(head.status(), head.first("content-type"), responseHeaders(head, links)));
     try {
@@ -247,8 +250,8 @@ public final class Relay {
     stream.end();
   }
 
-  /** What a backend says beside its answer, but for what is this server's to say. */
-  private static List<Header> responseHeaders(Head head, LinkRewriter links) {
+  /** The backend's response headers, except those that this server sets. */
+  private static List<Header> responseHeaders(ResponseHead head, LinkRewriter links) {
     var responseHeaders = new ArrayList<Header>();
     for (var header : head.headers()) {
       var name = header.name().toLowerCase(Locale.ROOT);
@@ -261,12 +264,13 @@ public final class Relay {
     return responseHeaders;
   }
 
-  private static void answer(ApiCall call, Head head, BackendConnection backend, String usualType)
+  private static void answer(ApiCall call, ResponseHead head, BackendConnection backend, String usualType)
       throws IOException {
     answer(call, head, backend, usualType, new LinkRewriter("", ""));
   }
 
-  private static void answer(ApiCall call, Head head, BackendConnection backend, String usualType, LinkRewriter links)
+  private static void answer(
+      ApiCall call, ResponseHead head, BackendConnection backend, String usualType, LinkRewriter links)
       throws IOException {
     var type = head.first("content-type");
     var stream = new PacedStream(
@@ -289,8 +293,8 @@ public final class Relay {
     }
   }
 
-  /** What an agent says about a log that it cannot give, in its own words. */
-  private static Refusal refusal(Head head, InputStream body) throws IOException {
+  /** Converts an agent's error response to a Status with the same message. */
+  private static Refusal refusal(ResponseHead head, InputStream body) throws IOException {
     var text = new String(body.readNBytes(ERROR_BYTES_MAX), StandardCharsets.UTF_8).strip();
     var reason = switch (head.status()) {
       case 400 -> Reason.BAD_REQUEST;

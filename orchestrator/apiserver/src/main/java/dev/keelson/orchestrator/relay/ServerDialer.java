@@ -3,7 +3,11 @@ package dev.keelson.orchestrator.relay;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.serving.http.client.DialException;
+import dev.keelson.serving.http.client.Sockets;
 import dev.keelson.serving.http.tls.AnyCertificate;
+import dev.keelson.serving.http.tls.KeyStores;
+import dev.keelson.serving.http.tls.KnownAuthorities;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.security.GeneralSecurityException;
@@ -37,7 +41,7 @@ public final class ServerDialer implements Connector {
     this.addressPolicy = addressPolicy;
     this.name = name;
     this.tls = SSLContext.getInstance("TLS");
-    tls.init(Sockets.keys(own),
+    tls.init(KeyStores.presenting(own.key(), own.chain()),
         name.isPresent() ? trust(authorities) : new TrustManager[] {new AnyCertificate()}, null);
   }
 
@@ -47,7 +51,7 @@ public final class ServerDialer implements Connector {
       usual.init((KeyStore) null);
       return usual.getTrustManagers();
     }
-    return Sockets.trust(Certificates.parse(authorities, "caBundle"));
+    return new TrustManager[] {KnownAuthorities.of(Certificates.parse(authorities, "caBundle"))};
   }
 
   @Override
@@ -66,7 +70,7 @@ public final class ServerDialer implements Connector {
       var socket = Sockets.secure(tls, plain, name.orElse(backend.host()), name.isPresent(), limit);
       return new BackendConnection(backend, socket);
     } catch (IOException refused) {
-      throw new DialException(backend, refused);
+      throw new DialException(backend.host(), backend.port(), refused);
     }
   }
 }

@@ -5,7 +5,7 @@
  * for one request. After a protocol upgrade, bytes are forwarded unchanged: exec, attach and port-forward are between
  * the client and the agent, over SPDY or WebSocket.
  *
- * <p>Knows: HTTP/1.1 as a client. Must not know: what kubelets do.
+ * <p>Must not know: what kubelets do.
  */
 @NullMarked
 package dev.keelson.orchestrator.relay;

@@ -32,7 +32,7 @@ final class Deadline {
       throw cause(failed);
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
-      throw new CallFailed("failed to call webhook: this server is ending");
+      throw new CallFailed("failed to call webhook: the API server is shutting down");
     } finally {
       // A virtual thread that is interrupted while it waits for a socket closes it.
       thread.interrupt();

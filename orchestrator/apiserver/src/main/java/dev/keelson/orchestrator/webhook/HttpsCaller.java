@@ -3,22 +3,33 @@ package dev.keelson.orchestrator.webhook;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.orchestrator.admission.Lookup;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.client.ClientConnection;
+import dev.keelson.serving.http.client.ClientRequest;
+import dev.keelson.serving.http.client.DialException;
+import dev.keelson.serving.http.client.Parsing;
+import dev.keelson.serving.http.client.Sockets;
 import dev.keelson.serving.http.tls.TlsFailure;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.NoRouteToHostException;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.URL;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
 
 /**
  * Calls webhooks over HTTPS: at their URL, or at an endpoint of their service. The server's certificate is verified
@@ -27,9 +38,14 @@ import javax.net.ssl.SSLException;
 public final class HttpsCaller implements Caller {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int CONTEXTS_MAX = 100;
+  private static final int HTTPS_PORT = 443;
 
-  /** As for requests: an answer holds an object, or a patch of one, or a list of converted ones. */
-  private static final int ANSWER_BYTES_MAX = 64 << 20;
+  /** A response contains a patch, or a whole list of converted objects. */
+  private static final int RESPONSE_BYTES_MAX = 64 << 20;
+
+  private static final List<Header> HEADERS = List.of(new Header("Content-Type", "application/json"),
+      new Header("Accept", "application/json"), new Header("User-Agent", "kube-apiserver-admission"),
+      new Header("Connection", "close"));
 
   private final Lookup lookup;
   private final RandomGenerator random;
@@ -42,90 +58,106 @@ public final class HttpsCaller implements Caller {
   }
 
   @Override
-  public JsonNode call(JsonNode client, JsonNode question, Duration limit) throws CallFailed {
+  public JsonNode call(JsonNode client, JsonNode review, Duration limit) throws CallFailed {
     var service = client.path("service");
-    var shown = (service.isObject() ? ServiceAddress.shown(service) : client.path("url").asText())
-        + "?timeout=" + limit.toSeconds() + "s";
+    var query = "?timeout=" + limit.toSeconds() + "s";
+    var shown = (service.isObject() ? ServiceAddress.shown(service) : client.path("url").asText()) + query;
     var failed = "failed to call webhook: Post \"" + shown + "\": ";
     try {
-      return Deadline.within(limit, () -> answer(client, shown, question, limit));
+      return Deadline.within(limit, () -> {
+        var urls = service.isObject()
+            ? ServiceAddress.all(service, lookup, random) : List.of(client.path("url").asText());
+        return postToAny(urls.stream().map(url -> url + query).iterator(), client, review, limit);
+      });
     } catch (TimeoutException | SocketTimeoutException late) {
       throw new CallFailed(failed + "context deadline exceeded");
     } catch (SSLException refused) {
       throw new CallFailed(failed + TlsFailure.text(refused));
+    } catch (DialException unreached) {
+      throw new CallFailed(failed + (unreached.isTimeout() ? "context deadline exceeded" : unreached.getMessage()));
     } catch (IOException | GeneralSecurityException | IllegalArgumentException broken) {
       throw new CallFailed(failed + broken.getMessage());
     }
   }
 
-  private JsonNode answer(JsonNode client, String shown, JsonNode question, Duration limit)
+  private JsonNode postToAny(Iterator<String> urls, JsonNode client, JsonNode review, Duration limit)
       throws IOException, GeneralSecurityException, CallFailed {
-    var service = client.path("service");
-    if (!service.isObject()) {
-      return answerAt(shown, client, question, limit);
-    }
-    var query = shown.substring(shown.lastIndexOf('?'));
-    var urls = ServiceAddress.all(service, lookup, random).iterator();
     while (true) {
       try {
-        return answerAt(urls.next() + query, client, question, limit);
-      } catch (ConnectException | NoRouteToHostException unreached) {
-        // Nothing was sent, so another endpoint may be asked: a pod stays listed for a moment after it has ended.
-        if (!urls.hasNext()) {
-          throw unreached;
+        return post(URI.create(urls.next()), client, review, limit);
+      } catch (DialException failure) {
+        // Nothing was sent, so the next endpoint can be tried: a pod stays listed for a moment after it has exited.
+        boolean unreachable =
+            failure.getCause() instanceof ConnectException || failure.getCause() instanceof NoRouteToHostException;
+        if (!unreachable || !urls.hasNext()) {
+          throw failure;
         }
       }
     }
   }
 
-  private JsonNode answerAt(String url, JsonNode client, JsonNode question, Duration limit)
+  private JsonNode post(URI uri, JsonNode client, JsonNode review, Duration limit)
       throws IOException, GeneralSecurityException, CallFailed {
+    // Unlike URI, URL also finds a host that contains an underscore.
+    var url = uri.toURL();
+    var host = url.getHost().replaceAll("[\\[\\]]", "");
+    int port = url.getPort() < 0 ? HTTPS_PORT : url.getPort();
+    var request = new ClientRequest("POST", (url.getPath().isEmpty() ? "/" : "") + url.getFile(),
+        port == HTTPS_PORT ? url.getHost() : Sockets.authority(host, port), HEADERS, JSON.writeValueAsBytes(review));
+    var tls = context(client.path("caBundle").asText(""));
     var service = client.path("service");
-    var connection = open(URI.create(url).toURL(), client.path("caBundle").asText(""));
-    if (service.isObject()) {
-      connection.setHostnameVerifier(new ServiceName(ServiceAddress.host(service)));
+    try (var plain = connect(host, port, limit)) {
+      var socket = Sockets.secure(tls, plain, host, !service.isObject(), limit);
+      try (var connection = new ClientConnection(socket)) {
+        if (service.isObject()) {
+          verifyName(socket, ServiceAddress.host(service), host);
+        }
+        return exchange(connection, request);
+      }
     }
-    connection.setConnectTimeout((int) limit.toMillis());
-    connection.setReadTimeout((int) limit.toMillis());
-    return exchange(connection, JSON.writeValueAsBytes(question));
   }
 
-  private HttpsURLConnection open(URL url, String authorities) throws IOException, GeneralSecurityException {
-    var connection = (HttpsURLConnection) url.openConnection();
-    if (!authorities.isEmpty()) {
-      if (contexts.size() >= CONTEXTS_MAX) {
-        contexts.clear();
-      }
-      var context = contexts.get(authorities);
-      if (context == null) {
-        context = Authorities.trusting(authorities);
-        contexts.put(authorities, context);
-      }
-      connection.setSSLSocketFactory(context.getSocketFactory());
+  private static Socket connect(String host, int port, Duration limit) throws DialException {
+    try {
+      return Sockets.connect(InetAddress.getByName(host), port, limit);
+    } catch (IOException failure) {
+      throw new DialException(host, port, failure);
     }
-    return connection;
   }
 
-  private static JsonNode exchange(HttpsURLConnection connection, byte[] question) throws IOException, CallFailed {
-    connection.setRequestMethod("POST");
-    connection.setDoOutput(true);
-    connection.setFixedLengthStreamingMode(question.length);
-    connection.setRequestProperty("Content-Type", "application/json");
-    connection.setRequestProperty("Accept", "application/json");
-    connection.setRequestProperty("User-Agent", "kube-apiserver-admission");
-    try (var out = connection.getOutputStream()) {
-      out.write(question);
+  /** An endpoint is called by its address, but its certificate is usually issued for the name of the service. */
+  private static void verifyName(SSLSocket socket, String serviceName, String host)
+      throws IOException, CertificateException {
+    var certificate = (X509Certificate) socket.getSession().getPeerCertificates()[0];
+    if (!TlsFailure.isFor(certificate, serviceName) && !TlsFailure.isFor(certificate, host)) {
+      throw new CertificateException(TlsFailure.ofCertificate(new CertificateException(), certificate, serviceName));
     }
-    int status = connection.getResponseCode();
-    if (status != HttpsURLConnection.HTTP_OK) {
-      throw new CallFailed("failed to call webhook: the server answered " + status);
+  }
+
+  private SSLContext context(String caBundle) throws IOException, GeneralSecurityException {
+    if (caBundle.isEmpty()) {
+      return SSLContext.getDefault();
     }
-    try (var in = connection.getInputStream()) {
-      var answer = in.readNBytes(ANSWER_BYTES_MAX + 1);
-      if (answer.length > ANSWER_BYTES_MAX) {
-        throw new CallFailed("failed to call webhook: the answer is longer than " + ANSWER_BYTES_MAX + " bytes");
-      }
-      return JSON.readTree(answer);
+    if (contexts.size() >= CONTEXTS_MAX) {
+      contexts.clear();
     }
+    var context = contexts.get(caBundle);
+    if (context == null) {
+      context = Authorities.trusting(caBundle);
+      contexts.put(caBundle, context);
+    }
+    return context;
+  }
+
+  private static JsonNode exchange(ClientConnection connection, ClientRequest request) throws IOException, CallFailed {
+    var head = connection.send(request, Parsing.LENIENT);
+    if (head.status() != 200) {
+      throw new CallFailed("failed to call webhook: the server responded with status " + head.status());
+    }
+    var body = connection.body(head).readNBytes(RESPONSE_BYTES_MAX + 1);
+    if (body.length > RESPONSE_BYTES_MAX) {
+      throw new CallFailed("failed to call webhook: the response is larger than " + RESPONSE_BYTES_MAX + " bytes");
+    }
+    return JSON.readTree(body);
   }
 }

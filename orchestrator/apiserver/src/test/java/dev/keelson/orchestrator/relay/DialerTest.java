@@ -16,6 +16,7 @@ import dev.keelson.orchestrator.pki.ServingNames;
 import dev.keelson.orchestrator.relay.Backend.Role;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.client.DialException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ final class DialerTest {
     try (var listener = new TlsListener(keys.serving())) {
       for (var role : Role.values()) {
         try (var connection = dialer.open(new Backend(role, true, "localhost", listener.port()))) {
-          assertEquals(204, connection.ask("GET", "/", List.of(), new byte[0]).status());
+          assertEquals(204, connection.send("GET", "/", List.of(), new byte[0]).status());
         }
         assertEquals(role == Role.POD ? "" : "CN=server-1", listener.caller());
       }
@@ -70,7 +71,7 @@ final class DialerTest {
     now.updateAndGet(begun -> begun.plus(PkiLimits.LIFETIME));
     try (var listener = new TlsListener(keys.serving());
         var connection = dialer.open(new Backend(Role.AGENT, true, "localhost", listener.port()))) {
-      assertEquals(204, connection.ask("GET", "/", List.of(), new byte[0]).status());
+      assertEquals(204, connection.send("GET", "/", List.of(), new byte[0]).status());
       assertEquals("CN=server-2", listener.caller());
     }
   }
@@ -100,8 +101,8 @@ final class DialerTest {
     try (var listener = new TlsListener(keys.serving());
         var connection = dialer(keys, true, InstantSource.system())
             .open(new Backend(Role.AGENT, true, "localhost", listener.port()))) {
-      assertThrows(Refusal.class, () -> connection.ask("GET", "/ HTTP/1.1\r\na: b", List.of(), new byte[0]));
-      assertEquals(204, connection.ask("GET", "/", List.of(new Header("a", "b c")), new byte[0]).status());
+      assertThrows(Refusal.class, () -> connection.send("GET", "/ HTTP/1.1\r\na: b", List.of(), new byte[0]));
+      assertEquals(204, connection.send("GET", "/", List.of(new Header("a", "b c")), new byte[0]).status());
     }
   }
 

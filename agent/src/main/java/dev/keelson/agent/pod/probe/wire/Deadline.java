@@ -19,7 +19,7 @@ public final class Deadline {
     this.end = end;
   }
 
-  /** In so long; zero for never. */
+  /** A deadline after the given time; zero means none. */
   public static Deadline in(Duration time, InstantSource clock) {
     return new Deadline(clock, time.isZero() ? Instant.MAX : clock.instant().plus(time));
   }
@@ -36,7 +36,7 @@ public final class Deadline {
     return (int) Math.min(left, Integer.MAX_VALUE);
   }
 
-  /** What comes from the socket until then. */
+  /** The socket's input; reads fail once the deadline has passed. */
   InputStream input(Socket socket) throws IOException {
     return new FilterInputStream(socket.getInputStream()) {
       @Override

@@ -5,6 +5,7 @@ import dev.keelson.api.proto.health.HealthCheckResponse.ServingStatus;
 import dev.keelson.api.proto.health.HealthGrpc;
 import dev.keelson.gotext.GoDuration;
 import dev.keelson.gotext.GoRpcError;
+import dev.keelson.serving.http.client.Sockets;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -45,7 +46,7 @@ public record HealthCheck(String host, int port, String service, String agent) {
       case DEADLINE_EXCEEDED, UNAVAILABLE -> connected
           ? "timeout: health rpc did not complete within " + GoDuration.format(timeout)
           : "timeout: failed to connect service \"%s\" within %s"
-              .formatted(Dial.address(host, port), GoDuration.format(timeout));
+              .formatted(Sockets.authority(host, port), GoDuration.format(timeout));
       default -> "error: health rpc probe failed: "
           + GoRpcError.text(status.getCode().name(), String.valueOf(status.getDescription()));
     };

@@ -2,44 +2,51 @@ package dev.keelson.agent.pod.probe.wire;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.pod.probe.wire.Port.BadPort;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.client.ClientConnection;
+import dev.keelson.serving.http.client.ClientRequest;
+import dev.keelson.serving.http.client.DialException;
+import dev.keelson.serving.http.client.MalformedResponseException;
+import dev.keelson.serving.http.client.Parsing;
+import dev.keelson.serving.http.client.Sockets;
 import dev.keelson.serving.http.tls.AnyCertificate;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
 
 /**
  * The {@code httpGet} of a probe or a lifecycle hook: one request on a new connection; any certificate is accepted.
  *
- * <p>It follows redirects, but only to the same host. Java's own client would keep connections and threads for a server
- * that gets a request every ten seconds, and does not allow setting the {@code Host} header.
+ * <p>It follows redirects, but only to the same host.
  *
  * @param target path and query, as they go over the wire
- * @param headers those that were asked for, and those that every request has
+ * @param headers the configured headers and the default ones
  */
-public record HttpGet(String scheme, String host, int port, String target, List<Header> headers) {
+public record HttpGet(String scheme, String host, int port, String target, List<Field> headers) {
   private static final int REDIRECTS_MAX = 10;
   private static final String AWAITING = " (Client.Timeout exceeded while awaiting headers)";
 
-  /** Made when the first probe needs it. */
+  /** Created when the first HTTPS probe needs it. */
   private static final class Tls {
-    private static final SSLSocketFactory ANY = AnyCertificate.context().getSocketFactory();
+    private static final SSLContext ANY = AnyCertificate.context();
   }
 
   public HttpGet {
     headers = List.copyOf(headers);
   }
 
-  /** A field of the request. */
-  public record Header(String name, String value) {}
+  /** A header as the pod specifies it; validated when the request is sent. */
+  public record Field(String name, String value) {}
 
   /**
    * The request of a probe or hook.
@@ -54,22 +61,22 @@ public record HttpGet(String scheme, String host, int port, String target, List<
         host.isEmpty() ? podAddress : host, port, target(action.path("path").asText("")), headers(action, agent));
   }
 
-  private static List<Header> headers(JsonNode action, String agent) {
-    var headers = new ArrayList<Header>();
+  private static List<Field> headers(JsonNode action, String agent) {
+    var headers = new ArrayList<Field>();
     action.path("httpHeaders").forEach(
-        each -> headers.add(new Header(each.path("name").asText(), each.path("value").asText())));
+        each -> headers.add(new Field(each.path("name").asText(), each.path("value").asText())));
     usual(headers, "User-Agent", agent);
     usual(headers, "Accept", "*/*");
     return headers;
   }
 
-  private static void usual(List<Header> headers, String name, String value) {
+  private static void usual(List<Field> headers, String name, String value) {
     if (headers.stream().noneMatch(each -> each.name().equalsIgnoreCase(name))) {
-      headers.add(new Header(name, value));
+      headers.add(new Field(name, value));
     }
   }
 
-  /** What no request line may have is written as its bytes. */
+  /** Percent-encodes the bytes that a request line must not contain. */
   private static String target(String path) {
     var target = new StringBuilder(path.startsWith("/") ? "" : "/");
     for (byte each : path.getBytes(StandardCharsets.UTF_8)) {
@@ -82,7 +89,7 @@ public record HttpGet(String scheme, String host, int port, String target, List<
     return target.toString();
   }
 
-  /** The answer at the end of all redirects; fails with what Go's client would say. */
+  /** Returns the response after all redirects; fails with the messages of Go's client. */
   public HttpReply send(Deadline deadline) throws IOException {
     var at = this;
     for (int hops = 0; hops < REDIRECTS_MAX; hops++) {
@@ -124,61 +131,56 @@ public record HttpGet(String scheme, String host, int port, String target, List<
   }
 
   private String url() {
-    return scheme + "://" + Dial.address(host, port) + target;
+    return scheme + "://" + Sockets.authority(host, port) + target;
   }
 
   private HttpReply sendOnce(Deadline deadline) throws IOException {
-    try (var socket = dial(deadline); var wire = secured(socket, deadline)) {
-      wire.getOutputStream().write(text().getBytes(StandardCharsets.UTF_8));
-      return HttpReply.read(deadline.input(wire));
-    } catch (SocketTimeoutException late) {
-      throw new IOException("Get \"" + url() + "\": context deadline exceeded" + AWAITING, late);
-    } catch (SSLException refused) {
-      boolean plain = String.valueOf(refused.getMessage()).contains("unrecognized SSL message");
-      throw new IOException("Get \"" + url() + "\": "
-          + (plain ? "http: server gave HTTP response to HTTPS client" : "tls: " + refused.getMessage()), refused);
+    try (var plain = Dial.to(host, port, deadline); var connection = open(plain, deadline)) {
+      return HttpReply.read(connection, connection.send(request(), Parsing.LENIENT));
     } catch (IOException failure) {
-      throw new IOException("Get \"" + url() + "\": " + failure.getMessage(), failure);
+      throw new IOException("Get \"" + url() + "\": " + message(failure), failure);
     }
   }
 
-  private Socket dial(Deadline deadline) throws IOException {
-    try {
-      return Dial.to(host, port, deadline);
-    } catch (SocketTimeoutException late) {
-      throw new IOException(late.getMessage() + AWAITING, late);
-    }
+  private static String message(IOException failure) {
+    return switch (failure) {
+      case DialException dial -> dial.getMessage() + (dial.isTimeout() ? AWAITING : "");
+      case SocketTimeoutException _ -> "context deadline exceeded" + AWAITING;
+      case SSLException refused -> String.valueOf(refused.getMessage()).contains("unrecognized SSL message")
+          ? "http: server gave HTTP response to HTTPS client" : "tls: " + refused.getMessage();
+      case EOFException _ -> "EOF";
+      case MalformedResponseException malformed ->
+          "net/http: HTTP/1.x transport connection broken: malformed HTTP response \"" + malformed.line() + "\"";
+      default -> String.valueOf(failure.getMessage());
+    };
   }
 
-  private Socket secured(Socket socket, Deadline deadline) throws IOException {
-    if (!scheme.equals("https")) {
-      return socket;
-    }
-    socket.setSoTimeout(deadline.millis());
-    var secured = (SSLSocket) Tls.ANY.createSocket(socket, host, port, true);
-    secured.startHandshake();
-    return secured;
+  private ClientConnection open(Socket plain, Deadline deadline) throws IOException {
+    var socket = scheme.equals("https")
+        ? Sockets.secure(Tls.ANY, plain, host, false, Duration.ofMillis(deadline.millis())) : plain;
+    return new ClientConnection(socket, deadline.input(socket), socket.getOutputStream());
   }
 
-  private String text() throws IOException {
-    var host = headers.stream().filter(each -> each.name().equalsIgnoreCase("Host")).map(Header::value).findFirst();
-    var text = new StringBuilder("GET " + target + " HTTP/1.1\r\nHost: "
-        + host.orElseGet(() -> Dial.address(this.host, port)) + "\r\n");
-    for (var each : headers) {
-      check(each);
-      if (!each.name().equalsIgnoreCase("Host") && !each.value().isEmpty()) {
-        text.append(each.name()).append(": ").append(each.value()).append("\r\n");
+  private ClientRequest request() throws IOException {
+    var sent = new ArrayList<Header>();
+    for (var field : headers) {
+      var header = validated(field);
+      if (!header.name().equalsIgnoreCase("Host") && !header.value().isEmpty()) {
+        sent.add(header);
       }
     }
-    return text.append("Connection: close\r\n\r\n").toString();
+    sent.add(new Header("Connection", "close"));
+    var hostHeader = headers.stream().filter(each -> each.name().equalsIgnoreCase("Host")).map(Field::value)
+        .findFirst().orElseGet(() -> Sockets.authority(host, port));
+    return new ClientRequest("GET", target, hostHeader, sent, new byte[0]);
   }
 
-  private static void check(Header header) throws IOException {
-    if (!header.name().matches("[!#$%&'*+.^_`|~0-9A-Za-z-]+")) {
-      throw new IOException("net/http: invalid header field name \"" + header.name() + "\"");
-    }
-    if (header.value().chars().anyMatch(each -> (each < ' ' && each != '\t') || each == 0x7f)) {
-      throw new IOException("net/http: invalid header field value for \"" + header.name() + "\"");
+  private static Header validated(Field field) throws IOException {
+    try {
+      return new Header(field.name(), field.value());
+    } catch (IllegalArgumentException invalid) {
+      throw new IOException("net/http: invalid header field "
+          + (Header.isName(field.name()) ? "value for" : "name") + " \"" + field.name() + "\"", invalid);
     }
   }
 }

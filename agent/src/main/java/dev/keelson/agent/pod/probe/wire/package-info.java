@@ -3,7 +3,7 @@
  *
  * <p>Enter at {@link dev.keelson.agent.pod.probe.wire.HttpGet}, {@link dev.keelson.agent.pod.probe.wire.Dial} or {@link
  * dev.keelson.agent.pod.probe.wire.HealthCheck}. Each call uses a new connection and keeps nothing. Error messages are
- * kubelet's, because people search for them. So the caller's thread owns everything.
+ * kubelet's, because people search for them. The caller's thread owns all state.
  *
  * <p>Must not know: when and why something is probed.
  */

@@ -144,6 +144,8 @@ final class HttpGetTest {
     try {
       var request = get(server.getAddress().getPort(), ", 'httpHeaders': [{'name': 'X', 'value': 'a\\r\\nY: b'}]");
       assertTrue(failure(request, LONG).endsWith("net/http: invalid header field value for \"X\""));
+      var badName = get(server.getAddress().getPort(), ", 'httpHeaders': [{'name': 'X: a', 'value': 'b'}]");
+      assertTrue(failure(badName, LONG).endsWith("net/http: invalid header field name \"X: a\""));
     } finally {
       server.stop(0);
     }

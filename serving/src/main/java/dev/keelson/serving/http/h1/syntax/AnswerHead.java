@@ -37,12 +37,18 @@ public final class AnswerHead {
     var line = (name + ": " + value + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
     int colon = name.length();
     if (!Latin1.isToken(line, 0, colon) || !Latin1.isValue(line, colon, line.length - LINE_END.length)) {
-      throw new IllegalArgumentException("no header: " + name + ": " + value);
+      throw new IllegalArgumentException("invalid header: " + name + ": " + value);
     }
     return line;
   }
 
-  /** One that {@link #line(String, String)} has made. */
+  /** Whether the text is a valid header name. */
+  public static boolean isName(String text) {
+    var name = text.getBytes(StandardCharsets.ISO_8859_1);
+    return Latin1.isToken(name, 0, name.length);
+  }
+
+  /** Adds a line that {@link #line(String, String)} has encoded. */
   public AnswerHead line(byte[] header) {
     put(header);
     return this;

@@ -1,4 +1,4 @@
-package dev.keelson.orchestrator.relay;
+package dev.keelson.serving.http.client;
 
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -40,10 +40,10 @@ final class ChunkedInput extends FilterInputStream {
       return false;
     }
     if (begun) {
-      BackendConnection.line(in);
+      ResponseReader.line(in);
     }
     begun = true;
-    var size = BackendConnection.line(in).replaceFirst(";.*", "").strip();
+    var size = ResponseReader.line(in).replaceFirst(";.*", "").strip();
     if (!size.matches("[0-9a-fA-F]{1,15}")) {
       throw new IOException("malformed chunked encoding");
     }

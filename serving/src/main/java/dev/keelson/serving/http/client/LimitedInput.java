@@ -1,4 +1,4 @@
-package dev.keelson.orchestrator.relay;
+package dev.keelson.serving.http.client;
 
 import java.io.FilterInputStream;
 import java.io.IOException;

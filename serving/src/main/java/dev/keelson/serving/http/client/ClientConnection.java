@@ -1,0 +1,69 @@
+package dev.keelson.serving.http.client;
+
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.util.Locale;
+
+/**
+ * A connection for one request and its response. One thread uses it until the protocol is upgraded; any thread may
+ * close it to abort a read or write.
+ */
+public final class ClientConnection implements AutoCloseable {
+  private final Closeable socket;
+  private final InputStream in;
+  private final OutputStream out;
+
+  public ClientConnection(Socket socket) throws IOException {
+    this(socket, socket.getInputStream(), socket.getOutputStream());
+  }
+
+  /** For callers that wrap the socket's streams, for example to enforce a deadline. */
+  public ClientConnection(Closeable socket, InputStream in, OutputStream out) {
+    this.socket = socket;
+    this.in = new BufferedInputStream(in);
+    this.out = out;
+  }
+
+  /**
+   * Sends the request and reads the head of the final response.
+   *
+   * @throws MalformedResponseException if the response is not valid HTTP/1
+   * @throws java.io.EOFException if the server closes the connection before the head is complete
+   */
+  public ResponseHead send(ClientRequest request, Parsing parsing) throws IOException {
+    request.writeTo(out);
+    return new ResponseReader(in, parsing).read();
+  }
+
+  /** The response body without its framing. Reading fails if it is truncated; the caller limits its size. */
+  public InputStream body(ResponseHead head) {
+    if (head.first("transfer-encoding").toLowerCase(Locale.ROOT).contains("chunked")) {
+      return new ChunkedInput(in);
+    }
+    var length = head.contentLength();
+    return length.isPresent() ? new LimitedInput(in, length.getAsLong()) : in;
+  }
+
+  /** The raw bytes after the response head. */
+  public InputStream input() {
+    return in;
+  }
+
+  /** The stream to the server after a protocol upgrade. */
+  public OutputStream output() {
+    return out;
+  }
+
+  @Override
+  public void close() {
+    try {
+      socket.close();
+    } catch (IOException gone) {
+      // The connection is already lost.
+    }
+  }
+}

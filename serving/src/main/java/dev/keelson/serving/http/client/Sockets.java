@@ -1,0 +1,59 @@
+package dev.keelson.serving.http.client;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+
+/** Opens TCP and TLS connections. A timeout of zero means no timeout. */
+public final class Sockets {
+  private Sockets() {}
+
+  /** Takes a resolved address, so that no second DNS lookup can replace an address that the caller has checked. */
+  public static Socket connect(InetAddress address, int port, Duration timeout) throws IOException {
+    var remote = new InetSocketAddress(address, port);
+    var socket = new Socket();
+    try {
+      socket.setTcpNoDelay(true);
+      socket.connect(remote, (int) timeout.toMillis());
+      return socket;
+    } catch (IOException failure) {
+      socket.close();
+      throw failure;
+    }
+  }
+
+  /**
+   * Performs the TLS handshake on a connection, which is closed if that fails.
+   *
+   * @param host the server's name or address
+   * @param verifyHost whether the server's certificate must be valid for {@code host}
+   * @param timeout for each read of the handshake
+   */
+  public static SSLSocket secure(SSLContext tls, Socket plain, String host, boolean verifyHost, Duration timeout)
+      throws IOException {
+    try {
+      var socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
+      if (verifyHost) {
+        var parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+      }
+      socket.setSoTimeout((int) timeout.toMillis());
+      socket.startHandshake();
+      socket.setSoTimeout(0);
+      return socket;
+    } catch (IOException failure) {
+      plain.close();
+      throw failure;
+    }
+  }
+
+  /** Formats an address as in a URL: {@code 10.0.0.7:80}, {@code [fd00::7]:80}. */
+  public static String authority(String host, int port) {
+    return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+  }
+}
