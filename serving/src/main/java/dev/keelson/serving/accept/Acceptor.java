@@ -41,7 +41,7 @@ public final class Acceptor {
    */
   public static Service within(Duration timeMax, Service service) {
     return client -> {
-      var limit = Thread.ofVirtual().name("limit of a connection").start(() -> end(client, timeMax));
+      var limit = Thread.ofVirtual().name("connection timeout").start(() -> end(client, timeMax));
       try {
         service.serve(client);
       } finally {
@@ -57,7 +57,7 @@ public final class Acceptor {
     } catch (InterruptedException served) {
       Thread.currentThread().interrupt();
     } catch (IOException gone) {
-      LOG.debug("a client has gone: {}", gone.getMessage());
+      LOG.debug("Client connection closed: {}", gone.getMessage());
     }
   }
 
@@ -82,7 +82,7 @@ public final class Acceptor {
       } catch (IOException failed) {
         permits.release(); // the socket is closed, or one client was gone before it was taken
         if (!serverSocket.isClosed()) {
-          LOG.debug("a connection could not be taken: {}", failed.getMessage());
+          LOG.debug("Failed to accept a connection: {}", failed.getMessage());
           Thread.sleep(PAUSE);
         }
       }
@@ -93,7 +93,7 @@ public final class Acceptor {
     try (client) {
       service.serve(client);
     } catch (IOException gone) {
-      LOG.debug("a client has gone: {}", gone.getMessage());
+      LOG.debug("Client connection closed: {}", gone.getMessage());
     } finally {
       permits.release();
     }

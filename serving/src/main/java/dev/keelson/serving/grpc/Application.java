@@ -51,7 +51,7 @@ final class Application<Q> {
     } catch (StatusRuntimeException refusal) {
       abort.accept(refusal.getStatus());
     } catch (RuntimeException | Error broken) {
-      LOG.error("{} failed", method, broken);
+      LOG.error("gRPC call {} failed", method, broken);
       abort.accept(Status.UNKNOWN.withDescription("the server failed to handle the call"));
     } finally {
       context.detach(before);

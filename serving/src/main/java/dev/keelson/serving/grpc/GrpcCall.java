@@ -294,8 +294,8 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
 
     @Override
     public void failed(Throwable why) {
-      LOG.error("{} failed to write its answer", method.getFullMethodName(), why);
-      abort(Status.INTERNAL.withDescription("the server failed to write its answer"));
+      LOG.error("Failed to write the response of gRPC call {}", method.getFullMethodName(), why);
+      abort(Status.INTERNAL.withDescription("the server failed to write the response"));
     }
   }
 }

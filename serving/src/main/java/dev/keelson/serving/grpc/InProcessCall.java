@@ -187,7 +187,7 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
       close(refusal.getStatus(), new Metadata());
       return;
     }
-    LOG.error("{} failed", method.getFullMethodName(), broken);
+    LOG.error("gRPC call {} failed", method.getFullMethodName(), broken);
     close(Status.UNKNOWN.withDescription("the server failed to handle the call"), new Metadata());
   }
 

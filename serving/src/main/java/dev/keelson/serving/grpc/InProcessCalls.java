@@ -54,7 +54,7 @@ public final class InProcessCalls {
       MethodDescriptor<?, ?> method, Metadata headers, Attributes attributes, InProcessCall.Caller caller) {
     var definition = services.method('/' + method.getFullMethodName());
     if (definition == null) {
-      throw new IllegalArgumentException("there is no " + method.getFullMethodName() + " in this process");
+      throw new IllegalArgumentException("method " + method.getFullMethodName() + " is not served in this process");
     }
     return start(definition, headers, attributes, caller);
   }
@@ -107,6 +107,6 @@ public final class InProcessCalls {
     if (method.getRequestMarshaller() instanceof PrototypeMarshaller<Q> marshaller) {
       return marshaller.getMessageClass().cast(request);
     }
-    throw new IllegalStateException(method.getFullMethodName() + " was not made from a .proto file");
+    throw new IllegalStateException(method.getFullMethodName() + " was not generated from a .proto file");
   }
 }

@@ -98,7 +98,7 @@ public final class BlockingWebSocket implements AutoCloseable {
       default -> second & ~MASKED;
     };
     if (length < 0) {
-      throw new IOException("a WebSocket frame with a negative length");
+      throw new IOException("WebSocket frame has a negative length");
     }
     int mask = (second & MASKED) == 0 ? 0 : input.readInt();
     return new Frame(first & 0xf, (first & LAST_FRAME) != 0, length, mask);
@@ -106,11 +106,11 @@ public final class BlockingWebSocket implements AutoCloseable {
 
   private byte[] content(Frame frame, int bytesMax) throws IOException {
     if (frame.length > bytesMax) {
-      throw new IOException("a WebSocket message of more than " + MESSAGE_BYTES_MAX + " bytes");
+      throw new IOException("WebSocket message is larger than " + MESSAGE_BYTES_MAX + " bytes");
     }
     var content = input.readNBytes((int) frame.length);
     if (content.length < frame.length) {
-      throw new EOFException("the client broke off a message");
+      throw new EOFException("the client disconnected in the middle of a message");
     }
     for (int i = 0; i < content.length && frame.mask != 0; i++) {
       content[i] ^= (byte) (frame.mask >>> (Integer.SIZE - Byte.SIZE - i % Integer.BYTES * Byte.SIZE));

@@ -40,7 +40,7 @@ public final class Handshake {
       var sum = MessageDigest.getInstance("SHA-1").digest((key + SUFFIX).getBytes(StandardCharsets.US_ASCII));
       return Base64.getEncoder().encodeToString(sum);
     } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("every Java runtime has SHA-1", missing);
+      throw new IllegalStateException("SHA-1 is not available in this Java runtime", missing);
     }
   }
 }

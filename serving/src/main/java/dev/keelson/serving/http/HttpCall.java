@@ -90,7 +90,7 @@ public interface HttpCall {
 
   /** Answers 101 Switching Protocols; the connection is the caller's then. */
   default Tunnel upgrade(List<Header> headers) {
-    throw new UnsupportedOperationException("this connection stays with HTTP");
+    throw new UnsupportedOperationException("this connection cannot be upgraded");
   }
 
   /** Whether the client asks for a {@link WebSocket}, and can have one. */
@@ -100,7 +100,7 @@ public interface HttpCall {
 
   /** Answers 101 with these headers and opens the WebSocket. Only if {@link #wantsWebSocket} is true. */
   default WebSocket openWebSocket(List<Header> headers) {
-    throw new UnsupportedOperationException("this connection stays with HTTP");
+    throw new UnsupportedOperationException("this connection cannot be upgraded");
   }
 
   default void respond(int status, String contentType, byte[] body) {

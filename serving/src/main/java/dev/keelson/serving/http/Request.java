@@ -156,7 +156,7 @@ public final class Request implements HttpCall {
 
   private void claim() {
     if (!answered.compareAndSet(false, true)) {
-      throw new IllegalStateException(method + " " + target.raw() + " was answered twice");
+      throw new IllegalStateException(method + " " + target.raw() + " already has a response");
     }
   }
 
@@ -189,7 +189,7 @@ public final class Request implements HttpCall {
     try {
       handling.accept(this);
     } catch (RuntimeException | Error broken) {
-      LOG.error("failed to answer {} {}", method, target.path(), broken); // a query may have values of keys
+      LOG.error("Failed to handle {} {}", method, target.path(), broken); // a query may have values of keys
       if (answered.compareAndSet(false, true)) {
         reply.reply(Answer.refusal(500, "Internal Server Error"));
       }

@@ -29,7 +29,7 @@ public record RequestTarget(String raw, String pathOctets, String rawQuery) {
   private static void refuseControls(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) < ' ' || text.charAt(i) == 0x7f) {
-        throw new IllegalArgumentException("a control character in a request target");
+        throw new IllegalArgumentException("request target contains a control character");
       }
     }
   }
@@ -40,7 +40,7 @@ public record RequestTarget(String raw, String pathOctets, String rawQuery) {
     }
     int scheme = place.indexOf("://");
     if (scheme < 0) {
-      throw new IllegalArgumentException("not a request target: " + place);
+      throw new IllegalArgumentException("invalid request target: " + place);
     }
     int slash = place.indexOf('/', scheme + 3);
     return slash < 0 ? "/" : place.substring(slash);

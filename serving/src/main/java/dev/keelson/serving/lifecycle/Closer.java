@@ -22,7 +22,7 @@ public final class Closer implements AutoCloseable {
       try {
         part.close();
       } catch (Exception failed) {
-        LOG.warn("while stopping, {} did not close", part.getClass().getSimpleName(), failed);
+        LOG.warn("Failed to close {} during shutdown", part.getClass().getSimpleName(), failed);
       }
     }
   }

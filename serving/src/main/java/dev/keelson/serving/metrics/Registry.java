@@ -15,7 +15,7 @@ public final class Registry {
     var byName = new TreeMap<String, Family>();
     for (var family : families) {
       if (byName.put(family.name(), family) != null) {
-        throw new IllegalArgumentException("two metrics of the name " + family.name());
+        throw new IllegalArgumentException("duplicate metric name: " + family.name());
       }
     }
     this.families = List.copyOf(byName.values());

@@ -88,7 +88,7 @@ public final class Aggregator {
       registrations.put(name, new Registration(
           name, spec, new Relay(dialer(spec), this::introduction, names::include), random));
     } catch (IOException | GeneralSecurityException | IllegalArgumentException unfit) {
-      LOG.warn("the server of {} cannot be reached: its caBundle is none: {}", name, unfit.getMessage());
+      LOG.warn("APIService {} is unavailable because its caBundle is invalid: {}", name, unfit.getMessage());
       registrations.remove(name);
     }
   }

@@ -258,7 +258,7 @@ public final class Availability implements AutoCloseable {
         return service;
       });
     } catch (RuntimeException lost) {
-      LOG.debug("the condition of {} was not written; the next round will", name, lost);
+      LOG.debug("Failed to update the condition of APIService {}; will retry", name, lost);
     }
   }
 

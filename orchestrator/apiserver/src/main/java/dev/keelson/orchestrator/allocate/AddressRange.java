@@ -18,13 +18,13 @@ record AddressRange(IpNumber base, int size, String cidr) {
   static AddressRange of(String cidr) {
     int slash = cidr.indexOf('/');
     if (slash < 0) {
-      throw new IllegalArgumentException("the range of service addresses \"" + cidr + "\" must be one as 10.96.0.0/12");
+      throw new IllegalArgumentException("service IP range \"" + cidr + "\" must be a CIDR such as 10.96.0.0/12");
     }
     var address = IpNumber.of(cidr.substring(0, slash));
     int length = Integer.parseInt(cidr.substring(slash + 1));
     int free = address.bits() - length;
     if (free < 2 || free > Limits.RANGE_BITS_MAX) {
-      throw new IllegalArgumentException("the range of service addresses \"" + cidr + "\" must be between /"
+      throw new IllegalArgumentException("service IP range \"" + cidr + "\" must be between /"
           + (address.bits() - Limits.RANGE_BITS_MAX) + " and /" + (address.bits() - 2));
     }
     var base = address.network(length);

@@ -136,7 +136,7 @@ final class NodePorts {
           return;
         }
       }
-      throw Refusals.unavailable("the record of node ports is changed by others all the time; try again");
+      throw Refusals.unavailable("failed to update node port allocations: too many concurrent changes; try again");
     });
   }
 

@@ -16,7 +16,7 @@ record PortRange(int first, int last) {
         return new PortRange(first, last);
       }
     }
-    throw new IllegalArgumentException("the range of node ports \"" + text + "\" must be like 30000-32767");
+    throw new IllegalArgumentException("node port range \"" + text + "\" must have the form 30000-32767");
   }
 
   int size() {

@@ -41,8 +41,8 @@ public final class ServiceAllocator {
     for (var text : addressRanges.split(",", -1)) {
       var range = AddressRange.of(text.strip());
       if (addresses.put(range.family(), new ClusterAddresses(ledger, range, random, clock)) != null) {
-        throw new IllegalArgumentException("of the ranges of service addresses \"" + addressRanges
-            + "\" there may be one of " + range.family());
+        throw new IllegalArgumentException("service IP ranges \"" + addressRanges
+            + "\" may contain only one range for " + range.family());
       }
     }
     this.families = new IpFamilies(List.copyOf(addresses.keySet()));
@@ -176,7 +176,7 @@ public final class ServiceAllocator {
     try {
       release.run();
     } catch (RuntimeException unknown) {
-      LOG.info("an address or ports of a service were perhaps not given back; the repair will see to it", unknown);
+      LOG.info("Failed to release a Service's cluster IP or node ports; the periodic repair will do it", unknown);
     }
   }
 

@@ -56,7 +56,7 @@ public final class Authentication {
       }
     } catch (BadCredentials bad) {
       spoilt = true;
-      LOG.debug("a certificate of {} was refused: {}", call.remoteAddress(), bad.why());
+      LOG.debug("Rejected the client certificate from {}: {}", call.remoteAddress(), bad.why());
     }
     var byToken = byToken(call);
     if (byToken.isPresent()) {
@@ -78,9 +78,9 @@ public final class Authentication {
       if (found.isPresent()) {
         return Optional.of(found.get().user());
       }
-      LOG.debug("a token of {} was not known", call.remoteAddress());
+      LOG.debug("Rejected an unknown token from {}", call.remoteAddress());
     } catch (BadCredentials bad) {
-      LOG.debug("a token of {} was refused: {}", call.remoteAddress(), bad.why());
+      LOG.debug("Rejected the token from {}: {}", call.remoteAddress(), bad.why());
     }
     throw Refusals.unauthorized();
   }

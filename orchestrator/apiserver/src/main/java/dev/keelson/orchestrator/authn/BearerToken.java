@@ -45,7 +45,7 @@ public final class BearerToken {
     try {
       return new String(Base64.getUrlDecoder().decode(base64), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException _) {
-      throw new BadCredentials("a WebSocket protocol with a token that is not base64url");
+      throw new BadCredentials("the token in the WebSocket protocol is not valid base64url");
     }
   }
 }

@@ -48,7 +48,7 @@ record SigningKey(PublicKey key, String id, JWSAlgorithm algorithm) {
         default -> throw unknown(key);
       };
     } catch (JOSEException broken) {
-      throw new IllegalArgumentException("a key that verifies nothing: " + broken.getMessage(), broken);
+      throw new IllegalArgumentException("key cannot be used to verify tokens: " + broken.getMessage(), broken);
     }
   }
 
@@ -62,7 +62,7 @@ record SigningKey(PublicKey key, String id, JWSAlgorithm algorithm) {
   }
 
   private static IllegalArgumentException unknown(PublicKey key) {
-    return new IllegalArgumentException("tokens cannot be signed with a key of " + key.getAlgorithm()
+    return new IllegalArgumentException("tokens cannot be signed with a key of type " + key.getAlgorithm()
         + "; use RSA, or ECDSA on P-256, P-384 or P-521");
   }
 }

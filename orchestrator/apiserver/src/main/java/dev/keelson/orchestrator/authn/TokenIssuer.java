@@ -79,7 +79,7 @@ public final class TokenIssuer {
     try {
       return key instanceof ECPrivateKey ec ? new ECDSASigner(ec) : new RSASSASigner(key);
     } catch (JOSEException unfit) {
-      throw new IllegalArgumentException("a key that signs nothing: " + unfit.getMessage(), unfit);
+      throw new IllegalArgumentException("key cannot be used to sign tokens: " + unfit.getMessage(), unfit);
     }
   }
 
@@ -135,7 +135,7 @@ public final class TokenIssuer {
     try {
       token.sign(signer);
     } catch (JOSEException broken) {
-      throw new IllegalStateException("a token cannot be signed: " + broken.getMessage(), broken);
+      throw new IllegalStateException("failed to sign a token: " + broken.getMessage(), broken);
     }
     return token.serialize();
   }

@@ -51,7 +51,7 @@ final class RbacObjects {
         subject.put("kind", "ServiceAccount")
             .put("name", name.substring(slash + 1)).put("namespace", name.substring(0, slash));
       }
-      default -> throw new IllegalArgumentException("a subject is a user, a group or an account, not " + kind);
+      default -> throw new IllegalArgumentException("unknown kind of subject: " + kind);
     }
   }
 }

@@ -112,7 +112,7 @@ final class EventRing {
   private static CacheEvent take(Bounds now, long number) {
     Numbered taken = now.slots().getAndSet(slot(now.slots(), number), null);
     if (taken == null || taken.number() != number) {
-      throw new IllegalStateException("the ring has lost event " + number);
+      throw new IllegalStateException("the watch cache has lost event " + number);
     }
     return taken.event();
   }

@@ -141,9 +141,9 @@ final class Feed implements AutoCloseable {
           listed = (listed && isConfirmed()) || list();
           listed = follow();
         } catch (Refusal transientFailure) {
-          LOG.info("the store does not answer for {}: {}", prefix, transientFailure.text());
+          LOG.info("Failed to read {} from the store; will retry: {}", prefix, transientFailure.text());
         } catch (RuntimeException broken) {
-          LOG.error("what is known of {} is given up, and listed anew", prefix, broken);
+          LOG.error("Watch cache of {} failed; listing all objects again", prefix, broken);
           listed = false;
         }
         pause = revision() > before ? cacheTimings.retryMin() : pause;
@@ -231,7 +231,7 @@ final class Feed implements AutoCloseable {
             return false;
           }
           case StoreChange.Broken(var why) -> {
-            LOG.info("the watch of {} is taken up again: {}", prefix, why);
+            LOG.info("Restarting the watch of {}: {}", prefix, why);
             return true;
           }
         }

@@ -34,7 +34,7 @@ final class Freshness {
       case ReadPoint.Latest _ -> latest();
       case ReadPoint.NotBefore(var revision) -> notBefore(revision);
       case ReadPoint.Exactly(var revision) ->
-          throw new IllegalArgumentException("nobody waits for exactly " + revision);
+          throw new IllegalArgumentException("cannot wait for the exact revision " + revision);
     };
   }
 
@@ -91,7 +91,7 @@ final class Freshness {
       return feed.present().await(revision, timeout);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw Refusals.timeout("Timeout: the request was given up", 0);
+      throw Refusals.timeout("Timeout: the request was canceled", 0);
     }
   }
 

@@ -89,7 +89,7 @@ final class StorePages {
     try {
       return Optional.of(decoder.decode(object));
     } catch (UnreadableObjectException broken) {
-      LOG.warn("left out: {}", broken.getMessage());
+      LOG.warn("Skipping an unreadable object: {}", broken.getMessage());
       return Optional.empty();
     }
   }

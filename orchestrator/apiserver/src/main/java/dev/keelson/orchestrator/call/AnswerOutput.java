@@ -43,7 +43,7 @@ final class AnswerOutput extends OutputStream {
       filled = 0;
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("the server ends");
+      throw new InterruptedIOException("the server is shutting down");
     }
   }
 

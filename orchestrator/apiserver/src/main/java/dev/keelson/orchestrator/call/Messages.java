@@ -25,7 +25,7 @@ public final class Messages {
   /** A document of a known kind, in its envelope. */
   public static byte[] of(JsonNode document) {
     var kind = kind(document).orElseThrow(
-        () -> new IllegalArgumentException("no message for a " + document.path("kind").asText()));
+        () -> new IllegalArgumentException("no protobuf message for kind " + document.path("kind").asText()));
     return Protobuf.enveloped(document.path("apiVersion").asText(), kind.kind(),
         Protobuf.field(Protobuf.MESSAGE, JsonText.compact(document), kind.shape()));
   }

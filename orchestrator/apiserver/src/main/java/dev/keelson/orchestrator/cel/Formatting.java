@@ -76,7 +76,7 @@ final class Formatting {
 
   private static String fraction(Object value, Function<BigDecimal, String> finite) {
     if (!(value instanceof Number given)) {
-      throw new IllegalArgumentException("error during formatting: a clause for fractions needs a number");
+      throw new IllegalArgumentException("error during formatting: fixed-point and scientific clauses need a number");
     }
     double number = given.doubleValue();
     if (Double.isFinite(number)) {

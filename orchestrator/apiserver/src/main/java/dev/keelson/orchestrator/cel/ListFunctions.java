@@ -45,7 +45,7 @@ final class ListFunctions {
           UnsignedLong.valueOf(left.bigIntegerValue().add(right.bigIntegerValue()));
       case Number left when other instanceof Number right -> left.doubleValue() + right.doubleValue();
       case Duration left when other instanceof Duration right -> left.plus(right);
-      default -> throw new IllegalArgumentException("no such overload: only numbers and durations have a sum");
+      default -> throw new IllegalArgumentException("no such overload: sum() needs numbers or durations");
     };
   }
 
@@ -70,7 +70,7 @@ final class ListFunctions {
       case Boolean left when other instanceof Boolean right -> left.compareTo(right);
       case Duration left when other instanceof Duration right -> left.compareTo(right);
       case Instant left when other instanceof Instant right -> left.compareTo(right);
-      default -> throw new IllegalArgumentException("no such overload: the items of the list have no order");
+      default -> throw new IllegalArgumentException("no such overload: the list's items are not comparable");
     };
   }
 }

@@ -95,7 +95,7 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
     var there = served.get(from);
     var here = served.get(to);
     if (there == null || here == null) {
-      throw Refusals.internal(from + " has changed while it was written to; try again");
+      throw Refusals.internal(from + " was redefined during the write; try again");
     }
     return here.versions().from(there.versions(), object.deepCopy());
   }

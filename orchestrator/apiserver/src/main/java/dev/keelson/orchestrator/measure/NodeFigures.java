@@ -63,7 +63,7 @@ public final class NodeFigures {
     for (var node : nodes) {
       asked.computeIfAbsent(node, _ -> {
         var task = new FutureTask<>(() -> figures(node));
-        Thread.ofVirtual().name("figures of " + node).start(task);
+        Thread.ofVirtual().name("metrics of " + node).start(task);
         return task;
       });
     }
@@ -72,7 +72,7 @@ public final class NodeFigures {
       try {
         all.put(node, task.get());
       } catch (ExecutionException silent) {
-        LOG.debug("no figures of node {}", node, silent);
+        LOG.debug("Failed to fetch the metrics of node {}", node, silent);
       } catch (InterruptedException ending) {
         Thread.currentThread().interrupt();
       }
@@ -93,7 +93,7 @@ public final class NodeFigures {
     var begun = clock.instant();
     try {
       if (silentUntil.containsKey(node)) {
-        throw new IOException("it did not answer a moment ago");
+        throw new IOException("skipped because a recent request to the node failed");
       }
       var figures = read(JSON.readTree(agents.summary(node)));
       known.put(node, figures);

@@ -15,12 +15,12 @@ final class CommonTypes {
 
   ObjectNode schema(String name) {
     return switch (name) {
-      case TypeNames.TIME -> typed("string", "A time, as RFC 3339 writes it.").put("format", "date-time");
-      case TypeNames.MICRO_TIME -> typed("string", "A time with microseconds.").put("format", "date-time");
+      case TypeNames.TIME -> typed("string", "A timestamp in RFC 3339 format.").put("format", "date-time");
+      case TypeNames.MICRO_TIME -> typed("string", "A timestamp with microseconds.").put("format", "date-time");
       case TypeNames.QUANTITY -> oneOf("A number with a suffix such as m, k, Mi.", "string", "number", "");
-      case TypeNames.INT_OR_STRING -> oneOf("A number or a text.", "integer", "string", "int-or-string");
+      case TypeNames.INT_OR_STRING -> oneOf("An integer or a string.", "integer", "string", "int-or-string");
       case TypeNames.RAW_EXTENSION -> typed("object", "An object of any kind.");
-      case TypeNames.PATCH -> typed("object", "The change of an object, in the form that the content type names.");
+      case TypeNames.PATCH -> typed("object", "A patch, in the format given by the Content-Type header.");
       default -> throw new IllegalArgumentException(name + " is a struct");
     };
   }

@@ -10,44 +10,44 @@ import java.util.Map;
 final class StructFields {
   private static final String TABLE = """
       metadata               Standard object's metadata. It has the name, labels and annotations.
-      spec                   What is wanted.
-      status                 What was seen last. Controllers write it, not people.
-      template               What new ones are made from.
-      jobTemplate            What new jobs are made from.
-      volumeClaimTemplate    What the volume's claim is made from; it is named after pod and volume.
-      selector               Whom it is about, by their labels.
-      labelSelector          Whom it is about, by their labels.
-      namespaceSelector      The namespaces that it is about, by their labels.
-      objectSelector         The objects that it is about, by their labels.
-      podSelector            The pods that it is about, by their labels.
-      scopeSelector          The kinds of pods or claims that it is about.
-      strategy               How old pods give way to new ones.
-      updateStrategy         How old pods give way to new ones.
-      rollingUpdate          How many may be missing, or too many, while pods are replaced one after another.
-      resources              How much of processor, memory and the like is asked for, and how much may be used at most.
-      affinity               Where the pod should go, must go, or must not go.
-      nodeAffinity           Which nodes fit, by their labels.
-      podAffinity            Near which other pods it should be.
-      podAntiAffinity        Away from which other pods it should be.
-      podAffinityTerm        Which other pods count, and what near means.
-      securityContext        As which user and with which rights it runs.
-      capabilities           Which rights of the kernel are added, and which are taken away.
-      seLinuxOptions         The labels of SELinux.
-      seccompProfile         Which calls of the kernel are open.
-      appArmorProfile        The profile of AppArmor.
-      windowsOptions         What is meant for Windows only.
-      livenessProbe          How to find out that the container hangs; then it is restarted.
-      readinessProbe         How to find out that the container can serve; until then services leave it out.
-      startupProbe           How to find out that the container has started; until then the other probes wait.
-      lifecycle              What runs right after the start and right before the end.
-      postStart              What runs right after the start.
-      preStop                What runs right before the end.
-      exec                   A command in the container; it is well when it ends with 0.
-      httpGet                A request by HTTP; it is well when the answer is from 200 to 399.
-      tcpSocket              A port; it is well when somebody listens.
-      dnsConfig              Name servers and search domains beside those of dnsPolicy.
-      os                     The operating system that the containers are made for.
-      valueFrom              Where the value comes from, when it is not written here.
+      spec                   The desired state.
+      status                 The most recently observed state. Set by the system; read-only.
+      template               The template from which new objects are created.
+      jobTemplate            The template from which new Jobs are created.
+      volumeClaimTemplate    The template of the volume's claim, which is named after the pod and the volume.
+      selector               Selects objects by their labels.
+      labelSelector          Selects objects by their labels.
+      namespaceSelector      Selects namespaces by their labels.
+      objectSelector         Selects objects by their labels.
+      podSelector            Selects pods by their labels.
+      scopeSelector          Selects the scopes of pods or claims that the quota applies to.
+      strategy               The strategy for replacing old pods with new ones.
+      updateStrategy         The strategy for replacing old pods with new ones.
+      rollingUpdate          Parameters of a rolling update, such as the number of unavailable or extra pods.
+      resources              Requests and limits for resources such as CPU, memory and storage.
+      affinity               The pod's scheduling constraints.
+      nodeAffinity           Restricts or prefers nodes by their labels.
+      podAffinity            Rules for scheduling the pod near other pods.
+      podAntiAffinity        Rules for scheduling the pod away from other pods.
+      podAffinityTerm        A set of pods, and the topology key that defines co-location with them.
+      securityContext        Security settings, such as the user and the privileges to run with.
+      capabilities           Linux capabilities to add or drop.
+      seLinuxOptions         The SELinux context to apply.
+      seccompProfile         The seccomp profile, which restricts system calls.
+      appArmorProfile        The AppArmor profile to apply.
+      windowsOptions         Settings that apply only on Windows.
+      livenessProbe          Periodic probe of liveness. The container is restarted if it fails.
+      readinessProbe         Periodic probe of readiness. The pod is removed from Service endpoints while it fails.
+      startupProbe           Probe of startup. No other probe runs until it succeeds.
+      lifecycle              Hooks that run after the container starts and before it is stopped.
+      postStart              A hook that runs immediately after the container starts.
+      preStop                A hook that runs immediately before the container is stopped.
+      exec                   A command to run in the container. Exit status 0 means success.
+      httpGet                An HTTP GET request. A status from 200 to 399 means success.
+      tcpSocket              A TCP port to connect to. An accepted connection means success.
+      dnsConfig              Name servers, search domains and options in addition to those of dnsPolicy.
+      os                     The operating system of the pod's containers.
+      valueFrom              The source of the value. Cannot be used together with value.
       fieldRef               A field of the pod.
       resourceFieldRef       A request or limit of the container.
       configMapKeyRef        A key of a ConfigMap in the pod's namespace.
@@ -58,38 +58,38 @@ final class StructFields {
       secret                 A Secret in the pod's namespace.
       downwardAPI            Fields of the pod.
       serviceAccountToken    A token of the pod's service account.
-      state                  What the container does now.
-      lastState              How the container ended before it was restarted.
-      sessionAffinityConfig  How long clients keep their pod.
-      loadBalancer           Where the load balancer can be reached.
-      defaultBackend         Who gets what no rule takes.
-      backend                Who gets the request.
-      service                A service, and its port.
+      state                  The current state of the container.
+      lastState              The state in which the container last terminated.
+      sessionAffinityConfig  Session affinity settings, such as the timeout.
+      loadBalancer           The addresses of the load balancer.
+      defaultBackend         The backend for requests that match no rule.
+      backend                The backend that receives the request.
+      service                A reference to a Service and its port.
       port                   A port, by its number or its name.
-      ipBlock                A range of addresses.
-      scaleTargetRef         What is scaled.
-      behavior               How fast it may grow and shrink.
-      scaleUp                How fast it may grow.
-      scaleDown              How fast it may shrink.
-      target                 The value to be kept.
-      metric                 What is measured.
-      roleRef                The role that is given. It cannot be changed.
-      aggregationRule        Roles whose rules are taken over, by their labels.
-      claimRef               The claim that has the volume.
-      dataSource             What the volume is filled with at first.
-      dataSourceRef          What the volume is filled with at first; kinds of others too.
-      involvedObject         What it happened to.
-      regarding              What it happened to.
-      source                 Who tells of it.
-      series                 How often it has happened, and when last.
-      podFailurePolicy       Which ends of pods count as failures, and which end the job.
-      successPolicy          When the job is done although not all of its pods are.
-      nodeInfo               Versions of kernel, operating system, runtime and agent.
-      names                  How the resource is called.
-      conversion             How objects of one version become those of another.
-      schema                 What objects of this version look like.
-      openAPIV3Schema        What objects of this version look like.
-      subresources           Whether there are status and scale.
+      ipBlock                A range of IP addresses.
+      scaleTargetRef         The object to scale.
+      behavior               Limits on the rate of scaling up and down.
+      scaleUp                The policy for scaling up.
+      scaleDown              The policy for scaling down.
+      target                 The target value or object.
+      metric                 Identifies the metric.
+      roleRef                The role to grant. Immutable.
+      aggregationRule        Selects, by their labels, the ClusterRoles whose rules this role combines.
+      claimRef               The claim that is bound to the volume.
+      dataSource             The source of the volume's initial data.
+      dataSourceRef          The source of the volume's initial data; may be a custom resource.
+      involvedObject         The object that the event is about.
+      regarding              The object that the event is about.
+      source                 The source, such as the component that reported the event.
+      series                 The count and the last occurrence of a repeating event.
+      podFailurePolicy       Rules that decide which pod failures are counted, ignored, or fail the Job.
+      successPolicy          Rules for declaring the Job successful before all of its pods have succeeded.
+      nodeInfo               Versions of the node's kernel, operating system, container runtime and agent.
+      names                  The names of the custom resource and its kind.
+      conversion             How objects are converted between versions.
+      schema                 The schema that validates objects of this version.
+      openAPIV3Schema        The OpenAPI v3 schema that validates objects of this version.
+      subresources           The status and scale subresources of this version.
       """;
 
   private static final Map<String, String> TEXTS = new HashMap<>();

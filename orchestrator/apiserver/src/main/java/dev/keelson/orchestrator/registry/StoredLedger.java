@@ -38,7 +38,7 @@ public final class StoredLedger implements Ledger {
       }
       query = query.after(page);
     }
-    throw new IllegalStateException("the history of " + keyPrefix + " was given up while it was read");
+    throw new IllegalStateException("the history of " + keyPrefix + " was compacted during the read");
   }
 
   @Override

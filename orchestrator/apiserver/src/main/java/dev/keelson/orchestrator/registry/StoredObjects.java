@@ -104,7 +104,7 @@ public final class StoredObjects implements ObjectRegistry {
   }
 
   private static IllegalStateException unreadable(Stored stored, @Nullable Exception cause) {
-    return new IllegalStateException("what is stored under " + stored.key() + " is not a JSON object", cause);
+    return new IllegalStateException("the value stored under " + stored.key() + " is not a JSON object", cause);
   }
 
   private byte[] bytes(ObjectNode object) {

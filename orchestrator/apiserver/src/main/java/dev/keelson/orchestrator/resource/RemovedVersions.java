@@ -29,7 +29,7 @@ public final class RemovedVersions {
       };
       case "networking.k8s.io/v1beta1" -> new Lifecycle(19, 22);
       case "batch/v1beta1", "policy/v1beta1", "discovery.k8s.io/v1beta1" -> new Lifecycle(21, 25);
-      default -> throw new IllegalArgumentException("it is not known when " + resource + " was removed");
+      default -> throw new IllegalArgumentException("no removal version is known for " + resource);
     };
   }
 }

@@ -33,8 +33,8 @@ public record RuntimeConfig(Map<String, Boolean> choices) {
     for (var text : texts) {
       var choice = CHOICE.matcher(text);
       if (!choice.matches()) {
-        throw new IllegalArgumentException("--runtime-config=" + text + " is no choice: write api/all=false, or"
-            + " GROUP/VERSION=true, or GROUP/VERSION/RESOURCE=false");
+        throw new IllegalArgumentException("--runtime-config=" + text + " is invalid: use api/all=false,"
+            + " GROUP/VERSION=true or GROUP/VERSION/RESOURCE=false");
       }
       var name = choice.group(1).matches("v\\d+") ? "api/" + choice.group(1) : choice.group(1);
       choices.put(name, !"false".equals(choice.group(2)));

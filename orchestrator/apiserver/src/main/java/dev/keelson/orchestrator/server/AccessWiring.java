@@ -90,11 +90,11 @@ final class AccessWiring implements AutoCloseable {
         case "RBAC" -> rbac();
         case "Node" -> nodes();
         case "ABAC" -> PolicyFile.read(settings.policyFile().orElseThrow(() -> new IOException(
-            "--authorization-mode=ABAC needs a policy: give --authorization-policy-file")));
+            "--authorization-mode=ABAC needs a policy: set --authorization-policy-file")));
         case "AlwaysAllow" -> FixedAuthorizer.ALWAYS_ALLOW;
         case "AlwaysDeny" -> FixedAuthorizer.ALWAYS_DENY;
         default -> throw new IOException("--authorization-mode=" + mode
-            + " is unknown: choose among Node, RBAC, ABAC, AlwaysAllow, AlwaysDeny");
+            + " is unknown; valid modes: Node, RBAC, ABAC, AlwaysAllow, AlwaysDeny");
       });
     }
     return all;

@@ -116,7 +116,7 @@ final class ApiHandler implements HttpHandler {
     } catch (Refusal refusal) {
       refuse(call, refusal);
     } catch (RuntimeException | Error broken) {
-      LOG.error("failed to answer {} {}", call.http().method(), call.http().path(), broken);
+      LOG.error("Failed to handle {} {}", call.http().method(), call.http().path(), broken);
       refuse(call, Refusals.internal(String.valueOf(broken.getMessage())));
     }
   }
@@ -125,7 +125,7 @@ final class ApiHandler implements HttpHandler {
     try {
       call.refuse(refusal);
     } catch (IllegalStateException answered) {
-      LOG.debug("{} {} failed after its answer had begun", call.http().method(), call.http().path(), answered);
+      LOG.debug("{} {} failed after the response had started", call.http().method(), call.http().path(), answered);
     }
   }
 

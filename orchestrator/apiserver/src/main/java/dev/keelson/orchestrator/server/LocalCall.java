@@ -121,7 +121,7 @@ final class LocalCall implements HttpCall {
   @Override
   public void respond(int code, String contentType, byte[] body, List<Header> more) {
     if (!status.complete(code)) {
-      throw new IllegalStateException("answered already");
+      throw new IllegalStateException("the response has already been sent");
     }
     sink.write(body, () -> { });
     sink.end();
@@ -130,7 +130,7 @@ final class LocalCall implements HttpCall {
   @Override
   public AnswerStream begin(int code, String contentType, List<Header> more) {
     if (!status.complete(code)) {
-      throw new IllegalStateException("answered already");
+      throw new IllegalStateException("the response has already been sent");
     }
     return sink;
   }

@@ -77,7 +77,7 @@ final class LocalTransport implements Transport {
     } catch (InterruptedException ending) {
       throw interrupted(ending);
     } catch (ExecutionException impossible) {
-      throw new IllegalStateException("a status is given or not", impossible);
+      throw new IllegalStateException("failed to get the response status", impossible);
     }
   }
 

@@ -249,7 +249,7 @@ final class Wiring {
     return List.of(
         new LeaderComponent("controller-manager", "kube-controller-manager", lookup, clock).component(),
         new LeaderComponent("scheduler", "kube-scheduler", lookup, clock).component(),
-        new Component("etcd-0", () -> isStoreWell() ? Optional.empty() : Optional.of("the store does not answer")));
+        new Component("etcd-0", () -> isStoreWell() ? Optional.empty() : Optional.of("the store is not responding")));
   }
 
   private Pages pages(DiscoveryPages discovery, Availability availability) {

@@ -73,7 +73,7 @@ public final class Compactor implements AutoCloseable {
         try {
           round();
         } catch (Refusal transientFailure) {
-          LOG.info("the store's history is compacted later: {}", transientFailure.text());
+          LOG.info("Failed to compact the store's history; will retry: {}", transientFailure.text());
         }
       }
     } catch (InterruptedException _) {

@@ -42,7 +42,7 @@ final class RuntimeConfigTest {
 
   @Test
   void what_is_no_choice_is_refused_with_an_example() {
-    assertEquals("--runtime-config=apps/v1=maybe is no choice: write api/all=false, or GROUP/VERSION=true, or"
+    assertEquals("--runtime-config=apps/v1=maybe is invalid: use api/all=false, GROUP/VERSION=true or"
         + " GROUP/VERSION/RESOURCE=false",
         assertThrows(IllegalArgumentException.class, () -> RuntimeConfig.of(List.of("apps/v1=maybe"))).getMessage());
   }

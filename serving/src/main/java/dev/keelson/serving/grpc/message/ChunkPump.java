@@ -110,7 +110,7 @@ final class ChunkPump {
       fail(why);
     } else if (bytes == 0 || bytes > missing) {
       piece.release();
-      fail(new IllegalStateException("a piece of " + bytes + " bytes where " + missing + " were missing"));
+      fail(new IllegalStateException("got a chunk of " + bytes + " bytes, but " + missing + " bytes remain"));
     } else {
       send(piece, bytes);
     }
@@ -160,7 +160,7 @@ final class ChunkPump {
     try {
       message.close();
     } catch (RuntimeException broken) {
-      LOG.error("failed to close a chunked message", broken);
+      LOG.error("Failed to close a chunked message", broken);
     }
   }
 }

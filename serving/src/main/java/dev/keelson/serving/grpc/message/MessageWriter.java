@@ -120,7 +120,7 @@ public final class MessageWriter {
 
   private static void checkSize(int promised, int written) {
     if (written != promised) {
-      throw new IllegalStateException("a message of " + promised + " bytes wrote " + written);
+      throw new IllegalStateException("a message announced " + promised + " bytes but wrote " + written);
     }
   }
 

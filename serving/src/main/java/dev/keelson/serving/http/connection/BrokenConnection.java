@@ -24,9 +24,9 @@ public final class BrokenConnection {
 
   public static void hangUp(ChannelHandlerContext context, Throwable cause) {
     if (isTransient(cause)) {
-      LOG.debug("a client broke its connection", cause);
+      LOG.debug("Client connection failed", cause);
     } else {
-      LOG.warn("a connection broke", cause);
+      LOG.warn("Closing a client connection after an unexpected error", cause);
     }
     var _ = context.close();
   }

@@ -163,7 +163,7 @@ final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
         throw new IOException("interrupted", hurried);
       }
       if (!sent.isSuccess()) {
-        throw new IOException("the client has left", sent.cause());
+        throw new IOException("the client has disconnected", sent.cause());
       }
     }
   }

@@ -199,7 +199,7 @@ final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> i
       }
       return;
     }
-    var to = Objects.requireNonNull(consumer, "nothing is taken but for somebody");
+    var to = Objects.requireNonNull(consumer, "a message was read before a consumer was set");
     var message = begun.toByteArray();
     begun = new ByteArrayOutputStream(0);
     consumer = null;

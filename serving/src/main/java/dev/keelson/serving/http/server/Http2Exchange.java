@@ -233,12 +233,12 @@ final class Http2Exchange implements StreamReader, Replier {
 
   @Override
   public Tunnel upgrade(Answer head) {
-    throw new UnsupportedOperationException("streams of HTTP/2 stay with HTTP");
+    throw new UnsupportedOperationException("HTTP/2 streams cannot be upgraded");
   }
 
   @Override
   public WebSocket openWebSocket(Answer head) {
-    throw new UnsupportedOperationException("streams of HTTP/2 stay with HTTP");
+    throw new UnsupportedOperationException("HTTP/2 streams cannot be upgraded");
   }
 
   private final class Outlet implements LoopStream.Outlet {

@@ -89,7 +89,7 @@ public record HttpServerLimits(
 
   public HttpServerLimits {
     if (loops < 1) {
-      throw new IllegalArgumentException("the HTTP layer needs at least one loop, not " + loops);
+      throw new IllegalArgumentException("the HTTP server needs at least one event loop, got " + loops);
     }
   }
 }

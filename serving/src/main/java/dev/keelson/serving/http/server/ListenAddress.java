@@ -17,7 +17,7 @@ import java.util.Optional;
 public record ListenAddress(SocketAddress address, Optional<TlsEngines> tls, boolean plain) {
   public ListenAddress {
     if (tls.isEmpty() && !plain) {
-      throw new IllegalArgumentException("nobody could connect to " + address);
+      throw new IllegalArgumentException("neither TLS nor plain text is enabled for " + address);
     }
   }
 

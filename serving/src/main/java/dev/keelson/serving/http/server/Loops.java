@@ -69,7 +69,7 @@ record Loops(EventLoopGroup group, boolean epoll, ByteBufAllocator memory) {
     return switch (listenAddress.address()) {
       case UnixDomainSocketAddress file -> listen(server, file);
       case InetSocketAddress address -> listen(server, address);
-      default -> throw new IllegalArgumentException("nobody can listen on " + listenAddress.address());
+      default -> throw new IllegalArgumentException("unsupported type of listen address: " + listenAddress.address());
     };
   }
 

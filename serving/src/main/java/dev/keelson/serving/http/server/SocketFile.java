@@ -25,7 +25,7 @@ public record SocketFile(Path path) {
   public void clear() throws IOException {
     int bytes = path.toString().getBytes(StandardCharsets.UTF_8).length;
     if (bytes > PATH_BYTES_MAX) {
-      throw new IOException("the path has " + bytes + " bytes, and " + PATH_BYTES_MAX + " are the most for a socket");
+      throw new IOException("socket path is too long: " + bytes + " bytes, the limit is " + PATH_BYTES_MAX);
     }
     if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
       if (!isSocket() || isServed()) {

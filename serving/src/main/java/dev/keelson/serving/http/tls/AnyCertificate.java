@@ -17,7 +17,7 @@ public final class AnyCertificate extends X509ExtendedTrustManager {
       context.init(null, new TrustManager[] {new AnyCertificate()}, null);
       return context;
     } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException("every Java has TLS", impossible);
+      throw new IllegalStateException("TLS is not available in this Java runtime", impossible);
     }
   }
 

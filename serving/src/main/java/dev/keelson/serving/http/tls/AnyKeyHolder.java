@@ -34,7 +34,7 @@ final class AnyKeyHolder extends X509ExtendedTrustManager {
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    throw new CertificateException("the HTTP layer calls nobody");
+    throw new CertificateException("this trust manager is for client certificates only");
   }
 
   @Override

@@ -93,7 +93,7 @@ public final class Tls implements TlsEngines {
   private static SSLContext contextOf(
       PrivateKey key, List<X509Certificate> chain, List<X509Certificate> clientAuthorities) throws SSLException {
     if (chain.isEmpty()) {
-      throw new SSLException("a TLS identity needs a certificate beside its key");
+      throw new SSLException("the TLS key has no certificate");
     }
     try {
       var context = SSLContext.getInstance("TLS");
@@ -102,7 +102,7 @@ public final class Tls implements TlsEngines {
           new TrustManager[] {new AnyKeyHolder(clientAuthorities)}, null);
       return context;
     } catch (GeneralSecurityException unfit) {
-      throw new SSLException("key and certificate make no TLS identity: " + unfit.getMessage(), unfit);
+      throw new SSLException("invalid TLS key or certificate: " + unfit.getMessage(), unfit);
     }
   }
 }

@@ -80,7 +80,7 @@ class SocketFileTest {
   void a_path_that_cannot_be_is_refused_with_the_reason() {
     assertEquals("no such file or directory", refusal(directory.resolve("missing/socket")));
     var tooLong = directory.resolve("x".repeat(108));
-    assertEquals("the path has " + tooLong.toString().length() + " bytes, and 107 are the most for a socket",
+    assertEquals("socket path is too long: " + tooLong.toString().length() + " bytes, the limit is 107",
         refusal(tooLong));
   }
 

@@ -41,7 +41,7 @@ public final class Plugins {
   private static void refuseUnknown(String flag, Set<String> names, Set<String> known) {
     for (var name : names) {
       if (!known.contains(name) && !NAMES_ONLY.contains(name)) {
-        throw new IllegalArgumentException(flag + " plugin \"" + name + "\" is unknown; known are "
+        throw new IllegalArgumentException(flag + " plugin \"" + name + "\" is unknown; known plugins: "
             + known.stream().sorted().collect(Collectors.joining(", ")));
       }
     }

@@ -99,10 +99,10 @@ public final class MutatingWebhooks implements Mutator {
     try {
       return JSON.readTree(patch.binaryValue());
     } catch (JsonProcessingException wrong) {
-      throw Refusals.internal("webhook \"" + webhook.name() + "\" has sent a patch that is none: "
+      throw Refusals.internal("webhook \"" + webhook.name() + "\" returned a patch that is not valid JSON: "
           + wrong.getOriginalMessage());
     } catch (IOException wrong) {
-      throw Refusals.internal("webhook \"" + webhook.name() + "\" has sent a patch that is not base64");
+      throw Refusals.internal("webhook \"" + webhook.name() + "\" returned a patch that is not valid base64");
     }
   }
 }

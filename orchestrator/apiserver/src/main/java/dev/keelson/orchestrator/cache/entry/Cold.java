@@ -42,7 +42,7 @@ final class Cold {
       while (at < length) {
         int more = inflater.inflate(text, at, length - at);
         if (more == 0) {
-          throw new IllegalStateException("the text ends after " + at + " bytes of " + length);
+          throw new IllegalStateException("compressed object ends after " + at + " of " + length + " bytes");
         }
         at += more;
       }

@@ -59,8 +59,8 @@ public final class NodeDestinations {
     var status = object.path("status");
     int port = agentPort(status);
     if (port < 0) {
-      throw Refusals.unavailable(
-          "the agent of node \"%s\" does not listen: no logs, and no way into containers".formatted(node));
+      throw Refusals.unavailable("the agent of node \"" + node + "\" does not listen on a port,"
+          + " so logs, exec and port-forward are unavailable");
     }
     var verifiable = object.at("/metadata/annotations").path(NodeCredentials.VERIFIABLE).asText().equals("true");
     return new Backend(role, true, address(status), port, verifiable);

@@ -16,7 +16,7 @@ record NetworkView(Versions whole) implements Versions {
 
   @Override
   public ObjectNode toStored(ObjectNode object) {
-    throw new IllegalStateException("a view of pods is for lists and watches");
+    throw new IllegalStateException("this view of pods supports only list and watch");
   }
 
   @Override

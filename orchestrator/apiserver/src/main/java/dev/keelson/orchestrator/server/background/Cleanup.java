@@ -63,7 +63,7 @@ public final class Cleanup implements AutoCloseable {
       var served = catalog.stored(group, plural);
       return (served.isEmpty() || deleteAll(served.get())) && release(definition);
     } catch (RuntimeException failed) {
-      LOG.warn("cannot delete all objects of {}; the next round will", Metadata.name(definition), failed);
+      LOG.warn("Failed to delete all objects of {}; will retry", Metadata.name(definition), failed);
       return false;
     }
   }

@@ -107,7 +107,8 @@ public final class Definitions implements Observer {
     try {
       return stored().replace(withAcceptedNames, definition).orElse(definition);
     } catch (RuntimeException failed) {
-      LOG.warn("cannot establish {}; its next change will", Metadata.name(definition), failed);
+      LOG.warn("Failed to establish CustomResourceDefinition {}; will retry when it changes",
+          Metadata.name(definition), failed);
       return definition;
     }
   }

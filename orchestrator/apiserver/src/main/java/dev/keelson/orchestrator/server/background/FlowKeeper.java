@@ -42,7 +42,8 @@ public record FlowKeeper(FlowSchemas flows, Served schemas, Lookup lookup, Insta
     try {
       var _ = schemas.objects().replace(noted, schema);
     } catch (RuntimeException failed) {
-      LOG.warn("cannot note the level of flow schema {}; its next change will", Metadata.name(schema), failed);
+      LOG.warn("Failed to update the status of FlowSchema {}; will retry when it changes",
+          Metadata.name(schema), failed);
     }
   }
 

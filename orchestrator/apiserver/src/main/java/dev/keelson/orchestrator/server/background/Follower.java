@@ -103,9 +103,9 @@ public final class Follower implements AutoCloseable {
       try {
         follow(list());
       } catch (Refusal refused) {
-        // Changes that came faster than the observer took the list are in the next list.
+        // An expired watch only means that the observer fell behind; the next list includes those changes.
         if (refused.reason() != Reason.EXPIRED) {
-          LOG.warn("cannot follow {}: {}", all.prefix(), refused.text());
+          LOG.warn("Failed to watch {}; will retry: {}", all.prefix(), refused.text());
           pause();
         }
       } catch (InterruptedException ending) {
@@ -138,13 +138,13 @@ public final class Follower implements AutoCloseable {
     }
   }
 
-  /** One object that the observer fails at is no matter of the others, nor of those that are still to come. */
+  /** A failure with one object must not keep the observer from processing other and later objects. */
   private static boolean takes(String key, Runnable news) {
     try {
       news.run();
       return true;
     } catch (RuntimeException failed) {
-      LOG.warn("a change of {} was not taken in", key, failed);
+      LOG.warn("Failed to process a change of {}", key, failed);
       return false;
     }
   }

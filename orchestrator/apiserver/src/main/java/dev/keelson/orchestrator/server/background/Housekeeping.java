@@ -49,7 +49,7 @@ public final class Housekeeping implements AutoCloseable {
   private void announce() {
     try {
       while (true) {
-        attempt("the endpoints of the service kubernetes", endpoints::reconcile);
+        attempt("reconcile the endpoints of Service kubernetes", endpoints::reconcile);
         Thread.sleep(ServerEndpoints.ROUND);
       }
     } catch (InterruptedException ending) {
@@ -60,13 +60,13 @@ public final class Housekeeping implements AutoCloseable {
   private void run() {
     try {
       while (true) {
-        attempt("the service kubernetes", first::ensureService);
-        attempt("the APIServices of this server", services::ensure);
+        attempt("reconcile Service kubernetes", first::ensureService);
+        attempt("reconcile the APIServices of this server", services::ensure);
         if (!clock.instant().isBefore(nextRepair)) {
-          // People delete all accounts of a namespace, and without theirs no agent connects pods any longer.
-          attempt("what every cluster has", first::ensure);
-          attempt("addresses and ports of services", this::repair);
-          attempt("the service kube-dns", () -> dnsAddress.ifPresent(first::ensureDns));
+          // Users may delete all service accounts of a namespace, and agents need theirs to set up pod networking.
+          attempt("reconcile the cluster's built-in objects", first::ensure);
+          attempt("repair cluster IP and node port allocations", this::repair);
+          attempt("reconcile Service kube-dns", () -> dnsAddress.ifPresent(first::ensureDns));
           nextRepair = clock.instant().plus(REPAIR_INTERVAL);
         }
         Thread.sleep(SERVICES_INTERVAL);
@@ -79,7 +79,7 @@ public final class Housekeeping implements AutoCloseable {
   private void repair() {
     var repaired = repair.run(() -> lookup.all("", "services"));
     if (repaired.addressesAdded() + repaired.addressesDropped() + repaired.portsChanged() > 0) {
-      LOG.warn("repaired addresses and ports of services: {}", repaired);
+      LOG.warn("Repaired cluster IP and node port allocations: {}", repaired);
     }
   }
 
@@ -87,7 +87,7 @@ public final class Housekeeping implements AutoCloseable {
     try {
       work.run();
     } catch (RuntimeException failed) {
-      LOG.warn("cannot look after {}; the next round will", what, failed);
+      LOG.warn("Failed to {}; will retry", what, failed);
     }
   }
 
@@ -95,6 +95,10 @@ public final class Housekeeping implements AutoCloseable {
   public void close() {
     thread.interrupt();
     announcer.interrupt();
-    attempt("the endpoints of the service kubernetes", endpoints::leave);
+    try {
+      endpoints.leave();
+    } catch (RuntimeException failed) {
+      LOG.warn("Failed to remove this server from the endpoints of Service kubernetes", failed);
+    }
   }
 }

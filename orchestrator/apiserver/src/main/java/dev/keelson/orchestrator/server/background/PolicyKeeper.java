@@ -34,7 +34,8 @@ public record PolicyKeeper(Policies policies, TypeCheck types, Lookup lookup) im
         return current;
       });
     } catch (RuntimeException lost) {
-      LOG.debug("the status of policy {} was not written; its next change will", Metadata.name(policy), lost);
+      LOG.debug("Failed to update the status of ValidatingAdmissionPolicy {}; will retry when it changes",
+          Metadata.name(policy), lost);
     }
   }
 

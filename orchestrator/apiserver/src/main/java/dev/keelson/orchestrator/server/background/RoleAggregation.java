@@ -52,7 +52,7 @@ public final class RoleAggregation implements Observer {
       clusterRoles.objects().replace(aggregated, role)
           .ifPresent(stored -> roles.put(Metadata.name(stored), stored));
     } catch (RuntimeException failed) {
-      LOG.warn("cannot aggregate cluster role {}; its next change will", Metadata.name(role), failed);
+      LOG.warn("Failed to aggregate ClusterRole {}; will retry when it changes", Metadata.name(role), failed);
     }
   }
 }

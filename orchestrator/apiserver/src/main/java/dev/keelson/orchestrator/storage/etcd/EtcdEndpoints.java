@@ -26,7 +26,7 @@ public record EtcdEndpoints(List<URI> urls, Optional<File> authority, Optional<C
   public EtcdEndpoints {
     urls = List.copyOf(urls);
     if (urls.isEmpty()) {
-      throw new IllegalArgumentException("no etcd endpoint is given; one looks like http://127.0.0.1:2379");
+      throw new IllegalArgumentException("no etcd endpoint is given; expected a URL such as http://127.0.0.1:2379");
     }
     if (urls.stream().map(EtcdEndpoints::isSecure).distinct().count() > 1) {
       throw new IllegalArgumentException("etcd endpoints mix http and https: " + urls);
@@ -41,7 +41,7 @@ public record EtcdEndpoints(List<URI> urls, Optional<File> authority, Optional<C
   private static URI url(String text) {
     var url = URI.create(text.contains("://") ? text : "http://" + text);
     if (url.getHost() == null) {
-      throw new IllegalArgumentException("etcd endpoint \"" + text + "\" names no host; one looks like"
+      throw new IllegalArgumentException("etcd endpoint \"" + text + "\" has no host; expected a URL such as"
           + " http://127.0.0.1:2379");
     }
     return url;

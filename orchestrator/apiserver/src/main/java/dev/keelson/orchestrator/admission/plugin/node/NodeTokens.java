@@ -49,7 +49,7 @@ final class NodeTokens {
     var bound = spec.path("boundObjectRef");
     if (bound.isObject()) {
       if (!bound.path("kind").asText().equals("Node") || !bound.path("name").asText().equals(node)) {
-        throw review.forbidden(token + " bound to another object than its own Node");
+        throw review.forbidden(token + " bound to an object other than its own Node");
       }
     } else if (lookup.read("", "nodes", "", node).isPresent()) {
       spec.putObject("boundObjectRef").put("apiVersion", "v1").put("kind", "Node").put("name", node);

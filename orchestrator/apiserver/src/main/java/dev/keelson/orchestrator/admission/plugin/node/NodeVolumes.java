@@ -47,7 +47,7 @@ final class NodeVolumes {
         && condition.path("operator").asText("").equals("In")
         && condition.path("values").size() == 1 && condition.path("values").path(0).asText("").equals(node);
     if (!own) {
-      throw review.forbidden("node \"" + node + "\" can only have volumes of its own directories");
+      throw review.forbidden("node \"" + node + "\" can only manage local volumes that are pinned to itself");
     }
   }
 
@@ -55,7 +55,7 @@ final class NodeVolumes {
     var selected = lookup.read("", "persistentvolumeclaims", reference.path("namespace").asText(""),
         reference.path("name").asText("")).map(claim -> VolumeAnnotations.get(claim, VolumeAnnotations.SELECTED_NODE));
     if (!selected.equals(Optional.of(node))) {
-      throw review.forbidden("node \"" + node + "\" can only make volumes for claims that were sent to it");
+      throw review.forbidden("node \"" + node + "\" can only create volumes for claims scheduled to it");
     }
   }
 
@@ -70,7 +70,7 @@ final class NodeVolumes {
     }
     if (isDefault(review.object().orElseThrow()) && lookup.list("storage.k8s.io", "storageclasses", "").stream()
         .anyMatch(other -> !Metadata.name(other).equals(CLASS) && isDefault(other))) {
-      throw review.forbidden("node \"" + node + "\" cannot create a default storage class while there is one");
+      throw review.forbidden("node \"" + node + "\" cannot create a default storage class because one already exists");
     }
   }
 

@@ -191,7 +191,7 @@ class NodeRestrictionTest {
     var agents = "{'metadata':{'namespace':'kube-system','name':'keelson-node'},'spec':{%s}}";
     assertTrue(refused(tokens.create(agents.replace("%s", "'audiences':['vault']"))).contains("with audiences"));
     assertTrue(refused(tokens.create(agents.replace("%s", "'boundObjectRef':{'kind':'Node','name':'w2'}")))
-        .contains("bound to another object"));
+        .contains("bound to an object other than its own Node"));
 
     var registered = tokens.create(agents.replace("%s", ""));
     plugin.mutate(registered);
@@ -231,9 +231,10 @@ class NodeRestrictionTest {
     var volumes = node("v1", "persistentvolumes");
     assertDoesNotThrow(() -> plugin.mutate(volumes.create(volume("w1", "mine"))));
     assertDoesNotThrow(() -> plugin.mutate(volumes.delete(volume("w1", "gone"))));
-    assertEquals("persistentvolumes \"v\" is forbidden: node \"w1\" can only make volumes for claims that were sent to"
+    assertEquals("persistentvolumes \"v\" is forbidden: node \"w1\" can only create volumes for claims scheduled to"
         + " it", refused(volumes.create(volume("w1", "other"))));
-    var others = "persistentvolumes \"v\" is forbidden: node \"w1\" can only have volumes of its own directories";
+    var others = "persistentvolumes \"v\" is forbidden: node \"w1\" can only manage local volumes that are pinned"
+        + " to itself";
     assertEquals(others, refused(volumes.create(volume("w2", "mine"))));
     assertEquals(others, refused(volumes.delete(volume("w2", "other"))));
     assertEquals(others, refused(volumes.create(volume("w1", "mine").replace("'local'", "'hostPath'"))));
@@ -263,7 +264,7 @@ class NodeRestrictionTest {
         new FakeLookup().with("storage.k8s.io", "storageclasses", LOCAL_CLASS.replace("'local'", "'fast'")));
     assertDoesNotThrow(() -> beside.mutate(classes.create(LOCAL_CLASS.replace("true", "false"))));
     assertEquals("storageclasses.storage.k8s.io \"local\" is forbidden: node \"w1\" cannot create a default storage"
-        + " class while there is one",
+        + " class because one already exists",
         assertThrows(Refusal.class, () -> beside.mutate(classes.create(LOCAL_CLASS))).text());
   }
 
