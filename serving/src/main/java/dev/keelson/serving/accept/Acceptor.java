@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 public final class Acceptor {
   private static final Logger LOG = LoggerFactory.getLogger(Acceptor.class);
 
-  /** Before the next try, when a connection could not be taken: until others end there may be no file for it. */
+  /** The pause after a failed accept: the process may be out of file descriptors until connections close. */
   private static final Duration PAUSE = Duration.ofMillis(50);
 
   private final ServerSocket serverSocket;
@@ -35,10 +35,7 @@ public final class Acceptor {
     this.service = service;
   }
 
-  /**
-   * The same service, for so long at most: each byte may come in time, or be read in time, and the whole still take
-   * hours, while others wait for the place.
-   */
+  /** Limits the total time of a connection. With only read timeouts, a slow client could hold a slot for hours. */
   public static Service within(Duration timeMax, Service service) {
     return client -> {
       var limit = Thread.ofVirtual().name("connection timeout").start(() -> end(client, timeMax));

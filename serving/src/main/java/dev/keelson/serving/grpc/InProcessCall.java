@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
   private static final Logger LOG = LoggerFactory.getLogger(InProcessCall.class);
 
-  /** What the service may have answered before it is to wait: as much as on a stream outside. */
+  /** Unread response bytes above which the service must wait; the same as on a network stream. */
   private static final int UNTAKEN_BYTES_MAX = 1 << 20;
 
   /** The caller. Notified of one thing after the other, on the service's threads; must not block. */
@@ -43,7 +43,7 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
      */
     void answer(InProcessCall<?, ?> from, WireMessage answer);
 
-    /** The last word. */
+    /** The final status of the call. */
     void ended(Status status);
   }
 
@@ -116,7 +116,7 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
     });
   }
 
-  /** The caller has lost interest. */
+  /** Cancels the call. */
   public void cancel() {
     if (end(Status.CANCELLED)) {
       notifyListener(Listener::onCancel);

@@ -31,7 +31,7 @@ public final class InProcessCalls {
     this.nanos = nanos;
   }
 
-  /** For services that are made of others: their clients' calls are counted already. */
+  /** For services that call other services, whose clients' calls are already counted in the metrics. */
   public static InProcessCalls uncounted(List<ServerServiceDefinition> services) {
     return new InProcessCalls(services, CallMetrics.NONE, () -> 0);
   }
@@ -59,7 +59,7 @@ public final class InProcessCalls {
     return start(definition, headers, attributes, caller);
   }
 
-  /** Asks once. The future fails with the status of a refusal. */
+  /** Makes a unary call. The future fails with the call's error status. */
   public <Q, A> CompletableFuture<A> ask(
       MethodDescriptor<Q, A> method, Q request, Metadata headers, Attributes attributes) {
     var answer = new CompletableFuture<A>();

@@ -170,7 +170,7 @@ public final class Request implements HttpCall {
     return all;
   }
 
-  /** Runs the handler. One that throws has answered 500. */
+  /** Runs the handler, and responds with 500 if it throws. */
   public void handleBy(HttpHandler handler) {
     handle(handler::handle);
   }

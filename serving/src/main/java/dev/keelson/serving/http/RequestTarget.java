@@ -13,7 +13,7 @@ import java.util.Map;
  * @param rawQuery undecoded, without the question mark
  */
 public record RequestTarget(String raw, String pathOctets, String rawQuery) {
-  /** Throws IllegalArgumentException when the text is no target. */
+  /** Throws IllegalArgumentException if the text is not a valid request target. */
   public static RequestTarget parse(String text) {
     refuseControls(text);
     int question = text.indexOf('?');

@@ -93,7 +93,7 @@ public final class Aggregator {
     }
   }
 
-  /** Shows this server's new certificate, if there is one. */
+  /** Switches to this server's renewed client certificate, if there is one. */
   synchronized void renew() {
     var now = own.get();
     if (!now.certificate().equals(shown.certificate())) {
@@ -183,7 +183,7 @@ public final class Aggregator {
     }
   }
 
-  /** Of resources, of discovery, and of the description of a version. */
+  /** The group version in a resource, discovery or OpenAPI request. */
   private static Optional<GroupVersion> version(ApiCall call) {
     if (call.info().target().isPresent()) {
       return Optional.of(call.target().version());

@@ -47,7 +47,7 @@ public final class Availability implements AutoCloseable {
   private static final int ENDPOINTS_ASKED_MAX = 5;
   private static final Duration ROUND = Duration.ofSeconds(30);
 
-  /** While one does not answer, which is most often because it is just starting. */
+  /** The interval while a server is not responding, usually because it is starting. */
   private static final Duration ROUND_OF_TROUBLE = Duration.ofSeconds(1);
 
   private final Aggregator aggregator;
@@ -143,12 +143,12 @@ public final class Availability implements AutoCloseable {
     return latest.number() == number;
   }
 
-  /** What other servers have; another list whenever something has changed. */
+  /** The resources of aggregated servers; a new list instance after each change. */
   public List<AggregatedVersion> served() {
     return served.get();
   }
 
-  /** How other servers describe what they have, for OpenAPI; also while they do not answer. */
+  /** The OpenAPI documents of aggregated servers, kept while they are unavailable. */
   public List<AggregatedDocument> described() {
     return List.copyOf(described.values());
   }
@@ -262,7 +262,7 @@ public final class Availability implements AutoCloseable {
     }
   }
 
-  /** What the condition Available says; its time changes only when its status does. */
+  /** The Available condition; its transition time changes only with its status. */
   private record Condition(boolean available, String reason, String message) {
     void write(ObjectNode service, String now) {
       var conditions = service.withObjectProperty("status").withArrayProperty("conditions");

@@ -25,7 +25,7 @@ public final class ServiceAllocator {
 
   private static final int DNS_ADDRESS = 10;
 
-  /** Of each family, the usual one first. */
+  /** One range per IP family, the primary family first. */
   private final SequencedMap<String, ClusterAddresses> addresses = new LinkedHashMap<>();
 
   private final IpFamilies families;
@@ -54,7 +54,7 @@ public final class ServiceAllocator {
     return addresses.firstEntry().getValue().range().first();
   }
 
-  /** The address at which pods ask for names: the tenth, as kubeadm has it; empty when there are fewer. */
+  /** The cluster DNS address: the tenth of the range, as in kubeadm; empty if the range is smaller. */
   public Optional<String> dnsAddress() {
     var range = addresses.firstEntry().getValue().range();
     return range.size() < DNS_ADDRESS ? Optional.empty() : Optional.of(range.at(DNS_ADDRESS - 1));
@@ -73,7 +73,7 @@ public final class ServiceAllocator {
     return takePorts(service, PortPlan.create(spec), new Taking(taken, List.of(), dryRun));
   }
 
-  /** For a Service that takes the place of another. */
+  /** Allocates for an update of a Service. */
   public Allocation update(ObjectNode service, ObjectNode stored, boolean dryRun) {
     var spec = ServiceSpec.of(service);
     var old = ServiceSpec.of(stored);
@@ -166,7 +166,7 @@ public final class ServiceAllocator {
     }
   }
 
-  /** What cannot be given back now is left to the repair: the request that is over shall not fail for it. */
+  /** A failed release must not fail the completed request, so it is left to the periodic repair. */
   private void free(ServiceName name, List<String> given, Set<Integer> nodePorts) {
     given.forEach(free -> attempt(() -> addresses.firstEntry().getValue().release(free, name)));
     attempt(() -> ports.release(nodePorts));

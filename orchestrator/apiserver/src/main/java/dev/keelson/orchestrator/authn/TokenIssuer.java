@@ -83,7 +83,7 @@ public final class TokenIssuer {
     }
   }
 
-  /** A token with an end. Without audiences it is for the API server. */
+  /** Issues a token that expires. Without audiences it is for the API server. */
   public Issued issue(Order order) {
     var now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     var audiences = order.audiences().isEmpty() ? apiAudiences : order.audiences();
@@ -111,7 +111,7 @@ public final class TokenIssuer {
     return new Issued(sign(claims.build()), expiration);
   }
 
-  /** The token of a Secret, without an end. */
+  /** Issues the token of a Secret, which never expires. */
   public String issueForSecret(ServiceAccount account, String accountUid, String secretName) {
     return sign(new JWTClaimsSet.Builder()
         .issuer(SecretTokens.ISSUER)

@@ -71,7 +71,7 @@ final class EventRing {
     bounds.set(new Bounds(slots, first, now.end() + 1, floor));
   }
 
-  /** After whose revision a watcher may start. */
+  /** The oldest revision after which a watch can start. */
   long floor() {
     return bounds.get().floor();
   }

@@ -57,7 +57,7 @@ final class Feed implements AutoCloseable {
   private Instant quietUntil = Instant.MIN;
   private boolean contradicted;
 
-  /** @param lasting whether objects look as they did before this feed, so that watches of then may go on */
+  /** @param lasting whether objects are encoded as before this feed, so that earlier watches can resume */
   Feed(ObjectStore store, String prefix, StorePages pages, InstantSource time, CacheTimings cacheTimings,
       boolean lasting) {
     this.store = store;
@@ -115,7 +115,7 @@ final class Feed implements AutoCloseable {
     return watchers.size();
   }
 
-  /** Lets {@link #present} come to where the store is, even if nothing of this resource has changed. */
+  /** Advances {@link #present} to the store's revision, even if this resource has not changed. */
   void requestProgress() {
     StoreWatch now = watch.get();
     if (now != null) {
@@ -170,7 +170,7 @@ final class Feed implements AutoCloseable {
     return !contradicted;
   }
 
-  /** Returns false when the store had given up the revision before the last page. */
+  /** Returns false if the revision was compacted before the last page was read. */
   private boolean list() throws InterruptedException {
     Optional<Moment> listed = pages.everything(prefix);
     if (listed.isEmpty()) {
@@ -211,12 +211,12 @@ final class Feed implements AutoCloseable {
     present.now().ifPresent(now -> event.cool(now.entries()));
   }
 
-  /** Returns whether what is known can be built upon when the watch has ended. */
+  /** Returns whether the cached state is still valid after the watch has ended. */
   private boolean follow() throws InterruptedException {
     if (present.now().isEmpty()) {
       return false;
     }
-    // Asked each time, as stores are updated. One that promises too much would have events taken for known, and lost.
+    // Checked each time, because the store may be upgraded. Premature progress reports would lose events.
     boolean confirms = store.confirmsProgress();
     try (StoreWatch begun = store.watch(prefix, revision() + 1)) {
       if (confirms) {

@@ -38,7 +38,7 @@ final class Freshness {
     };
   }
 
-  /** Whatever there is. */
+  /** The cached state, however old. */
   Moment any() {
     feed.start();
     return await(0, Limits.FIRST_LIST_MAX).orElseThrow(CacheRefusals::notReady);
@@ -81,7 +81,7 @@ final class Freshness {
     return reached;
   }
 
-  /** For etcds whose word on progress does not hold, and for a cache that cannot keep up. */
+  /** For etcd versions with unreliable progress notifications, and for a cache that cannot keep up. */
   private Moment fromStore() {
     return pages.everything(prefix).orElseThrow(CacheRefusals::listTooOld);
   }

@@ -26,7 +26,7 @@ final class StorePages {
     this.decoder = decoder;
   }
 
-  /** All objects as of now; empty when history was given up while pages were read: try again. */
+  /** All current objects; empty if the revision was compacted between pages, so the caller must retry. */
   Optional<Moment> everything(String prefix) {
     var entries = new ArrayList<Entry>();
     PageQuery query = PageQuery.first(prefix, Limits.PAGE_ROWS);
@@ -68,7 +68,7 @@ final class StorePages {
     return one.key().equals(other.key()) && one.revision() == other.revision() && one.length() == other.length();
   }
 
-  /** As many as the last page's objects let expect to be of a good size: each page makes an etcd count the rest. */
+  /** Sizes the next page from the last one. Pages should be large: etcd counts the remaining keys for each. */
   private static int rows(PageAnswer.Page last) {
     long bytes = last.objects().stream().mapToLong(object -> object.value().length).sum();
     long rows = Limits.PAGE_BYTES * last.objects().size() / Math.max(1, bytes);

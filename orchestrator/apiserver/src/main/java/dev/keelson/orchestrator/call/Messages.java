@@ -34,7 +34,7 @@ public final class Messages {
     return kind(document.path("apiVersion").asText(""), document.path("kind").asText(""));
   }
 
-  /** Status and the like are of the core group to clients; custom types may have their names. */
+  /** Clients see Status and similar kinds in the core group; custom kinds may have the same names. */
   private static Optional<Kind> kind(String apiVersion, String kind) {
     return SCHEMA.kind(apiVersion, kind)
         .filter(found -> found.apiVersion().equals(apiVersion) || apiVersion.equals("v1"))

@@ -27,7 +27,7 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
   private final InstantSource clock;
   private final AtomicReference<Shelf> shelf;
 
-  /** What there is at one moment. */
+  /** A snapshot of the served resources. */
   record Shelf(Registry registry, Map<Resource, Served> served) {}
 
   public ResourceCatalog(Registry registry, ObjectStore store, InstantSource clock) {

@@ -39,7 +39,7 @@ public final class NodeFigures {
   /** How a node's summary is read. */
   @FunctionalInterface
   public interface Agents {
-    /** {@code /stats/summary} of a node's agent, soon or never. */
+    /** Reads {@code /stats/summary} from a node's agent, with a short timeout. */
     byte[] summary(String node) throws IOException;
   }
 

@@ -29,7 +29,7 @@ final class CommonTypes {
     return NODES.objectNode().put("description", description).put("type", type);
   }
 
-  /** OpenAPI v2 has no alternatives: such values are texts there. */
+  /** OpenAPI v2 has no oneOf, so such values are strings there. */
   private ObjectNode oneOf(String description, String one, String other, String format) {
     var schema = NODES.objectNode().put("description", description);
     if (dialect == Dialect.V2) {

@@ -32,7 +32,7 @@ import javax.net.ssl.TrustManager;
 public final class Dialer implements Connector {
   private static final Duration CONNECT_MAX = Duration.ofSeconds(30);
 
-  /** A certificate that the operator has not replaced in time is looked at again after this. */
+  /** How often an expiring certificate that the operator has not replaced is checked again. */
   private static final Duration KNOWN_MIN = Duration.ofHours(1);
 
   private final AddressPolicy addressPolicy;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param choices by {@code api/all}, {@code api/beta}, {@code apps/v1}, {@code apps/v1/deployments}
  */
 public record RuntimeConfig(Map<String, Boolean> choices) {
-  /** Everything is served that Kubernetes serves without being asked, and its old versions. */
+  /** Serves what Kubernetes serves by default, and its removed versions. */
   public static final RuntimeConfig USUAL = new RuntimeConfig(Map.of());
 
   private static final Pattern CHOICE = Pattern.compile("([^=/]+(?:/[^=/]+){0,2})(?:=(true|false|))?");

@@ -128,7 +128,7 @@ final class AccessWiring implements AutoCloseable {
     return new AccessGate(authentication, new Access(authorizer));
   }
 
-  /** What aggregated servers are told: they have to believe this server, too. */
+  /** The authentication settings published for aggregated servers, which must trust this server too. */
   ProxyHeaders announced() {
     var own = keys.frontProxy().identity().certificate();
     return settings.proxyHeaders().and(Subject.of(own.getSubjectX500Principal()).commonName());
@@ -152,7 +152,7 @@ final class AccessWiring implements AutoCloseable {
     return roles;
   }
 
-  /** Completes when all that decisions are made of is in memory. */
+  /** Completes when all objects that authorization needs are in memory. */
   CompletableFuture<Void> synced() {
     return CompletableFuture.allOf(followers.stream().map(Follower::synced).toArray(CompletableFuture[]::new));
   }

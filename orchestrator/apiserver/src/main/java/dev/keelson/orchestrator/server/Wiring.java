@@ -151,7 +151,7 @@ final class Wiring {
     var writes = new OwnWrites(catalog, pipelines);
     access.synced().join();
     serveDefinitions(writes).join();
-    // Not before: APIServices of what is not served yet would be taken for left over, and deleted.
+    // Not earlier: the APIServices of resources that are not served yet would be deleted as stale.
     keepHouse(writes, allocator);
     extensions.follow(catalog, parts).join();
     var aggregator = aggregator();
@@ -208,7 +208,7 @@ final class Wiring {
         settings.addressPolicy().without(settings.address()), clock));
   }
 
-  /** By which agents of nodes know this server. A bootstrap binding says what they let it do, and nothing else is. */
+  /** This server's client certificate for agents. Only a bootstrap binding grants it permissions. */
   private Optional<Identity> nodeIdentity() {
     var form = CertificateForm.client("kube-apiserver-kubelet-client", List.of(), PkiLimits.LIFETIME);
     return settings.nodes().own().map(files -> files.get())

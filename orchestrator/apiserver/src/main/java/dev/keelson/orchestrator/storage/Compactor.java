@@ -39,7 +39,7 @@ public final class Compactor implements AutoCloseable {
     return compactor;
   }
 
-  /** Without a thread: the caller says when. */
+  /** A compactor without a thread; the caller runs each round. */
   static Compactor byHand(ObjectStore store) {
     return new Compactor(store, INTERVAL);
   }

@@ -124,7 +124,7 @@ public final class MessageWriter {
     }
   }
 
-  /** Gives back what a message holds that will not be written. */
+  /** Releases the resources of a message that will not be written. */
   public void discard(WireMessage message) {
     if (message instanceof WireMessage.Chunked chunked) {
       ChunkPump.close(chunked, readers);

@@ -225,7 +225,7 @@ final class Http2Exchange implements StreamReader, Replier {
     trackedConnection.authenticated();
   }
 
-  /** RFC 8441 is not spoken: exec and its like come by HTTP/1.1. */
+  /** RFC 8441 is not supported: exec, attach and port-forward use HTTP/1.1. */
   @Override
   public boolean canUpgrade() {
     return false;
@@ -287,7 +287,7 @@ final class Http2Exchange implements StreamReader, Replier {
     }
   }
 
-  /** The body counts no more; a large head does, while there is an answer under way. */
+  /** Releases the body from the memory budget; a large head counts until the response is complete. */
   private void forget() {
     int now = over ? 0 : servedHeadBytes;
     stream.budget().unfinished(now - unfinishedBytes);

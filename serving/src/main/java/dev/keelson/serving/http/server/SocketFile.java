@@ -12,7 +12,7 @@ import java.nio.file.Path;
 
 /** The file of a unix socket. It remains when its server is killed, and can then be replaced. */
 public record SocketFile(Path path) {
-  /** The kernel's sockaddr_un has 108, one of them for the end. */
+  /** The kernel's sockaddr_un has 108 bytes, one of them for the terminating zero. */
   private static final int PATH_BYTES_MAX = 107;
   private static final int KIND = 0xf000;
   private static final int SOCKET = 0xc000;

@@ -24,7 +24,7 @@ import javax.net.ssl.TrustManager;
 public final class Tls implements TlsEngines {
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
-  /** In this order, what the client offers; one that offers nothing of it gets what its first bytes ask for. */
+  /** ALPN protocols in order of preference. If a client offers none of them, its first bytes decide. */
   private static final List<String> APPLICATIONS = List.of("h2", "http/1.1");
 
   /** Those with forward secrecy and authenticated encryption, which is what HTTP/2 permits (RFC 9113, 9.2.2). */
@@ -57,7 +57,7 @@ public final class Tls implements TlsEngines {
     return new Tls(contextOf(key, chain, clientAuthorities));
   }
 
-  /** Shows this to clients from now on; connections that stand keep what they have seen. */
+  /** Uses this certificate for new connections; open connections are not affected. */
   public void replace(PrivateKey key, List<X509Certificate> chain, List<X509Certificate> clientAuthorities)
       throws SSLException {
     context.set(contextOf(key, chain, clientAuthorities));

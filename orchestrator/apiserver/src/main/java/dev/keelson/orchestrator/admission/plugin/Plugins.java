@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** All plugins, in kube-apiserver's order. */
 public final class Plugins {
-  /** Plugins of kube-apiserver that need nothing done here: they say yes, or their part is played elsewhere. */
+  /** Plugins of kube-apiserver that need no code here: they admit everything, or are implemented elsewhere. */
   private static final Set<String> NAMES_ONLY = Set.of("AlwaysAdmit", "MutatingAdmissionPolicy");
 
   private Plugins() {}
@@ -53,7 +53,7 @@ public final class Plugins {
         Plugin.mutating("NamespaceLifecycle", new NamespaceLifecycle(lookup)),
         Plugin.both("LimitRanger", new LimitRanger(lookup)),
         Plugin.both("ServiceAccount", new ServiceAccounts(lookup, new TokenVolume(random))),
-        // Not among kube-apiserver's usual ones, but every installer turns it on.
+        // Not a default of kube-apiserver, but every installer enables it.
         Plugin.mutating("NodeRestriction", new NodeRestriction(lookup)),
         Plugin.mutating("TaintNodesByCondition", new TaintNodesByCondition()),
         Plugin.mutating("AlwaysPullImages", new AlwaysPullImages()).optional(),

@@ -30,7 +30,7 @@ public final class MutatingWebhooks implements Mutator {
   private final Caller caller;
   private final BiFunction<Resource, ObjectNode, ObjectNode> reader;
 
-  /** @param reader makes an object of what a patch has left: read as if it had come from a client, with defaults */
+  /** @param reader decodes and defaults a patched object as if a client had sent it */
   public MutatingWebhooks(Webhooks webhooks, Caller caller, BiFunction<Resource, ObjectNode, ObjectNode> reader) {
     this.webhooks = webhooks;
     this.caller = caller;
@@ -75,7 +75,7 @@ public final class MutatingWebhooks implements Mutator {
     }
   }
 
-  /** Returns whether the object is another one now. */
+  /** Returns whether the webhook changed the object. */
   private boolean ask(Interested interested, Review review) {
     var webhook = interested.webhook();
     var seen = ConvertedReview.as(interested.form(), review, webhooks.forms());

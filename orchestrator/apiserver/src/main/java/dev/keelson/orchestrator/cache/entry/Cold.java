@@ -5,9 +5,9 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
-/** The text of large objects while nobody needs it: definitions and dashboards take a tenth then. */
+/** Compresses large objects while they are unused; CRDs and dashboards shrink to a tenth. */
 final class Cold {
-  /** What is smaller is read all the time, and gains little. */
+  /** Smaller objects are read often and gain little. */
   static final int BYTES_MIN = 16 << 10;
 
   private Cold() {}

@@ -23,12 +23,12 @@ public final class NodeDestinations {
     this.addressTypes = List.copyOf(addressTypes);
   }
 
-  /** For what this server puts together itself. */
+  /** The agent, for requests that this server builds. */
   public Destination of(String node, String target) {
     return new Destination(agent(node, find(node), Role.AGENT), target);
   }
 
-  /** For what a user asks a node for. Anybody may listen on a port that is not the agent's, as in a pod. */
+  /** The destination of a user's proxy request. Any process may listen on other ports, so they count as pods. */
   Destination proxied(ProxyName node, String target) {
     var object = find(node.name());
     var status = object.path("status");

@@ -5,8 +5,8 @@ import dev.keelson.orchestrator.client.PodNetworking;
 import java.util.List;
 
 /**
- * Pods as the account of the nodes' agents sees them. It lists those of the whole cluster, for network policies, and
- * every node can act as it; but a node may read only its own pods whole.
+ * The reduced view of pods for the agents' service account. That account lists all pods for network policies, and every
+ * node can act as it, but a node may read only its own pods in full.
  */
 record NetworkView(Versions whole) implements Versions {
   @Override

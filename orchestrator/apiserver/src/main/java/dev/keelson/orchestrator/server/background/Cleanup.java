@@ -82,10 +82,7 @@ public final class Cleanup implements AutoCloseable {
     return none;
   }
 
-  /**
-   * Lets the definition go, without asking whether it would be accepted today. Returns whether nothing more is to be
-   * done.
-   */
+  /** Removes the CRD's finalizer without validating the CRD again. Returns whether the cleanup is complete. */
   private boolean release(ObjectNode definition) {
     var definitions = catalog.stored(Definition.GROUP, Definition.PLURAL).orElseThrow().objects();
     var current = definitions.find("", Metadata.name(definition))

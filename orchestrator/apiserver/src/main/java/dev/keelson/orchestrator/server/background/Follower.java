@@ -47,7 +47,7 @@ public final class Follower implements AutoCloseable {
   private final Selection all;
   private final Observer observer;
   private final Map<String, Entry> known = new HashMap<>();
-  /** Keys of known objects that the observer could not take. */
+  /** Keys of objects that the observer failed to process. */
   private final Set<String> owed = new HashSet<>();
   private Duration retry = RETRY_MIN;
   private final CompletableFuture<Void> synced = new CompletableFuture<>();

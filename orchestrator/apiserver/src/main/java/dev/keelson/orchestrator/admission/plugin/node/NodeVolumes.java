@@ -60,8 +60,8 @@ final class NodeVolumes {
   }
 
   /**
-   * The class of such volumes is made by whichever node comes first. With another name, or as the newest default, it
-   * would get claims that are meant for other storage.
+   * The first node creates the StorageClass of local volumes. With another name, or as the newest default, it would get
+   * claims that are meant for other storage.
    */
   void checkClass(Review review, String node) {
     if (review.operation() != Operation.CREATE || !isAgentsClass(review.object().orElseThrow())) {
