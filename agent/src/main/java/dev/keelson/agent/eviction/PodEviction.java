@@ -1,6 +1,7 @@
 package dev.keelson.agent.eviction;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.admission.PodPriority;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.agent.runtime.gc.PodDiskUse;
@@ -93,7 +94,7 @@ final class PodEviction {
 
   private List<Eviction> excess(Collection<ObjectNode> pods) {
     var limited = pods.stream()
-        .filter(pod -> !leaving.containsKey(uid(pod)) && StorageLimits.concern(pod) && !Importance.isCritical(pod))
+        .filter(pod -> !leaving.containsKey(uid(pod)) && StorageLimits.concern(pod) && !PodPriority.isCritical(pod))
         .toList();
     var written = limited.isEmpty() ? List.<PodDiskUse>of() : nodeView.written(limited);
     var evictions = new ArrayList<Eviction>();

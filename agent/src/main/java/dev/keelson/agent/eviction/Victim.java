@@ -1,6 +1,7 @@
 package dev.keelson.agent.eviction;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.admission.PodPriority;
 import dev.keelson.agent.cgroup.Amounts;
 import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.orchestrator.value.Quantity;
@@ -15,9 +16,9 @@ record Victim(ObjectNode pod, Consumption consumption) {
    * them.
    */
   static Optional<Victim> first(List<Victim> victims, Resource resource) {
-    return victims.stream().filter(victim -> !Importance.isCritical(victim.pod())).min(
+    return victims.stream().filter(victim -> !PodPriority.isCritical(victim.pod())).min(
         Comparator.comparing((Victim victim) -> victim.excess(resource) <= 0)
-            .thenComparingInt(victim -> Importance.priority(victim.pod()))
+            .thenComparingInt(victim -> PodPriority.priority(victim.pod()))
             .thenComparing(Comparator.comparingLong((Victim victim) -> victim.excess(resource)).reversed())
             .thenComparing(victim -> victim.pod().path("metadata").path("uid").asText()));
   }

@@ -1,9 +1,8 @@
 /**
- * Decides which pods a node accepts, and which it evicts when resources run short.
+ * Decides which pods a node evicts when resources run short, or when a pod exceeds its storage limits.
  *
- * <p>Enter at {@link dev.keelson.agent.eviction.Admission} for new pods, and at {@link
- * dev.keelson.agent.eviction.Evictor} for running ones. Decisions are functions of values; the evictor's thread owns
- * what it remembers between two checks.
+ * <p>Enter at {@link dev.keelson.agent.eviction.Evictor}. Decisions are functions of values; the evictor's thread owns
+ * the state that is kept between two checks.
  *
  * <p>Must not know: the API's client, how containers are stopped.
  */

@@ -1,7 +1,7 @@
 package dev.keelson.agent.program;
 
+import dev.keelson.agent.admission.Sysctls;
 import dev.keelson.agent.eviction.EvictionPolicy;
-import dev.keelson.agent.eviction.Sysctls;
 import dev.keelson.agent.eviction.Threshold;
 import dev.keelson.agent.node.machine.LinuxMachine;
 import dev.keelson.agent.node.machine.Reserve;

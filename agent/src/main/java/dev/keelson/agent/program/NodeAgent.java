@@ -3,11 +3,11 @@ package dev.keelson.agent.program;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.admission.AdmissionChecks;
+import dev.keelson.agent.admission.AppArmor;
+import dev.keelson.agent.admission.OperatingSystem;
 import dev.keelson.agent.cgroup.CgroupDriver;
 import dev.keelson.agent.cgroup.PodCgroups;
-import dev.keelson.agent.eviction.Admission;
-import dev.keelson.agent.eviction.AppArmor;
-import dev.keelson.agent.eviction.OperatingSystem;
 import dev.keelson.agent.linux.OomScore;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.podnetwork.FormerNetworks;
@@ -274,7 +274,7 @@ final class NodeAgent {
     boolean confines = AppArmor.isEnabled(MachinePaths.USUAL.sys());
     return (running, pod) -> OperatingSystem.refusal(pod)
         .or(() -> nodes.indexer().get(ObjectKey.of(settings.name()))
-            .flatMap(node -> Admission.refusal(node, running, pod, pressures.get())))
+            .flatMap(node -> AdmissionChecks.refusal(node, running, pod, pressures.get())))
         .or(() -> settings.limits().sysctls().refusal(pod))
         .or(() -> AppArmor.refusal(confines, pod))
         .map(refusal -> new Signal.PodRejected(refusal.reason(), refusal.message()));

@@ -1,7 +1,7 @@
 package dev.keelson.agent.program;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.eviction.Importance;
+import dev.keelson.agent.admission.PodPriority;
 import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.agent.pod.lifecycle.Reports;
 import dev.keelson.agent.runtime.PodShutdown;
@@ -32,7 +32,7 @@ record NodeShutdown(PodShutdown pods, Readiness readiness, Reports reports, Supp
     LOG.info("The machine is shutting down; stopping ordinary pods within {} s, then critical pods within {} s",
         periods.ordinary().toSeconds(), periods.critical().toSeconds());
     readiness.shuttingDown();
-    pods.stop(pod -> !Importance.isCritical(pod), periods.ordinary());
+    pods.stop(pod -> !PodPriority.isCritical(pod), periods.ordinary());
     pods.stop(_ -> true, periods.critical());
     pods.removeSandboxes();
     for (long i = 0; i < REPORT_MAX.dividedBy(POLL) && (!reports.areWritten() || isReadyInApi()); i++) {

@@ -1,7 +1,7 @@
 package dev.keelson.agent.program;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.eviction.Preemption;
+import dev.keelson.agent.admission.Preemption;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.runtime.PodAdmission;
 import dev.keelson.orchestrator.client.ObjectKey;

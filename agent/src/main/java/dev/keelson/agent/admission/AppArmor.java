@@ -1,8 +1,8 @@
-package dev.keelson.agent.eviction;
+package dev.keelson.agent.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.eviction.Admission.Refusal;
+import dev.keelson.agent.admission.AdmissionChecks.Refusal;
 import dev.keelson.agent.pod.spec.AppArmorProfile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.keelson.agent.eviction;
+package dev.keelson.agent.admission;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
@@ -13,13 +13,13 @@ public final class OperatingSystem {
   private OperatingSystem() {}
 
   /** Why a pod is rejected, in kubelet's words. */
-  public static Optional<Admission.Refusal> refusal(ObjectNode pod) {
+  public static Optional<AdmissionChecks.Refusal> refusal(ObjectNode pod) {
     if (!pod.path("metadata").path("labels").path("kubernetes.io/os").asText(LINUX).equals(LINUX)) {
-      return Optional.of(new Admission.Refusal("PodOSSelectorNodeLabelDoesNotMatch",
+      return Optional.of(new AdmissionChecks.Refusal("PodOSSelectorNodeLabelDoesNotMatch",
           "Failed to admit pod as the `kubernetes.io/os` label doesn't match node label"));
     }
     if (!pod.path("spec").path("os").path("name").asText(LINUX).equals(LINUX)) {
-      return Optional.of(new Admission.Refusal("PodOSNotSupported",
+      return Optional.of(new AdmissionChecks.Refusal("PodOSNotSupported",
           "Failed to admit pod as the OS field doesn't match node OS"));
     }
     return Optional.empty();

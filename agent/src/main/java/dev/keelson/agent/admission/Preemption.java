@@ -1,4 +1,4 @@
-package dev.keelson.agent.eviction;
+package dev.keelson.agent.admission;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.QosClass;
@@ -18,7 +18,7 @@ public final class Preemption {
 
   /** Empty if the pod is not critical, if it fits, or if it would not fit even without all pods that it outranks. */
   public static List<ObjectNode> victims(ObjectNode node, Collection<ObjectNode> running, ObjectNode pod) {
-    if (!Importance.isCritical(pod) || !unobtainable(node, running, pod).isEmpty()) {
+    if (!PodPriority.isCritical(pod) || !unobtainable(node, running, pod).isEmpty()) {
       return List.of();
     }
     var missing = Demand.missing(node, running, pod);
@@ -45,8 +45,8 @@ public final class Preemption {
   }
 
   private static List<ObjectNode> candidates(Collection<ObjectNode> running, ObjectNode critical) {
-    return running.stream().filter(pod -> !Importance.isCritical(pod)
-        || (pod.path("spec").has("priority") && Importance.priority(pod) < Importance.priority(critical))).toList();
+    return running.stream().filter(pod -> !PodPriority.isCritical(pod)
+        || (pod.path("spec").has("priority") && PodPriority.priority(pod) < PodPriority.priority(critical))).toList();
   }
 
   private static ObjectNode closest(List<ObjectNode> pods, Map<String, Long> missing) {

@@ -1,4 +1,4 @@
-package dev.keelson.agent.eviction;
+package dev.keelson.agent.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.selector.LabelSelector;

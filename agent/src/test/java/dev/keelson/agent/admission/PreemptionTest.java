@@ -1,4 +1,4 @@
-package dev.keelson.agent.eviction;
+package dev.keelson.agent.admission;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -52,7 +52,7 @@ final class PreemptionTest {
   @Test
   void a_critical_pod_yields_only_to_a_higher_priority() {
     assertEquals("fixed large small vital", victims(9, pod("p", "2", CLUSTER_CRITICAL + 1000)));
-    var refusal = Admission.refusal(node(9), RUNNING, pod("p", "2", CLUSTER_CRITICAL), Set.of()).orElseThrow();
+    var refusal = AdmissionChecks.refusal(node(9), RUNNING, pod("p", "2", CLUSTER_CRITICAL), Set.of()).orElseThrow();
     assertEquals("UnexpectedAdmissionError", refusal.reason());
     assertTrue(refusal.message().endsWith("[(res: cpu, q: 500), ]"), refusal.message());
   }

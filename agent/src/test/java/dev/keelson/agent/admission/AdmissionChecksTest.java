@@ -1,10 +1,10 @@
-package dev.keelson.agent.eviction;
+package dev.keelson.agent.admission;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.admission.AdmissionChecks.Refusal;
 import dev.keelson.agent.cgroup.Pods;
-import dev.keelson.agent.eviction.Admission.Refusal;
 import dev.keelson.agent.node.Pressure;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class AdmissionTest {
+final class AdmissionChecksTest {
   private static final ObjectNode NODE = Pods.json("""
       {'metadata': {'name': 'n1', 'labels': {'disk': 'ssd', 'cores': '4'}},
        'status': {'allocatable': {'example.com/x': '0', 'cpu': '2', 'memory': '1Gi', 'pods': '3'}}}""");
@@ -21,7 +21,7 @@ final class AdmissionTest {
   private static final ObjectNode RUNNING = Pods.of("r", "{'requests': {'cpu': '1500m', 'memory': '512Mi'}}");
 
   private static Optional<Refusal> refusal(ObjectNode pod, Pressure... pressures) {
-    return Admission.refusal(NODE, List.of(RUNNING), pod, Set.of(pressures));
+    return AdmissionChecks.refusal(NODE, List.of(RUNNING), pod, Set.of(pressures));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -59,7 +59,7 @@ final class AdmissionTest {
 
   @Test
   void there_are_only_so_many_pods() {
-    var refused = Admission.refusal(NODE, List.of(RUNNING, RUNNING, RUNNING), Pods.of("p", "{}"), Set.of());
+    var refused = AdmissionChecks.refusal(NODE, List.of(RUNNING, RUNNING, RUNNING), Pods.of("p", "{}"), Set.of());
     assertEquals(Optional.of("OutOfpods"), refused.map(Refusal::reason));
   }
 
@@ -88,10 +88,10 @@ final class AdmissionTest {
   @Test
   void a_port_of_the_node_is_had_once() {
     var first = withPort("'hostPort': 80");
-    assertEquals(Optional.of("NodePorts"), Admission.refusal(
+    assertEquals(Optional.of("NodePorts"), AdmissionChecks.refusal(
         NODE, List.of(first), withPort("'hostPort': 80, 'hostIP': '10.0.0.1'"), Set.of()).map(Refusal::reason));
     assertEquals(Optional.empty(),
-        Admission.refusal(NODE, List.of(first), withPort("'hostPort': 80, 'protocol': 'UDP'"), Set.of()));
+        AdmissionChecks.refusal(NODE, List.of(first), withPort("'hostPort': 80, 'protocol': 'UDP'"), Set.of()));
   }
 
   private static ObjectNode withPort(String port) {

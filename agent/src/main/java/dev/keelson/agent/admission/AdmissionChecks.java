@@ -1,4 +1,4 @@
-package dev.keelson.agent.eviction;
+package dev.keelson.agent.admission;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.QosClass;
@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
  * Checks whether a node can run a pod that was assigned to it. The scheduler has checked that too, but possibly with an
  * outdated state of the node, and some pods bypass the scheduler.
  */
-public final class Admission {
-  private Admission() {}
+public final class AdmissionChecks {
+  private AdmissionChecks() {}
 
   /** Why a pod is not taken: it ends as Failed with both. */
   public record Refusal(String reason, String message) {}
@@ -28,7 +28,7 @@ public final class Admission {
    */
   public static Optional<Refusal> refusal(
       ObjectNode node, Collection<ObjectNode> running, ObjectNode pod, Set<Pressure> pressures) {
-    if (Importance.isCritical(pod)) {
+    if (PodPriority.isCritical(pod)) {
       return affinity(node, pod).or(() -> ports(running, pod)).or(() -> noVictims(node, running, pod))
           .or(() -> shortage(node, running, pod));
     }

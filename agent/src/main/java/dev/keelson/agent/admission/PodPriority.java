@@ -1,15 +1,15 @@
-package dev.keelson.agent.eviction;
+package dev.keelson.agent.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
 /** The priority of a pod. Critical pods are always accepted and never evicted. */
-public final class Importance {
+public final class PodPriority {
   /** Of the classes that Kubernetes has itself: no user's pod can have so much. */
   private static final int CRITICAL_MIN = 2_000_000_000;
 
   private static final String SOURCE = "kubernetes.io/config.source";
 
-  private Importance() {}
+  private PodPriority() {}
 
   /** Such pods are always taken, and never evicted. */
   public static boolean isCritical(JsonNode pod) {
@@ -17,7 +17,7 @@ public final class Importance {
     return !source.equals("api") || priority(pod) >= CRITICAL_MIN;
   }
 
-  static int priority(JsonNode pod) {
+  public static int priority(JsonNode pod) {
     return pod.path("spec").path("priority").asInt(0);
   }
 }

@@ -1,12 +1,12 @@
-package dev.keelson.agent.eviction;
+package dev.keelson.agent.admission;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.agent.admission.AdmissionChecks.Refusal;
 import dev.keelson.agent.cgroup.Pods;
-import dev.keelson.agent.eviction.Admission.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class KernelRightsTest {
+final class SysctlsAndAppArmorTest {
   private static String sysctl(String name, String more, String... allowed) {
     return new Sysctls(List.of(allowed)).refusal(Pods.json(
         "{'spec': {" + more + "'securityContext': {'sysctls': [{'name': '" + name + "', 'value': '1'}]}}}"))

@@ -1,7 +1,7 @@
-package dev.keelson.agent.eviction;
+package dev.keelson.agent.admission;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.eviction.Admission.Refusal;
+import dev.keelson.agent.admission.AdmissionChecks.Refusal;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
