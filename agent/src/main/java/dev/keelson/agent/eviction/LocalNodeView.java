@@ -9,9 +9,9 @@ import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.node.machine.Capacity;
 import dev.keelson.agent.node.machine.Gauge;
 import dev.keelson.agent.node.machine.Resource;
-import dev.keelson.agent.runtime.gc.DiskUse;
 import dev.keelson.agent.runtime.gc.GarbageCollector;
-import dev.keelson.agent.runtime.gc.PodDiskUse;
+import dev.keelson.agent.stats.DiskUsage;
+import dev.keelson.agent.stats.PodDiskUsage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param running the pods that are here and have not ended, with their status
  */
-public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUse disk, GarbageCollector housekeeper,
+public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUsage disk, GarbageCollector housekeeper,
     Supplier<Collection<ObjectNode>> running) implements NodeView {
   private static final Logger LOG = LoggerFactory.getLogger(LocalNodeView.class);
 
@@ -102,7 +102,7 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUse disk, Garba
         .mapToObj(i -> new Victim(pods.get(i), consumption(written.get(i), amount))).toList();
   }
 
-  private static Consumption consumption(PodDiskUse written, ToLongFunction<Footprint> amount) {
+  private static Consumption consumption(PodDiskUsage written, ToLongFunction<Footprint> amount) {
     var byContainer = new HashMap<String, Long>();
     written.containers().forEach((name, footprint) -> byContainer.put(name, amount.applyAsLong(footprint)));
     return new Consumption(amount.applyAsLong(written.total()), byContainer);
@@ -114,7 +114,7 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUse disk, Garba
   }
 
   @Override
-  public List<PodDiskUse> written(List<ObjectNode> pods) {
+  public List<PodDiskUsage> written(List<ObjectNode> pods) {
     return disk.verified(pods, cgroups, new NativeLinux());
   }
 

@@ -3,7 +3,7 @@ package dev.keelson.agent.eviction;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.machine.Capacity;
 import dev.keelson.agent.node.machine.Resource;
-import dev.keelson.agent.runtime.gc.PodDiskUse;
+import dev.keelson.agent.stats.PodDiskUsage;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -24,7 +24,7 @@ interface NodeView {
   void reclaimDisk();
 
   /** What each of these has written, in the same order. */
-  List<PodDiskUse> written(List<ObjectNode> pods);
+  List<PodDiskUsage> written(List<ObjectNode> pods);
 
   /** Why a pod must go because of one of its volumes, if there is such a reason. */
   Optional<String> volumeExcess(ObjectNode pod) throws IOException;

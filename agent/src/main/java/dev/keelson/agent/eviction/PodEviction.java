@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.PodPriority;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.node.machine.Resource;
-import dev.keelson.agent.runtime.gc.PodDiskUse;
+import dev.keelson.agent.stats.PodDiskUsage;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -96,7 +96,7 @@ final class PodEviction {
     var limited = pods.stream()
         .filter(pod -> !leaving.containsKey(uid(pod)) && StorageLimits.concern(pod) && !PodPriority.isCritical(pod))
         .toList();
-    var written = limited.isEmpty() ? List.<PodDiskUse>of() : nodeView.written(limited);
+    var written = limited.isEmpty() ? List.<PodDiskUsage>of() : nodeView.written(limited);
     var evictions = new ArrayList<Eviction>();
     for (int i = 0; i < written.size(); i++) {
       var pod = limited.get(i);

@@ -3,7 +3,7 @@ package dev.keelson.agent.eviction;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.cgroup.Amounts;
 import dev.keelson.agent.linux.Footprint;
-import dev.keelson.agent.runtime.gc.PodDiskUse;
+import dev.keelson.agent.stats.PodDiskUsage;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.Map;
 import java.util.Optional;
@@ -31,13 +31,13 @@ final class StorageLimits {
   }
 
   /** Why it must go, in kubelet's words; empty when it may stay. */
-  static Optional<String> excess(JsonNode pod, PodDiskUse podDiskUse) {
+  static Optional<String> excess(JsonNode pod, PodDiskUsage diskUsage) {
     var limit = Amounts.podLimits(pod).get(STORAGE);
-    if (limit != null && podDiskUse.total().bytes() > limit.value()) {
+    if (limit != null && diskUsage.total().bytes() > limit.value()) {
       return Optional.of(
           "Pod ephemeral local storage usage exceeds the total limit of containers " + limit.text() + ". ");
     }
-    return container(pod, podDiskUse.containers());
+    return container(pod, diskUsage.containers());
   }
 
   private static Optional<String> container(JsonNode pod, Map<String, Footprint> containers) {

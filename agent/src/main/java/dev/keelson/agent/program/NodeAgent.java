@@ -53,9 +53,9 @@ import dev.keelson.agent.runtime.containerd.ToolPaths;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.VersionResponse;
-import dev.keelson.agent.server.Figures;
 import dev.keelson.agent.server.NodeServer;
 import dev.keelson.agent.server.NodeServerSettings;
+import dev.keelson.agent.server.StatsProvider;
 import dev.keelson.agent.volume.Volumes;
 import dev.keelson.agent.volume.local.LocalVolumes;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -306,7 +306,7 @@ final class NodeAgent {
     }
   }
 
-  private void startServer(Cri cri, RuntimePods pods, Figures figures, CgroupDriver driver) throws IOException {
+  private void startServer(Cri cri, RuntimePods pods, StatsProvider figures, CgroupDriver driver) throws IOException {
     var credentials = new ServingIdentity(settings);
     var certificate = parts.add(credentials.certificate(client, life.flags().certificateRequests()));
     var serverSettings = new NodeServerSettings(settings.name(), credentials.listen(), certificate.initial(),

@@ -12,11 +12,11 @@ import dev.keelson.agent.node.machine.MachinePaths;
 import dev.keelson.agent.runtime.PodNode;
 import dev.keelson.agent.runtime.RuntimePods;
 import dev.keelson.agent.runtime.container.PodDependencies;
-import dev.keelson.agent.runtime.gc.DiskUse;
 import dev.keelson.agent.runtime.gc.GarbageCollector;
 import dev.keelson.agent.runtime.gc.RuntimeContents;
-import dev.keelson.agent.server.Figures;
-import dev.keelson.agent.stats.NodeFigures;
+import dev.keelson.agent.server.StatsProvider;
+import dev.keelson.agent.stats.DiskUsage;
+import dev.keelson.agent.stats.NodeStatsProvider;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.serving.lifecycle.Closer;
@@ -63,15 +63,15 @@ final class NodeMaintenance {
         disks::evictionPressures, SystemTime.CLOCK));
   }
 
-  Figures figures(LinuxMachine machine) {
-    var about = new NodeFigures.About(
+  StatsProvider figures(LinuxMachine machine) {
+    var about = new NodeStatsProvider.About(
         settings.name(), MachinePaths.USUAL.proc(), machine.processors(), machine.memoryBytes(),
         SystemTime.CLOCK.instant());
-    return new NodeFigures(about, gauge, podDependencies.cgroups(), disk(), runtimePods::pods, SystemTime.CLOCK);
+    return new NodeStatsProvider(about, gauge, podDependencies.cgroups(), disk(), runtimePods::pods, SystemTime.CLOCK);
   }
 
-  private DiskUse disk() {
-    return new DiskUse(podDependencies.volumes(), runtimeContents);
+  private DiskUsage disk() {
+    return new DiskUsage(podDependencies.volumes(), runtimeContents);
   }
 
   private Set<String> podUids() {

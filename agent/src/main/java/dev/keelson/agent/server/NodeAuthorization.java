@@ -9,11 +9,11 @@ import dev.keelson.orchestrator.user.User;
 /** Decides whether a user may access this node. Any thread; blocks. */
 record NodeAuthorization(String nodeName, AccessReviews reviews) {
   /** Rejects users without the permission, with kubelet's message. */
-  void require(User user, Right right) {
-    if (right.subresources().stream().noneMatch(part ->
-        reviews.allows(user, new Access.ToObject(right.verb(), "nodes", part, nodeName)))) {
+  void require(User user, NodePermission permission) {
+    if (permission.subresources().stream().noneMatch(part ->
+        reviews.allows(user, new Access.ToObject(permission.verb(), "nodes", part, nodeName)))) {
       throw new Refusal(Reason.FORBIDDEN, "Forbidden (user=%s, verb=%s, resource=nodes, subresource=%s)"
-          .formatted(user.name(), right.verb(), right.subresources().getLast()));
+          .formatted(user.name(), permission.verb(), permission.subresources().getLast()));
     }
   }
 }

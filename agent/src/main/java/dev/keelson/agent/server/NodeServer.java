@@ -37,11 +37,11 @@ public final class NodeServer implements AutoCloseable {
   /**
    * Starts serving.
    *
-   * @param client with the right to create reviews of tokens and permissions
+   * @param client with permission to create TokenReviews and SubjectAccessReviews
    * @throws IOException when the port cannot be opened
    */
   public static NodeServer open(
-      NodeServerSettings settings, ApiClient client, NodePods nodePods, Streams streams, Figures figures,
+      NodeServerSettings settings, ApiClient client, NodePods nodePods, Streams streams, StatsProvider stats,
       InstantSource clock)
       throws IOException {
     var identity = settings.identity();
@@ -50,7 +50,7 @@ public final class NodeServer implements AutoCloseable {
     var visitors = new ClientAuthentication(() -> certificates, client, clock);
     var rights = new NodeAuthorization(settings.nodeName(), new AccessReviews(client, clock));
     var threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("node-api-", 0).factory());
-    var pages = new Pages(settings, nodePods, streams, figures, clock);
+    var pages = new RequestHandlers(settings, nodePods, streams, stats, clock);
     try {
       var front = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(),
           new RequestDispatcher(visitors, rights, pages, threads), HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX),

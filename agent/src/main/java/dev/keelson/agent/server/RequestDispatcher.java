@@ -20,10 +20,10 @@ final class RequestDispatcher implements HttpHandler {
 
   private final ClientAuthentication authentication;
   private final NodeAuthorization nodeAuthorization;
-  private final Pages pages;
+  private final RequestHandlers pages;
   private final Executor threads;
 
-  RequestDispatcher(ClientAuthentication authentication, NodeAuthorization nodeAuthorization, Pages pages,
+  RequestDispatcher(ClientAuthentication authentication, NodeAuthorization nodeAuthorization, RequestHandlers pages,
       Executor threads) {
     this.authentication = authentication;
     this.nodeAuthorization = nodeAuthorization;
@@ -47,7 +47,7 @@ final class RequestDispatcher implements HttpHandler {
       var route = Route.of(call.path());
       var user = authentication.identify(call);
       call.authenticated();
-      nodeAuthorization.require(user, Right.of(call.method(), route));
+      nodeAuthorization.require(user, NodePermission.of(call.method(), route));
       answer.accept(route);
     } catch (Refusal refused) {
       refuse(call, refused.code(), refused.text());

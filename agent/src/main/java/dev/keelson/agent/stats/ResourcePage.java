@@ -10,15 +10,15 @@ final class ResourcePage {
 
   private final MetricPage page;
   private final Usage node;
-  private final List<PodReading> pods;
+  private final List<PodStats> pods;
 
-  private ResourcePage(Instant now, Usage node, List<PodReading> pods) {
+  private ResourcePage(Instant now, Usage node, List<PodStats> pods) {
     this.page = new MetricPage(now);
     this.node = node;
     this.pods = pods;
   }
 
-  static String write(Instant now, Usage node, List<PodReading> pods) {
+  static String write(Instant now, Usage node, List<PodStats> pods) {
     return new ResourcePage(now, node, pods).write();
   }
 
@@ -46,7 +46,7 @@ final class ResourcePage {
 
   /** One number of each container. */
   private interface Figure {
-    double of(ContainerReading container);
+    double of(ContainerStats container);
   }
 
   private void containers(String name, String type, String help, Figure figure) {
@@ -58,7 +58,7 @@ final class ResourcePage {
     }
   }
 
-  private static List<String> labels(PodReading pod) {
+  private static List<String> labels(PodStats pod) {
     return List.of("namespace", pod.namespace(), "pod", pod.name());
   }
 }

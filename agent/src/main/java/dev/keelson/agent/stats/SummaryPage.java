@@ -6,7 +6,6 @@ import dev.keelson.agent.cgroup.Usage;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.node.machine.Capacity;
 import dev.keelson.agent.node.machine.Resource;
-import dev.keelson.agent.runtime.gc.PodDiskUse;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +26,7 @@ final class SummaryPage {
   }
 
   /** The page, with what each pod has written, by its uid. */
-  String write(NodeReading node, List<PodReading> pods, Map<String, PodDiskUse> writtenByUid) {
+  String write(NodeStats node, List<PodStats> pods, Map<String, PodDiskUsage> writtenByUid) {
     var page = JsonNodeFactory.instance.objectNode();
     var about = page.putObject("node").put("nodeName", node.name()).put("startTime", Times.seconds(node.startedAt()));
     about.set("cpu", cpu(CpuRates.NODE, node.usage(), node.startedAt()));
@@ -38,7 +37,7 @@ final class SummaryPage {
     var processes = capacity(Resource.PROCESSES);
     about.putObject("rlimit").put("time", time).put("maxpid", processes.capacity()).put("curproc", processes.used());
     var list = page.putArray("pods");
-    pods.forEach(pod -> list.add(pod(pod, writtenByUid.getOrDefault(pod.uid(), PodDiskUse.NOTHING))));
+    pods.forEach(pod -> list.add(pod(pod, writtenByUid.getOrDefault(pod.uid(), PodDiskUsage.NOTHING))));
     return page.toString();
   }
 
@@ -46,8 +45,8 @@ final class SummaryPage {
     return capacities.getOrDefault(resource, new Capacity(0, 0));
   }
 
-  private ObjectNode pod(PodReading pod, PodDiskUse podDiskUse) {
-    var started = PodReader.time(pod.pod().path("status").path("startTime"));
+  private ObjectNode pod(PodStats pod, PodDiskUsage diskUsage) {
+    var started = PodStatsReader.time(pod.pod().path("status").path("startTime"));
     var about = JsonNodeFactory.instance.objectNode();
     about.putObject("podRef").put("name", pod.name()).put("namespace", pod.namespace()).put("uid", pod.uid());
     about.put("startTime", Times.seconds(started));
@@ -57,14 +56,14 @@ final class SummaryPage {
           .put("startTime", Times.seconds(container.startedAt()));
       entry.set("cpu", cpu(container.id(), container.usage(), container.startedAt()));
       entry.set("memory", memory(container.usage()));
-      entry.set("rootfs", used(podDiskUse.containers().getOrDefault(container.name(), Footprint.NONE)));
+      entry.set("rootfs", used(diskUsage.containers().getOrDefault(container.name(), Footprint.NONE)));
     });
     about.set("cpu", cpu(pod.uid(), pod.usage(), started));
     about.set("memory", memory(pod.usage()));
     if (!pod.interfaces().isEmpty()) {
       about.set("network", network(pod.interfaces()));
     }
-    about.set("ephemeral-storage", used(podDiskUse.total()));
+    about.set("ephemeral-storage", used(diskUsage.total()));
     about.putObject("process_stats").put("process_count", pod.usage().pids());
     return about;
   }
@@ -87,7 +86,7 @@ final class SummaryPage {
   }
 
   /** The first interface is the default one, because it leads outside. */
-  private ObjectNode network(List<NetworkReading> readings) {
+  private ObjectNode network(List<NetworkStats> readings) {
     var about = JsonNodeFactory.instance.objectNode().put("time", time);
     readings.stream().limit(1).forEach(first -> describe(about, first));
     var list = about.putArray("interfaces");
@@ -95,7 +94,7 @@ final class SummaryPage {
     return about;
   }
 
-  private static void describe(ObjectNode about, NetworkReading reading) {
+  private static void describe(ObjectNode about, NetworkStats reading) {
     about.put("name", reading.name()).put("rxBytes", reading.received().bytes())
         .put("rxErrors", reading.received().errors()).put("txBytes", reading.sent().bytes())
         .put("txErrors", reading.sent().errors());

@@ -1,9 +1,9 @@
 /**
- * The resource usage of a node and its pods: kubelet's summary, and cAdvisor's metrics under the names that dashboards
- * use.
+ * The resource usage of a node and its pods, disk usage included: kubelet's summary, and cAdvisor's metrics under the
+ * names that dashboards use.
  *
- * <p>Enter at {@link dev.keelson.agent.stats.NodeFigures}. Values are read when somebody requests a page. Only
- * the last CPU times are kept, to compute the usage per second. Callers' threads share them under a lock.
+ * <p>Enter at {@link dev.keelson.agent.stats.NodeStatsProvider}. Values are read on request. Only the last CPU times
+ * are kept, to compute the usage per second. Callers' threads share them under a lock.
  *
  * <p>Must not know: who asks, the messages of the container runtime.
  */

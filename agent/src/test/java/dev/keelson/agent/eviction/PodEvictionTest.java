@@ -9,7 +9,7 @@ import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.node.machine.Capacity;
 import dev.keelson.agent.node.machine.Resource;
-import dev.keelson.agent.runtime.gc.PodDiskUse;
+import dev.keelson.agent.stats.PodDiskUsage;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,8 +67,8 @@ final class PodEvictionTest {
     }
 
     @Override
-    public List<PodDiskUse> written(List<ObjectNode> asked) {
-      return asked.stream().map(pod -> new PodDiskUse(Map.of(),
+    public List<PodDiskUsage> written(List<ObjectNode> asked) {
+      return asked.stream().map(pod -> new PodDiskUsage(Map.of(),
           new Footprint(used.getOrDefault(pod.at("/metadata/uid").asText(), 0L), 1))).toList();
     }
 

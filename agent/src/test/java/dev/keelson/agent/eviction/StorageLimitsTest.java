@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.cgroup.Pods;
 import dev.keelson.agent.linux.Footprint;
-import dev.keelson.agent.runtime.gc.PodDiskUse;
+import dev.keelson.agent.stats.PodDiskUsage;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ final class StorageLimitsTest {
 
   private static Optional<String> excess(long first, long second, long volume) {
     var written = Map.of("c0", new Footprint(first, 1), "c1", new Footprint(second, 1));
-    return StorageLimits.excess(Pods.of("p", LIMIT, LIMIT), new PodDiskUse(written, new Footprint(volume, 1)));
+    return StorageLimits.excess(Pods.of("p", LIMIT, LIMIT), new PodDiskUsage(written, new Footprint(volume, 1)));
   }
 
   @Test

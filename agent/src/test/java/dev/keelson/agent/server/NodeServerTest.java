@@ -49,7 +49,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node's server whose API server knows ann, who may see figures, by a token, and lets admin do everything. */
+/** A node's server whose API server knows ann, who may read stats, by a token, and lets admin do everything. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class NodeServerTest {
@@ -91,7 +91,7 @@ final class NodeServerTest {
       public List<ObjectNode> pods() {
         return List.of(nodePod().pod());
       }
-    }, new NoStreams(), new Pages(), Clock.systemUTC());
+    }, new NoStreams(), new FixedStats(), Clock.systemUTC());
     stranger = client(Optional.empty());
     var form = CertificateForm.client("admin", List.of("system:masters"), Duration.ofDays(1));
     admin = client(Optional.of(ISSUER.identity(keys.signer().orElseThrow(), form)));
@@ -166,7 +166,7 @@ final class NodeServerTest {
     }
   }
 
-  private static final class Pages implements Figures {
+  private static final class FixedStats implements StatsProvider {
     @Override
     public String summary() {
       return "{\"node\":{}}";

@@ -12,8 +12,7 @@ import dev.keelson.agent.cgroup.Usage;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.node.machine.Capacity;
 import dev.keelson.agent.node.machine.Resource;
-import dev.keelson.agent.runtime.gc.PodDiskUse;
-import dev.keelson.agent.stats.NetworkReading.Traffic;
+import dev.keelson.agent.stats.NetworkStats.Traffic;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,15 +33,15 @@ final class PagesTest {
     return new Usage(cpuNanos, new Usage.Memory(memory, 24, 1, 2, 3, 4, 0), new Usage.Throttling(5, 6, 7), 8, 9);
   }
 
-  private static PodReading pod() {
+  private static PodStats pod() {
     var pod = Pods.of("web", "{'requests': {'cpu': '250m'}}");
     var containers = List.of(
-        new ContainerReading("c0", "a1", GROUP + "/a1", "nginx:1.27", NOW.minusSeconds(10),
+        new ContainerStats("c0", "a1", GROUP + "/a1", "nginx:1.27", NOW.minusSeconds(10),
             pod.at("/spec/containers/0"), usage(1_500_000_000, 1_048), TRANSFERS),
-        new ContainerReading(ContainerReading.SANDBOX, "b2", GROUP + "/b2", "", NOW, MissingNode.getInstance(),
+        new ContainerStats(ContainerStats.SANDBOX, "b2", GROUP + "/b2", "", NOW, MissingNode.getInstance(),
             usage(0, 24), TRANSFERS));
-    var eth0 = new NetworkReading("eth0", new Traffic(100, 10, 1, 2), new Traffic(200, 20, 3, 4));
-    return new PodReading(pod, GROUP, usage(2_000_000_000, 2_072), containers, List.of(eth0));
+    var eth0 = new NetworkStats("eth0", new Traffic(100, 10, 1, 2), new Traffic(200, 20, 3, 4));
+    return new PodStats(pod, GROUP, usage(2_000_000_000, 2_072), containers, List.of(eth0));
   }
 
   @Test
@@ -91,8 +90,8 @@ final class PagesTest {
   @Test
   void a_summary_has_the_node_and_its_pods() throws JsonProcessingException {
     var capacities = Map.of(Resource.DISK, new Capacity(60, 100), Resource.MEMORY, new Capacity(5, 10));
-    var node = new NodeReading("n1", NOW.minusSeconds(100), usage(1_000, 24), List.of());
-    var written = new PodDiskUse(Map.of("c0", new Footprint(7, 1)), new Footprint(3, 1));
+    var node = new NodeStats("n1", NOW.minusSeconds(100), usage(1_000, 24), List.of());
+    var written = new PodDiskUsage(Map.of("c0", new Footprint(7, 1)), new Footprint(3, 1));
     var page = new ObjectMapper().readTree(
         new SummaryPage(new CpuRates(0), NOW, capacities).write(node, List.of(pod()), Map.of("web", written)));
     assertEquals("n1", page.at("/node/nodeName").asText());
@@ -114,8 +113,8 @@ final class PagesTest {
 
   @Test
   void interfaces_are_read_from_the_kernels_table() {
-    assertEquals(List.of(new NetworkReading("eth0", new Traffic(100, 10, 1, 2), new Traffic(200, 20, 3, 4))),
-        NetworkReading.parse(List.of("Inter-|   Receive                |  Transmit",
+    assertEquals(List.of(new NetworkStats("eth0", new Traffic(100, 10, 1, 2), new Traffic(200, 20, 3, 4))),
+        NetworkStats.parse(List.of("Inter-|   Receive                |  Transmit",
             " face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs drop fifo",
             "    lo:    5 1 0 0 0 0 0 0 5 1 0 0 0 0 0 0", "  eth0: 100 10 1 2 0 0 0 0 200 20 3 4 0 0 0 0")));
   }
@@ -125,6 +124,6 @@ final class PagesTest {
     var numbers = ": " + "1 ".repeat(16) + "\n";
     Files.writeString(Files.createDirectories(proc.resolve("7/net")).resolve("dev"),
         "eth0" + numbers + "caf\u00e9" + numbers, StandardCharsets.ISO_8859_1);
-    assertEquals(List.of("eth0", "caf\ufffd"), NetworkReading.of(proc, 7).stream().map(NetworkReading::name).toList());
+    assertEquals(List.of("eth0", "caf\ufffd"), NetworkStats.of(proc, 7).stream().map(NetworkStats::name).toList());
   }
 }

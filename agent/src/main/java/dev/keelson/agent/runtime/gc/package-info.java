@@ -1,6 +1,5 @@
 /**
- * Garbage collection on a node: terminated containers, images, logs; the disk usage of pods, and a reserve for when the
- * disk is full.
+ * Garbage collection on a node: terminated containers, images, logs, and a reserve for when the disk is full.
  *
  * <p>Enter at {@link dev.keelson.agent.runtime.gc.GarbageCollector}. What to delete is computed from values; the
  * container runtime has the state, behind {@link dev.keelson.agent.runtime.gc.RuntimeContents}.

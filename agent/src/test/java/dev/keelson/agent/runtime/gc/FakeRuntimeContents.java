@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A runtime that writes down what it is asked to do, and makes new logs. */
-final class FakeRuntimeContents implements RuntimeContents {
+public final class FakeRuntimeContents implements RuntimeContents {
   final List<KeptContainer> containers = new ArrayList<>();
   final List<KeptSandbox> sandboxes = new ArrayList<>();
   final List<KeptImage> images = new ArrayList<>();
@@ -72,7 +72,7 @@ final class FakeRuntimeContents implements RuntimeContents {
     }
   }
 
-  static KeptContainer container(String id, boolean running, long createdSecond, Path log) {
+  public static KeptContainer container(String id, boolean running, long createdSecond, Path log) {
     return new KeptContainer(id, "pod", "c", running, Instant.ofEpochSecond(createdSecond), "image", log);
   }
 }

@@ -9,7 +9,8 @@ import dev.keelson.agent.linux.OddTrees;
 import dev.keelson.agent.node.machine.Gauge;
 import dev.keelson.agent.node.machine.MachinePaths;
 import dev.keelson.agent.pod.environment.FakeApi;
-import dev.keelson.agent.stats.NodeFigures;
+import dev.keelson.agent.stats.DiskUsage;
+import dev.keelson.agent.stats.NodeStatsProvider;
 import dev.keelson.agent.volume.Volumes;
 import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;
@@ -75,10 +76,11 @@ final class OldGroupsTest {
     }
     Files.createDirectory(directory.resolve("memory/kubepods/besteffort/podbad/memory.stat"));
     try (var volumes = Volumes.open(directory.resolve("pods"), new FakeApi(), "n1", 0, InstantSource.system())) {
-      var figures = new NodeFigures(new NodeFigures.About("n1", directory.resolve("proc"), 1, 1, Instant.EPOCH),
+      var stats = new NodeStatsProvider(
+          new NodeStatsProvider.About("n1", directory.resolve("proc"), 1, 1, Instant.EPOCH),
           new Gauge(MachinePaths.USUAL, new FakeLinux(), directory, directory), cgroups,
-          new DiskUse(volumes, new FakeRuntimeContents()), () -> pods, InstantSource.system());
-      assertEquals(List.of("good"), FakeApi.json(figures.summary()).findValuesAsText("uid"));
+          new DiskUsage(volumes, new FakeRuntimeContents()), () -> pods, InstantSource.system());
+      assertEquals(List.of("good"), FakeApi.json(stats.summary()).findValuesAsText("uid"));
     }
   }
 }

@@ -18,17 +18,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the current resource usage of pods. */
-record PodReader(Path proc, PodCgroups cgroups) {
-  private static final Logger LOG = LoggerFactory.getLogger(PodReader.class);
+record PodStatsReader(Path proc, PodCgroups cgroups) {
+  private static final Logger LOG = LoggerFactory.getLogger(PodStatsReader.class);
 
-  /** Those that have a cgroup. A pod that cannot be read, as when it ends during the call, is left out. */
-  List<PodReading> read(Collection<ObjectNode> pods) {
-    var readings = new ArrayList<PodReading>();
+  /** Skips pods that have no cgroup or cannot be read, for example because they terminate during the call. */
+  List<PodStats> read(Collection<ObjectNode> pods) {
+    var readings = new ArrayList<PodStats>();
     for (var pod : pods) {
       try {
         var usage = cgroups.usage(pod);
         if (usage.isPresent()) {
-          readings.add(new PodReading(pod, cgroups.parent(pod), usage.get(), containers(pod), interfaces(pod)));
+          readings.add(new PodStats(pod, cgroups.parent(pod), usage.get(), containers(pod), interfaces(pod)));
         }
       } catch (IOException | RuntimeException failed) {
         LOG.atInfo().addKeyValue("pod", pod.path("metadata").path("uid").asText())
@@ -38,12 +38,12 @@ record PodReader(Path proc, PodCgroups cgroups) {
     return readings;
   }
 
-  private List<ContainerReading> containers(ObjectNode pod) throws IOException {
+  private List<ContainerStats> containers(ObjectNode pod) throws IOException {
     var statuses = new TreeMap<String, JsonNode>();
     for (var list : List.of("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses")) {
       pod.path("status").path(list).forEach(status -> statuses.put(id(status), status));
     }
-    var readings = new ArrayList<ContainerReading>();
+    var readings = new ArrayList<ContainerStats>();
     for (var entry : cgroups.containerGroups(pod).entrySet()) {
       var usage = cgroups.usage(entry.getValue());
       if (usage.isPresent()) {
@@ -60,13 +60,13 @@ record PodReader(Path proc, PodCgroups cgroups) {
     return id.substring(id.lastIndexOf('/') + 1);
   }
 
-  /** What has no status is the sandbox. */
-  private ContainerReading container(ObjectNode pod, String id, String group, Usage usage, JsonNode status)
+  /** The container without a status is the sandbox. */
+  private ContainerStats container(ObjectNode pod, String id, String group, Usage usage, JsonNode status)
       throws IOException {
-    var name = status.path("name").asText(ContainerReading.SANDBOX);
+    var name = status.path("name").asText(ContainerStats.SANDBOX);
     var started = status.isMissingNode() ? pod.path("status").path("startTime")
         : status.path("state").path("running").path("startedAt");
-    return new ContainerReading(name, id, group, status.path("image").asText(""), time(started), spec(pod, name),
+    return new ContainerStats(name, id, group, status.path("image").asText(""), time(started), spec(pod, name),
         usage, cgroups.transfers(group));
   }
 
@@ -89,8 +89,8 @@ record PodReader(Path proc, PodCgroups cgroups) {
     }
   }
 
-  private List<NetworkReading> interfaces(ObjectNode pod) throws IOException {
+  private List<NetworkStats> interfaces(ObjectNode pod) throws IOException {
     return pod.path("spec").path("hostNetwork").asBoolean(false) ? List.of()
-        : cgroups.process(pod).map(process -> NetworkReading.of(proc, process)).orElse(List.of());
+        : cgroups.process(pod).map(process -> NetworkStats.of(proc, process)).orElse(List.of());
   }
 }

@@ -17,11 +17,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** {@code /containerLogs/NAMESPACE/POD/CONTAINER}, with kubelet's error messages. */
-final class LogPage {
+final class ContainerLogsHandler {
   private final NodePods nodePods;
   private final InstantSource clock;
 
-  LogPage(NodePods nodePods, InstantSource clock) {
+  ContainerLogsHandler(NodePods nodePods, InstantSource clock) {
     this.nodePods = nodePods;
     this.clock = clock;
   }

@@ -7,9 +7,9 @@ import java.util.Map;
  * The permission that a request needs: the verb on any of these subresources of {@code nodes}. The last one is the most
  * general.
  */
-record Right(String verb, List<String> subresources) {
-  /** Newer rights for single pages, beside the one for all. */
-  private static final Map<String, List<String>> BY_ROOM = Map.of(
+record NodePermission(String verb, List<String> subresources) {
+  /** Pages with a subresource of their own; all others need {@code proxy}. */
+  private static final Map<String, List<String>> SUBRESOURCES_BY_PAGE = Map.of(
       "stats", List.of("stats"),
       "metrics", List.of("metrics"),
       "logs", List.of("log"),
@@ -19,11 +19,11 @@ record Right(String verb, List<String> subresources) {
       "runningpods", List.of("pods", "proxy"));
 
   /** Permission to read a node must not be enough for a shell on it, although WebSockets begin with GET. */
-  private static final List<String> WAYS_IN = List.of("exec", "attach", "portForward", "run");
+  private static final List<String> INTERACTIVE_PAGES = List.of("exec", "attach", "portForward", "run");
 
-  static Right of(String method, Route route) {
-    return new Right(WAYS_IN.contains(route.page()) ? "create" : verb(method),
-        BY_ROOM.getOrDefault(route.page(), List.of("proxy")));
+  static NodePermission of(String method, Route route) {
+    return new NodePermission(INTERACTIVE_PAGES.contains(route.page()) ? "create" : verb(method),
+        SUBRESOURCES_BY_PAGE.getOrDefault(route.page(), List.of("proxy")));
   }
 
   private static String verb(String method) {

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.cgroup.Usage;
 import dev.keelson.agent.node.machine.Gauge;
-import dev.keelson.agent.runtime.gc.DiskUse;
-import dev.keelson.agent.runtime.gc.PodDiskUse;
-import dev.keelson.agent.server.Figures;
+import dev.keelson.agent.server.StatsProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -18,33 +16,33 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The usage pages of this node. Any thread. */
-public final class NodeFigures implements Figures {
+/** Reads this node's statistics from cgroups and /proc. Thread-safe. */
+public final class NodeStatsProvider implements StatsProvider {
   private static final Usage NOTHING =
       new Usage(0, new Usage.Memory(0, 0, 0, 0, 0, 0, 0), new Usage.Throttling(0, 0, 0), 0, 0);
 
   private final About about;
   private final Gauge gauge;
   private final PodCgroups cgroups;
-  private final DiskUse disk;
+  private final DiskUsage disk;
   private final Supplier<Collection<ObjectNode>> pods;
   private final InstantSource clock;
   private final CpuRates rates;
 
   /**
-   * What stays the same.
+   * Facts about the node that do not change.
    *
    * @param proc the kernel's {@code /proc}
-   * @param startedAt when this program was
+   * @param startedAt when the agent was started
    */
   public record About(String name, Path proc, long processors, long memoryBytes, Instant startedAt) {}
 
   /**
-   * Reads only how much processor time the node has used before.
+   * Reads the node's CPU time so far, as the base of the first rate.
    *
-   * @param pods those that are here, with their status
+   * @param pods the pods of this node, with their status
    */
-  public NodeFigures(About about, Gauge gauge, PodCgroups cgroups, DiskUse disk,
+  public NodeStatsProvider(About about, Gauge gauge, PodCgroups cgroups, DiskUsage disk,
       Supplier<Collection<ObjectNode>> pods, InstantSource clock) {
     this.about = about;
     this.gauge = gauge;
@@ -59,18 +57,18 @@ public final class NodeFigures implements Figures {
     try {
       return cgroups.nodeUsage().orElse(NOTHING).cpuNanos();
     } catch (IOException unreadable) {
-      return 0; // the pages read the same, and say what is wrong
+      return 0; // requests read the same files and report the error
     }
   }
 
   /** A page that reads files. */
   private interface Page {
-    String write(Instant now, List<PodReading> pods) throws IOException;
+    String write(Instant now, List<PodStats> pods) throws IOException;
   }
 
   private String page(Page page) {
     try {
-      return page.write(clock.instant(), new PodReader(about.proc(), cgroups).read(pods.get()));
+      return page.write(clock.instant(), new PodStatsReader(about.proc(), cgroups).read(pods.get()));
     } catch (IOException unreadable) {
       throw new UncheckedIOException("cannot read what pods use: " + unreadable.getMessage(), unreadable);
     }
@@ -94,13 +92,13 @@ public final class NodeFigures implements Figures {
   @Override
   public String summary() {
     return page((now, readings) -> {
-      var written = disk.written(readings.stream().map(PodReading::pod).toList());
-      var writtenByUid = new HashMap<String, PodDiskUse>();
+      var written = disk.written(readings.stream().map(PodStats::pod).toList());
+      var writtenByUid = new HashMap<String, PodDiskUsage>();
       for (int i = 0; i < written.size(); i++) {
         writtenByUid.put(readings.get(i).uid(), written.get(i));
       }
-      var node = new NodeReading(about.name(), about.startedAt(), cgroups.nodeUsage().orElse(NOTHING),
-          NetworkReading.of(about.proc(), ProcessHandle.current().pid()));
+      var node = new NodeStats(about.name(), about.startedAt(), cgroups.nodeUsage().orElse(NOTHING),
+          NetworkStats.of(about.proc(), ProcessHandle.current().pid()));
       rates.forgetOld(now);
       return new SummaryPage(rates, now, gauge.read()).write(node, readings, writtenByUid);
     });

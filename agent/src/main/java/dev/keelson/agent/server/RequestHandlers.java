@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The handlers of all requests, by the first part of their path. */
-final class Pages {
+final class RequestHandlers {
   /** Pages without paths below them. */
   private static final Set<String> LEAVES = Set.of("healthz", "pods", "runningpods", "configz");
   /** The names of kubelet's health checks. */
@@ -20,19 +20,20 @@ final class Pages {
 
   private final NodeServerSettings settings;
   private final NodePods nodePods;
-  private final Figures figures;
-  private final LogPage logs;
+  private final StatsProvider stats;
+  private final ContainerLogsHandler logs;
   private final LogDirectory directory;
-  private final StreamPages streams;
+  private final StreamHandlers streams;
   private final NodeMetrics metrics;
 
-  Pages(NodeServerSettings settings, NodePods nodePods, Streams streams, Figures figures, InstantSource clock) {
+  RequestHandlers(NodeServerSettings settings, NodePods nodePods, Streams streams, StatsProvider stats,
+      InstantSource clock) {
     this.settings = settings;
     this.nodePods = nodePods;
-    this.figures = figures;
-    this.logs = new LogPage(nodePods, clock);
+    this.stats = stats;
+    this.logs = new ContainerLogsHandler(nodePods, clock);
     this.directory = new LogDirectory(settings.logs());
-    this.streams = new StreamPages(nodePods, streams, clock);
+    this.streams = new StreamHandlers(nodePods, streams, clock);
     this.metrics = new NodeMetrics(settings.nodeName(), nodePods);
   }
 
@@ -65,14 +66,14 @@ final class Pages {
     if (!route.rest().equals(List.of("summary"))) {
       throw notFound();
     }
-    reply(call, JSON, figures.summary());
+    reply(call, JSON, stats.summary());
   }
 
   private void metrics(HttpCall call, Route route) {
     switch (String.join("/", route.rest())) {
       case "" -> call.respond(200, Registry.CONTENT_TYPE, metrics.page());
-      case "cadvisor" -> reply(call, Registry.CONTENT_TYPE, figures.cadvisor());
-      case "resource" -> reply(call, Registry.CONTENT_TYPE, figures.resource());
+      case "cadvisor" -> reply(call, Registry.CONTENT_TYPE, stats.cadvisor());
+      case "resource" -> reply(call, Registry.CONTENT_TYPE, stats.resource());
       default -> throw notFound();
     }
   }

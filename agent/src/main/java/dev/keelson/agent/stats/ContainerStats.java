@@ -12,7 +12,7 @@ import java.time.Instant;
  * @param group the path of its cgroup
  * @param spec as the pod has it; missing for a sandbox
  */
-record ContainerReading(String name, String id, String group, String image, Instant startedAt, JsonNode spec,
+record ContainerStats(String name, String id, String group, String image, Instant startedAt, JsonNode spec,
     Usage usage, Transfers transfers) {
   /** As dashboards know it, to leave it out. */
   static final String SANDBOX = "POD";

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** {@code /exec}, {@code /attach}, {@code /portForward}: connections into containers, which the runtime opens. */
-final class StreamPages {
+final class StreamHandlers {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int PORT_MAX = 65_535;
 
@@ -24,7 +24,7 @@ final class StreamPages {
   private final Streams streams;
   private final Attachment attachment;
 
-  StreamPages(NodePods nodePods, Streams streams, InstantSource clock) {
+  StreamHandlers(NodePods nodePods, Streams streams, InstantSource clock) {
     this.nodePods = nodePods;
     this.streams = streams;
     this.attachment = new Attachment(streams, clock);

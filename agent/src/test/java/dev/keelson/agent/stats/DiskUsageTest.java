@@ -1,10 +1,11 @@
-package dev.keelson.agent.runtime.gc;
+package dev.keelson.agent.stats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.linux.Mount;
 import dev.keelson.agent.linux.OddTrees;
+import dev.keelson.agent.runtime.gc.FakeRuntimeContents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class DiskUseTest {
+final class DiskUsageTest {
   @TempDir
   private Path directory;
 
@@ -24,7 +25,7 @@ final class DiskUseTest {
     var containers = List.of(FakeRuntimeContents.container("a", false, 1, log),
         FakeRuntimeContents.container("b", true, 2, log));
     assertEquals(Map.of("c", new Footprint(115, 4)),
-        DiskUse.written(containers, Map.of("a", new Footprint(10, 1), "b", new Footprint(100, 2))));
+        DiskUsage.written(containers, Map.of("a", new Footprint(10, 1), "b", new Footprint(100, 2))));
   }
 
   @Test

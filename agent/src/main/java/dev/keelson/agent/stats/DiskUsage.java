@@ -1,9 +1,11 @@
-package dev.keelson.agent.runtime.gc;
+package dev.keelson.agent.stats;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.linux.Linux;
+import dev.keelson.agent.runtime.gc.KeptContainer;
+import dev.keelson.agent.runtime.gc.RuntimeContents;
 import dev.keelson.agent.volume.Volumes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,22 +20,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Measures the disk usage of pods. It counts every file, so use it only when needed. */
-public record DiskUse(Volumes volumes, RuntimeContents stock) {
-  private static final Logger LOG = LoggerFactory.getLogger(DiskUse.class);
+public record DiskUsage(Volumes volumes, RuntimeContents runtime) {
+  private static final Logger LOG = LoggerFactory.getLogger(DiskUsage.class);
 
   /** A measurement that may fail. */
   private interface Measurement<T> {
     T take() throws IOException;
   }
 
-  /** Of each of these pods, in the same order. What cannot be measured counts as nothing, and the rest still counts. */
-  public List<PodDiskUse> written(List<ObjectNode> pods) {
-    return pods(pods, measure("writable layers", stock::layers, Map.of()), Map.of());
+  /** The usage of each pod, in the same order. A part that cannot be measured counts as zero. */
+  public List<PodDiskUsage> written(List<ObjectNode> pods) {
+    return pods(pods, measure("writable layers", runtime::layers, Map.of()), Map.of());
   }
 
   /** The same for eviction, where a pod must not hide anything: it also walks the containers' files itself. */
-  public List<PodDiskUse> verified(List<ObjectNode> pods, PodCgroups cgroups, Linux linux) {
-    var layers = new HashMap<String, Footprint>(measure("writable layers", stock::layers, Map.of()));
+  public List<PodDiskUsage> verified(List<ObjectNode> pods, PodCgroups cgroups, Linux linux) {
+    var layers = new HashMap<String, Footprint>(measure("writable layers", runtime::layers, Map.of()));
     var files = new ContainerdFiles(measure("overlay mounts", linux::mounts, List.of()));
     var sandboxes = new HashMap<String, Footprint>();
     for (var pod : pods) {
@@ -48,14 +50,14 @@ public record DiskUse(Volumes volumes, RuntimeContents stock) {
     return pods(pods, layers, sandboxes);
   }
 
-  private List<PodDiskUse> pods(List<ObjectNode> pods, Map<String, Footprint> layers,
+  private List<PodDiskUsage> pods(List<ObjectNode> pods, Map<String, Footprint> layers,
       Map<String, Footprint> sandboxByUid) {
-    List<KeptContainer> containers = measure("containers", stock::containers, List.of());
-    var written = new ArrayList<PodDiskUse>();
+    List<KeptContainer> containers = measure("containers", runtime::containers, List.of());
+    var written = new ArrayList<PodDiskUsage>();
     for (var pod : pods) {
       var uid = pod.path("metadata").path("uid").asText();
       var own = containers.stream().filter(container -> container.podUid().equals(uid)).toList();
-      written.add(new PodDiskUse(measure("the containers of pod " + uid, () -> written(own, layers), Map.of()),
+      written.add(new PodDiskUsage(measure("the containers of pod " + uid, () -> written(own, layers), Map.of()),
           measure("the directory of pod " + uid, () -> volumes.footprint(uid), Footprint.NONE)
               .plus(sandboxByUid.getOrDefault(uid, Footprint.NONE))));
     }
@@ -71,7 +73,7 @@ public record DiskUse(Volumes volumes, RuntimeContents stock) {
     }
   }
 
-  /** Of the containers of one pod; there may be several of a name, of which all but one have ended. */
+  /** The usage of one pod's containers by name. Terminated instances of a container count too. */
   static Map<String, Footprint> written(List<KeptContainer> containers, Map<String, Footprint> layers)
       throws IOException {
     var footprints = new HashMap<String, Footprint>();
@@ -97,7 +99,7 @@ public record DiskUse(Volumes volumes, RuntimeContents stock) {
     return sum;
   }
 
-  /** It may be removed meanwhile. */
+  /** Zero if the log has been removed meanwhile. */
   private static long size(Path log) {
     try {
       return Files.size(log);
@@ -106,7 +108,7 @@ public record DiskUse(Volumes volumes, RuntimeContents stock) {
     }
   }
 
-  /** Why a pod must go because of one of its volumes, if there is such a reason. */
+  /** The eviction message if a volume of the pod exceeds its size limit. */
   public Optional<String> excess(ObjectNode pod) throws IOException {
     return volumes.excess(pod);
   }

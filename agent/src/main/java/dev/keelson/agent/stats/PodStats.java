@@ -10,8 +10,8 @@ import java.util.List;
  * @param group where it is among the control groups
  * @param interfaces none for pods on the node's own network
  */
-record PodReading(
-    ObjectNode pod, String group, Usage usage, List<ContainerReading> containers, List<NetworkReading> interfaces) {
+record PodStats(
+    ObjectNode pod, String group, Usage usage, List<ContainerStats> containers, List<NetworkStats> interfaces) {
   String namespace() {
     return pod.path("metadata").path("namespace").asText();
   }

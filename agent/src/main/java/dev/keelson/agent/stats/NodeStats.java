@@ -9,4 +9,4 @@ import java.util.List;
  *
  * @param interfaces of the machine's own network
  */
-record NodeReading(String name, Instant startedAt, Usage usage, List<NetworkReading> interfaces) {}
+record NodeStats(String name, Instant startedAt, Usage usage, List<NetworkStats> interfaces) {}

@@ -1,4 +1,4 @@
-package dev.keelson.agent.runtime.gc;
+package dev.keelson.agent.stats;
 
 import dev.keelson.agent.linux.FileTree;
 import dev.keelson.agent.linux.Footprint;

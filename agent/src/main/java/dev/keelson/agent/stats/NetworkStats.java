@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Bytes, packets and errors of a network interface since it exists. */
-record NetworkReading(String name, Traffic received, Traffic sent) {
+record NetworkStats(String name, Traffic received, Traffic sent) {
   /** One of both directions. */
   record Traffic(long bytes, long packets, long errors, long dropped) {}
 
@@ -18,7 +18,7 @@ record NetworkReading(String name, Traffic received, Traffic sent) {
   private static final int NUMBERS = 16;
 
   /** What a process sees, but for the loopback; none when it has ended. */
-  static List<NetworkReading> of(Path proc, long process) {
+  static List<NetworkStats> of(Path proc, long process) {
     try {
       // A container with NET_ADMIN chooses the names of its interfaces, which need not be UTF-8.
       var table = new String(Files.readAllBytes(proc.resolve(process + "/net/dev")), StandardCharsets.UTF_8);
@@ -29,15 +29,15 @@ record NetworkReading(String name, Traffic received, Traffic sent) {
   }
 
   /** Lines without a colon are the table's head. */
-  static List<NetworkReading> parse(List<String> lines) {
-    var readings = new ArrayList<NetworkReading>();
+  static List<NetworkStats> parse(List<String> lines) {
+    var readings = new ArrayList<NetworkStats>();
     for (var line : lines) {
       int colon = line.indexOf(':');
       var name = line.substring(0, Math.max(0, colon)).strip();
       if (!name.isEmpty() && !name.equals("lo")) {
         var numbers = List.of(line.substring(colon + 1).strip().split("\\s+", -1)).stream().map(Long::valueOf).toList();
         if (numbers.size() >= NUMBERS) {
-          readings.add(new NetworkReading(name, traffic(numbers, 0), traffic(numbers, SENT)));
+          readings.add(new NetworkStats(name, traffic(numbers, 0), traffic(numbers, SENT)));
         }
       }
     }

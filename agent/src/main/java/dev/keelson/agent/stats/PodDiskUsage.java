@@ -1,4 +1,4 @@
-package dev.keelson.agent.runtime.gc;
+package dev.keelson.agent.stats;
 
 import dev.keelson.agent.linux.Footprint;
 import java.util.Map;
@@ -9,10 +9,10 @@ import java.util.Map;
  * @param containers what each has written to its own layer and to its logs, by its name
  * @param volumes the pod's directory, with all volumes that live and go with the pod
  */
-public record PodDiskUse(Map<String, Footprint> containers, Footprint volumes) {
-  public static final PodDiskUse NOTHING = new PodDiskUse(Map.of(), Footprint.NONE);
+public record PodDiskUsage(Map<String, Footprint> containers, Footprint volumes) {
+  public static final PodDiskUsage NOTHING = new PodDiskUsage(Map.of(), Footprint.NONE);
 
-  public PodDiskUse {
+  public PodDiskUsage {
     containers = Map.copyOf(containers);
   }
 
