@@ -1,8 +1,8 @@
 package dev.keelson.agent.admission;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.cgroup.QosClass;
 import dev.keelson.agent.node.Pressure;
+import dev.keelson.orchestrator.pod.QosClass;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,7 @@ public final class AdmissionChecks {
   private static Optional<Refusal> pressure(ObjectNode pod, Set<Pressure> pressures) {
     boolean onlyMemory = pressures.equals(Set.of(Pressure.MEMORY));
     if (pressures.isEmpty()
-        || (onlyMemory && (QosClass.of(pod) != QosClass.BEST_EFFORT || toleratesMemoryPressure(pod)))) {
+        || (onlyMemory && (QosClass.of(pod.path("spec")) != QosClass.BEST_EFFORT || toleratesMemoryPressure(pod)))) {
       return Optional.empty();
     }
     var conditions = pressures.stream().sorted().map(Pressure::condition).toList();

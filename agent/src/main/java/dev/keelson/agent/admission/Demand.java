@@ -1,8 +1,8 @@
 package dev.keelson.agent.admission;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.cgroup.Amounts;
 import dev.keelson.agent.node.ReportedResources;
+import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ final class Demand {
   }
 
   private static Map<String, Quantity> requests(ObjectNode pod) {
-    var requests = new TreeMap<>(Amounts.podRequests(pod));
+    var requests = new TreeMap<>(PodAmounts.requests(pod.path("spec")).byName());
     requests.put("pods", ONE);
     return requests;
   }

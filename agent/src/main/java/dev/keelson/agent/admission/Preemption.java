@@ -1,7 +1,7 @@
 package dev.keelson.agent.admission;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.cgroup.QosClass;
+import dev.keelson.orchestrator.pod.QosClass;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -25,7 +25,8 @@ public final class Preemption {
     var victims = new ArrayList<ObjectNode>();
     var lowerClasses = new ArrayList<>(candidates(running, pod));
     for (var qos : List.of(QosClass.GUARANTEED, QosClass.BURSTABLE, QosClass.BEST_EFFORT)) {
-      var ofClass = new ArrayList<>(lowerClasses.stream().filter(each -> QosClass.of(each) == qos).toList());
+      var ofClass = new ArrayList<>(
+          lowerClasses.stream().filter(each -> QosClass.of(each.path("spec")) == qos).toList());
       lowerClasses.removeAll(ofClass);
       // A class gives only what the lower classes cannot.
       var share = without(without(missing, victims), lowerClasses);

@@ -1,5 +1,6 @@
 package dev.keelson.agent.cgroup;
 
+import dev.keelson.orchestrator.pod.QosClass;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -31,10 +32,10 @@ public enum CgroupDriver {
 
   /** The group that contains the pods of a class. */
   String path(QosClass quality) {
-    if (quality.directory().isEmpty()) {
+    if (directory(quality).isEmpty()) {
       return top();
     }
-    return top() + "/" + (this == SYSTEMD ? TOP + "-" + quality.directory() + SLICE : quality.directory());
+    return top() + "/" + (this == SYSTEMD ? TOP + "-" + directory(quality) + SLICE : directory(quality));
   }
 
   /** In the name of a slice, a dash separates the levels of the tree. */
@@ -42,11 +43,20 @@ public enum CgroupDriver {
     return path(quality) + "/" + podPrefix(quality) + (this == SYSTEMD ? podUid.replace('-', '_') + SLICE : podUid);
   }
 
+  /** Guaranteed pods have no group of their class: they are directly below the top. */
+  private static String directory(QosClass quality) {
+    return switch (quality) {
+      case GUARANTEED -> "";
+      case BURSTABLE -> "burstable";
+      case BEST_EFFORT -> "besteffort";
+    };
+  }
+
   private String podPrefix(QosClass quality) {
     if (this == CGROUPFS) {
       return POD;
     }
-    return TOP + "-" + (quality.directory().isEmpty() ? "" : quality.directory() + "-") + POD;
+    return TOP + "-" + (directory(quality).isEmpty() ? "" : directory(quality) + "-") + POD;
   }
 
   /** Empty if this child of a class's group is not a pod's. */

@@ -1,6 +1,7 @@
 package dev.keelson.agent.cgroup;
 
 import dev.keelson.agent.linux.Mount;
+import dev.keelson.orchestrator.pod.QosClass;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -2,7 +2,8 @@ package dev.keelson.agent.cgroup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.pod.QosClass;
 import java.util.Map;
 
 /**
@@ -10,7 +11,7 @@ import java.util.Map;
  *
  * @param cpuQuota microseconds in each period; 0 without a limit
  * @param memoryLimitBytes 0 without a limit
- * @param oomScoreAdj who has more of it is ended first when the machine's memory is used up
+ * @param oomScoreAdj the higher, the sooner the kernel kills the container when the machine is out of memory
  * @param files values by the name of a file of cgroup v2
  * @param hugePages bytes by page size, such as {@code 2MB}
  */
@@ -23,19 +24,16 @@ public record ContainerResources(long cpuShares, long cpuQuota, long cpuPeriod, 
   private static final String NODE_CRITICAL = "system-node-critical";
 
   /**
-   * Of a container of a pod, as the API has both.
+   * Computes the limits from the container's spec.
    *
-   * @param machineMemoryBytes all that the machine has
+   * @param machineMemoryBytes the machine's total memory
    */
   public static ContainerResources of(ObjectNode pod, JsonNode container, long machineMemoryBytes) {
-    var requests = Amounts.requests(container);
-    var limits = Amounts.limits(container);
-    var cpu = limits.get("cpu");
-    return new ContainerResources(
-        CpuShare.shares(requests.getOrDefault("cpu", Quantity.ZERO).milliValue()),
-        cpu == null ? 0 : CpuShare.quota(cpu.milliValue()), CpuShare.PERIOD,
-        limits.getOrDefault("memory", Quantity.ZERO).value(),
-        oomScoreAdj(pod, requests.getOrDefault("memory", Quantity.ZERO).value(), machineMemoryBytes), Map.of(),
+    var limits = PodAmounts.limitsOf(container);
+    var requests = PodAmounts.requestsOf(container).over(limits); // a missing request defaults to the limit
+    return new ContainerResources(CpuShare.shares(requests.get("cpu").milliValue()),
+        limits.isPositive("cpu") ? CpuShare.quota(limits.get("cpu").milliValue()) : 0, CpuShare.PERIOD,
+        limits.get("memory").value(), oomScoreAdj(pod, requests.get("memory").value(), machineMemoryBytes), Map.of(),
         Map.of());
   }
 
@@ -48,10 +46,10 @@ public record ContainerResources(long cpuShares, long cpuQuota, long cpuPeriod, 
     if (pod.path("spec").path("priorityClassName").asText().equals(NODE_CRITICAL)) {
       return OOM_GUARANTEED;
     }
-    return switch (QosClass.of(pod)) {
+    return switch (QosClass.of(pod.path("spec"))) {
       case GUARANTEED -> OOM_GUARANTEED;
       case BEST_EFFORT -> OOM_BEST_EFFORT;
-      // The more it has asked for, the less it is to blame.
+      // The more memory a container requests, the later it is killed.
       case BURSTABLE -> Math.clamp(
           1_000 - memoryRequest / Math.max(1, machineMemory / 1_000), OOM_BURSTABLE_MIN, OOM_BURSTABLE_MAX);
     };

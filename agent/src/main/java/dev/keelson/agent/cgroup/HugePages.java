@@ -1,6 +1,6 @@
 package dev.keelson.agent.cgroup;
 
-import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.orchestrator.pod.Amounts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -24,11 +24,10 @@ record HugePages(List<String> resources) {
   }
 
   /** Bytes by the kernel's name of the page size, such as {@code 2MB}. A size that was not requested gets 0. */
-  Map<String, Long> limits(Map<String, Quantity> requested) {
+  Map<String, Long> limits(Amounts requested) {
     var limits = new TreeMap<String, Long>();
     for (var resource : resources) {
-      limits.put(resource.substring(PREFIX.length()).replace('i', 'B'),
-          requested.getOrDefault(resource, Quantity.ZERO).value());
+      limits.put(resource.substring(PREFIX.length()).replace('i', 'B'), requested.get(resource).value());
     }
     return limits;
   }

@@ -3,6 +3,8 @@ package dev.keelson.agent.cgroup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.Mount;
+import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.pod.QosClass;
 import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -82,7 +84,7 @@ public final class PodCgroups {
    * @return what a runtime takes for the parent of the pod's groups
    */
   public String prepare(ObjectNode pod) throws IOException {
-    var quality = QosClass.of(pod);
+    var quality = QosClass.of(pod.path("spec"));
     var uid = pod.path("metadata").path("uid").asText();
     var path = driver.path(quality, uid);
     writer.prepare(path, PodLimits.of(pod, quality, podPidsMax, hugePages));
@@ -104,7 +106,7 @@ public final class PodCgroups {
   /** The limits of one of a pod's containers on this machine. */
   public ContainerResources resources(ObjectNode pod, JsonNode container, long machineMemoryBytes) {
     return ContainerResources.of(pod, container, machineMemoryBytes)
-        .with(tree.containerFiles(driver.top()), hugePages.limits(Amounts.limits(container)));
+        .with(tree.containerFiles(driver.top()), hugePages.limits(PodAmounts.limitsOf(container)));
   }
 
   /** With version 1, a group's count does not include its children. */
@@ -231,7 +233,7 @@ public final class PodCgroups {
   }
 
   private String path(ObjectNode pod) {
-    return driver.path(QosClass.of(pod), pod.path("metadata").path("uid").asText());
+    return driver.path(QosClass.of(pod.path("spec")), pod.path("metadata").path("uid").asText());
   }
 
   /** All burstable pods together have as much as each has asked for. */

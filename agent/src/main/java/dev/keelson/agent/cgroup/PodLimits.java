@@ -1,6 +1,8 @@
 package dev.keelson.agent.cgroup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.pod.QosClass;
 import dev.keelson.orchestrator.value.Quantity;
 
 /** Computes the limits of a pod's control group. */
@@ -9,16 +11,17 @@ final class PodLimits {
 
   /** @param pidsMax the same for every pod, or {@link GroupLimits#NONE} */
   static GroupLimits of(JsonNode pod, QosClass quality, long pidsMax, HugePages hugePages) {
-    var pages = hugePages.limits(Amounts.podRequests(pod));
+    var spec = pod.path("spec");
+    var pages = hugePages.limits(PodAmounts.requests(spec));
     if (quality == QosClass.BEST_EFFORT) {
       return new GroupLimits(CpuShare.SHARES_MIN, GroupLimits.NONE, GroupLimits.NONE, pidsMax, pages);
     }
     return new GroupLimits(CpuShare.shares(cpuMillis(pod)),
-        Amounts.podLimit(pod, "cpu").map(cpu -> CpuShare.quota(cpu.milliValue())).orElse(GroupLimits.NONE),
-        Amounts.podLimit(pod, "memory").map(Quantity::value).orElse(GroupLimits.NONE), pidsMax, pages);
+        PodAmounts.cgroupLimit(spec, "cpu").map(cpu -> CpuShare.quota(cpu.milliValue())).orElse(GroupLimits.NONE),
+        PodAmounts.cgroupLimit(spec, "memory").map(Quantity::value).orElse(GroupLimits.NONE), pidsMax, pages);
   }
 
   static long cpuMillis(JsonNode pod) {
-    return Amounts.podRequests(pod).getOrDefault("cpu", Quantity.ZERO).milliValue();
+    return PodAmounts.requests(pod.path("spec")).get("cpu").milliValue();
   }
 }

@@ -1,8 +1,8 @@
 package dev.keelson.agent.eviction;
 
-import dev.keelson.agent.cgroup.Amounts;
 import dev.keelson.agent.node.machine.Capacity;
 import dev.keelson.agent.node.machine.Resource;
+import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.value.Quantity;
 import java.math.BigDecimal;
 
@@ -17,7 +17,7 @@ final class EvictionText {
         .append(amount(threshold.resource(), resourceCapacity.available())).append(". ");
     for (var container : victim.pod().path("spec").path("containers")) {
       var used = victim.consumption().byContainer().get(container.path("name").asText());
-      var requested = Amounts.requests(container).getOrDefault(name, Quantity.ZERO);
+      var requested = PodAmounts.requestsOf(container).get(name);
       if (used != null && used > requested.value()) {
         text.append("Container ").append(container.path("name").asText()).append(" was using ")
             .append(amount(threshold.resource(), used)).append(", request is ").append(requested.text())

@@ -1,9 +1,9 @@
 package dev.keelson.agent.eviction;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.agent.cgroup.Amounts;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.stats.PodDiskUsage;
+import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +19,7 @@ final class StorageLimits {
 
   /** Whether files must be counted at all. */
   static boolean concern(JsonNode pod) {
-    if (Amounts.podLimits(pod).containsKey(STORAGE)) {
+    if (PodAmounts.limits(pod.path("spec")).isPositive(STORAGE)) {
       return true;
     }
     for (var volume : pod.path("spec").path("volumes")) {
@@ -30,10 +30,10 @@ final class StorageLimits {
     return false;
   }
 
-  /** Why it must go, in kubelet's words; empty when it may stay. */
+  /** Kubelet's eviction message; empty if the pod is within its limits. */
   static Optional<String> excess(JsonNode pod, PodDiskUsage diskUsage) {
-    var limit = Amounts.podLimits(pod).get(STORAGE);
-    if (limit != null && diskUsage.total().bytes() > limit.value()) {
+    var limit = PodAmounts.limits(pod.path("spec")).get(STORAGE);
+    if (limit.value() > 0 && diskUsage.total().bytes() > limit.value()) {
       return Optional.of(
           "Pod ephemeral local storage usage exceeds the total limit of containers " + limit.text() + ". ");
     }
@@ -43,8 +43,8 @@ final class StorageLimits {
   private static Optional<String> container(JsonNode pod, Map<String, Footprint> containers) {
     for (var container : pod.path("spec").path("containers")) {
       var name = container.path("name").asText();
-      var limit = Amounts.limits(container).get(STORAGE);
-      if (limit != null && containers.getOrDefault(name, Footprint.NONE).bytes() > limit.value()) {
+      var limit = PodAmounts.limitsOf(container).get(STORAGE);
+      if (limit.value() > 0 && containers.getOrDefault(name, Footprint.NONE).bytes() > limit.value()) {
         return Optional.of(
             "Container " + name + " exceeded its local ephemeral storage limit \"" + limit.text() + "\". ");
       }

@@ -2,9 +2,8 @@ package dev.keelson.agent.eviction;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.PodPriority;
-import dev.keelson.agent.cgroup.Amounts;
 import dev.keelson.agent.node.machine.Resource;
-import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.orchestrator.pod.PodAmounts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,10 +27,10 @@ record Victim(ObjectNode pod, Consumption consumption) {
   }
 
   private long requested(Resource resource) {
-    return Amounts.podRequests(pod).getOrDefault(name(resource), Quantity.ZERO).value();
+    return PodAmounts.requests(pod.path("spec")).get(name(resource)).value();
   }
 
-  /** As pods and people call it. */
+  /** The resource's name in pod specs and messages. */
   static String name(Resource resource) {
     return switch (resource) {
       case MEMORY -> "memory";

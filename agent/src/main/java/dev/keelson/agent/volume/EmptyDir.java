@@ -2,11 +2,11 @@ package dev.keelson.agent.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.cgroup.Amounts;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Ownership;
 import dev.keelson.agent.volume.files.Permissions;
+import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;
@@ -58,7 +58,8 @@ final class EmptyDir implements VolumeKind {
     }
     List<Long> sizes;
     try {
-      sizes = Amounts.podRequests(pod).keySet().stream().filter(name -> name.startsWith(HUGE_PAGES_RESOURCE))
+      sizes = PodAmounts.requests(pod.path("spec")).positive().names().stream()
+          .filter(name -> name.startsWith(HUGE_PAGES_RESOURCE))
           .map(name -> Quantity.parse(name.substring(HUGE_PAGES_RESOURCE.length())).value()).distinct().toList();
       if (!medium.equals(HUGE_PAGES)) {
         long named = Quantity.parse(medium.substring(HUGE_PAGES.length() + 1)).value();
@@ -79,7 +80,7 @@ final class EmptyDir implements VolumeKind {
   private String size(ObjectNode pod, JsonNode volume) {
     var limit = volume.path("emptyDir").path("sizeLimit").asText("");
     long ofVolume = limit.isEmpty() ? 0 : Quantity.parse(limit).value();
-    long ofPod = Amounts.podLimit(pod, "memory").orElse(Quantity.ZERO).value();
+    long ofPod = PodAmounts.cgroupLimit(pod.path("spec"), "memory").orElse(Quantity.ZERO).value();
     long bytes = LongStream.of(nodeMemoryBytes, ofPod, ofVolume).filter(each -> each > 0).min().orElse(0);
     return bytes > 0 ? ",size=" + bytes : "";
   }

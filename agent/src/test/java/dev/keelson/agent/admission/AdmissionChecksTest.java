@@ -42,6 +42,11 @@ final class AdmissionChecksTest {
   }
 
   @Test
+  void a_request_of_zero_is_not_replaced_by_the_limit() {
+    assertEquals(Optional.empty(), refusal(Pods.of("p", "{'requests': {'cpu': '0'}, 'limits': {'cpu': '4'}}")));
+  }
+
+  @Test
   void an_extended_resource_that_the_node_does_not_list_is_not_its_concern() {
     assertEquals(Optional.empty(), refusal(Pods.of("p", "{'requests': {'example.com/licence': '1'}}")));
   }

@@ -16,6 +16,8 @@ final class ContainerResourcesTest {
       {}                                                                          | 2      | 0      | 0         | 1000
       {'requests': {'cpu': '500m'}, 'limits': {'cpu': '1'}}                       | 512    | 100000 | 0         | 999
       {'limits': {'cpu': '250m'}}                                                 | 256    | 25000  | 0         | 999
+      {'requests': {'cpu': '0'}, 'limits': {'cpu': '250m'}}                       | 2      | 25000  | 0         | 999
+      {'limits': {'cpu': '0', 'memory': '0'}}                                     | 2      | 0      | 0         | 1000
       {'limits': {'cpu': '1m'}}                                                   | 2      | 1000   | 0         | 999
       {'requests': {'cpu': '1000'}}                                               | 262144 | 0      | 0         | 999
       {'requests': {'memory': '64Mi'}}                                            | 2      | 0      | 0         | 998

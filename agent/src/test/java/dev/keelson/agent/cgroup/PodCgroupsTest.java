@@ -53,7 +53,7 @@ final class PodCgroupsTest {
 
     assertEquals("/kubepods/burstable/podb", groups.prepare(Pods.of("b", "{'requests': {'cpu': '100m'}}")));
     assertEquals("/kubepods/besteffort/pode", groups.prepare(Pods.of("e", "{}")));
-    assertEquals("/kubepods/podg", groups.prepare(Pods.of("g", "{'limits': {'cpu': '1', 'memory': '64Mi'}}")));
+    assertEquals("/kubepods/podg", groups.prepare(Pods.defaulted("g", "{'limits': {'cpu': '1', 'memory': '64Mi'}}")));
 
     assertEquals("102", read("cpu/kubepods/burstable/podb/cpu.shares"));
     assertEquals("102", read("cpu/kubepods/burstable/cpu.shares"));
@@ -65,7 +65,7 @@ final class PodCgroupsTest {
 
   @Test
   void a_pod_with_one_unlimited_container_has_no_limit() throws IOException {
-    split().prepare(Pods.of("p", "{'limits': {'cpu': '1', 'memory': '64Mi'}}", "{'requests': {'cpu': '1'}}"));
+    split().prepare(Pods.defaulted("p", "{'limits': {'cpu': '1', 'memory': '64Mi'}}", "{'requests': {'cpu': '1'}}"));
     assertFalse(Files.exists(directory.resolve("cpu/kubepods/burstable/podp/cpu.cfs_quota_us")));
     assertFalse(Files.exists(directory.resolve("memory/kubepods/burstable/podp/memory.limit_in_bytes")));
   }
@@ -100,7 +100,8 @@ final class PodCgroupsTest {
     Files.writeString(root.resolve("cgroup.procs"), "17\n");
     var groups = PodCgroups.open(new UnifiedTree(root), ALLOCATABLE, FREE, 50);
 
-    assertEquals("/kubepods/podg", groups.prepare(Pods.of("g", "{'limits': {'cpu': '500m', 'memory': '64Mi'}}")));
+    assertEquals("/kubepods/podg",
+        groups.prepare(Pods.defaulted("g", "{'limits': {'cpu': '500m', 'memory': '64Mi'}}")));
     assertEquals("+cpu +memory +pids", read("unified/cgroup.subtree_control"));
     assertEquals("17", read("unified/system/cgroup.procs"));
     assertEquals("79", read("unified/kubepods/cpu.weight"));

@@ -3,6 +3,7 @@ package dev.keelson.agent.cgroup;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.defaults.PodDefaults;
 
 /** Pods for tests, written as JSON with single quotes. */
 public final class Pods {
@@ -15,6 +16,13 @@ public final class Pods {
     for (int i = 0; i < resources.length; i++) {
       containers.addObject().put("name", "c" + i).set("resources", json(resources[i]));
     }
+    return pod;
+  }
+
+  /** The same with the API server's defaults: a missing request equals the limit. */
+  static ObjectNode defaulted(String uid, String... resources) {
+    var pod = of(uid, resources);
+    PodDefaults.pod(pod);
     return pod;
   }
 

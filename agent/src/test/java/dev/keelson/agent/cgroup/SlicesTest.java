@@ -25,7 +25,7 @@ final class SlicesTest {
   private static final String UNIT = "kubepods-burstable-pod0a_1b.slice";
   private static final String PATH = "kubepods.slice/kubepods-burstable.slice/" + UNIT;
   private static final ObjectNode POD =
-      Pods.of("0a-1b", "{'requests': {'cpu': '100m'}, 'limits': {'cpu': '125m', 'memory': '64Mi'}}");
+      Pods.defaulted("0a-1b", "{'requests': {'cpu': '100m'}, 'limits': {'cpu': '125m', 'memory': '64Mi'}}");
 
   private final List<String> calls = new ArrayList<>();
   private String version = "systemd 257 (257.8-1~deb13u2)";
@@ -81,7 +81,7 @@ final class SlicesTest {
     assertEquals("/kubepods.slice/kubepods-besteffort.slice/kubepods-besteffort-pode.slice",
         groups.prepare(Pods.of("e", "{}")));
     assertEquals("/kubepods.slice/kubepods-podg.slice",
-        groups.prepare(Pods.of("g", "{'limits': {'cpu': '1', 'memory': '64Mi'}}")));
+        groups.prepare(Pods.defaulted("g", "{'limits': {'cpu': '1', 'memory': '64Mi'}}")));
     assertEquals(Set.of("0a-1b", "e", "g"), groups.podUids());
   }
 

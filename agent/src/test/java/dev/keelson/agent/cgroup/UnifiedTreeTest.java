@@ -45,7 +45,7 @@ final class UnifiedTreeTest {
   }
 
   private static LinuxContainerResources sentToRuntime(PodCgroups groups) throws ConfigFailure {
-    var pod = Pods.of("g", LIMITS);
+    var pod = Pods.defaulted("g", LIMITS);
     var container = pod.at("/spec/containers/0");
     return new ContainerRequest(pod, container, 0, "sha256:1", Map.of(), List.of())
         .config(LinuxContainerSecurityContext.getDefaultInstance(), groups.resources(pod, container, 1 << 30))
@@ -71,7 +71,7 @@ final class UnifiedTreeTest {
   void a_pod_gets_the_huge_pages_that_it_requests_and_no_others() throws Exception {
     group("kubepods/podg", "hugetlb.2MB.max", "hugetlb.2MB.rsvd.max", "hugetlb.1GB.max");
     var groups = open("cpuset cpu io memory hugetlb pids rdma misc");
-    groups.prepare(Pods.of("g", LIMITS));
+    groups.prepare(Pods.defaulted("g", LIMITS));
     assertEquals("4194304", read("kubepods/podg/hugetlb.2MB.max"));
     assertEquals("4194304", read("kubepods/podg/hugetlb.2MB.rsvd.max"));
     assertEquals("0", read("kubepods/podg/hugetlb.1GB.max"));

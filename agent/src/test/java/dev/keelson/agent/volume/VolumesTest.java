@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.linux.OddTrees;
 import dev.keelson.agent.volume.files.Permissions;
+import dev.keelson.orchestrator.defaults.PodDefaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +82,7 @@ final class VolumesTest {
     var pod = pod("{'name': 'v', 'emptyDir': {'medium': '" + medium + "'}}");
     Stream.of(sizes.split(" ")).filter(size -> !size.isEmpty())
         .forEach(size -> pod.withObject("/spec/containers/0/resources/limits").put("hugepages-" + size, "2Gi"));
+    PodDefaults.pod(pod);
     return pod;
   }
 

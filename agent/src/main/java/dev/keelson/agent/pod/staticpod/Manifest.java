@@ -59,6 +59,7 @@ final class Manifest {
       throw new BadManifest(
           errors.stream().map(each -> each.path() + ": " + each.body()).collect(Collectors.joining(", ")));
     }
+    pod.withObjectProperty("spec").remove("resources"); // PodLevelResources is off; the API server drops it too
     return pod;
   }
 

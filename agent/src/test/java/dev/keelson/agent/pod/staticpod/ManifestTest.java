@@ -2,6 +2,7 @@ package dev.keelson.agent.pod.staticpod;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -39,6 +40,11 @@ final class ManifestTest {
 
   private static String refusal(String text) {
     return String.valueOf(assertThrows(BadManifest.class, () -> pod(text)).getMessage());
+  }
+
+  @Test
+  void pod_level_resources_are_dropped_as_by_the_api_server() throws Exception {
+    assertFalse(pod(WEB + "  resources: {requests: {cpu: 1}}\n").path("spec").has("resources"));
   }
 
   @Test

@@ -1,13 +1,14 @@
 package dev.keelson.orchestrator.kind;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.pod.QosClass;
 
 /** The initial status of new objects. */
 final class FirstStatus {
   private FirstStatus() {}
 
   static void pod(ObjectNode pod) {
-    empty(pod).put("phase", "Pending").put("qosClass", QosClass.of(pod.path("spec")));
+    empty(pod).put("phase", "Pending").put("qosClass", QosClass.of(pod.path("spec")).text());
     gate(pod);
   }
 

@@ -33,6 +33,20 @@ public record Amounts(Map<String, Quantity> byName) {
     return Optional.ofNullable(byName.get(name));
   }
 
+  /** Zero when absent. */
+  public Quantity get(String name) {
+    return byName.getOrDefault(name, Quantity.ZERO);
+  }
+
+  public boolean isPositive(String name) {
+    return get(name).amount().signum() > 0;
+  }
+
+  /** Leaves out zeros: a request of zero reserves nothing, and a limit of zero is no limit. */
+  public Amounts positive() {
+    return filter(entry -> isPositive(entry.getKey()));
+  }
+
   public Set<String> names() {
     return byName.keySet();
   }
@@ -55,7 +69,7 @@ public record Amounts(Map<String, Quantity> byName) {
     return merge(other, (one, two) -> one.compareTo(two) <= 0 ? one : two);
   }
 
-  /** These, in place of those of the same names. */
+  /** The union of both; where both have a resource, this one's quantity wins. */
   public Amounts over(Amounts others) {
     return others.merge(this, (_, own) -> own);
   }
@@ -64,7 +78,7 @@ public record Amounts(Map<String, Quantity> byName) {
   public Amounts excess(Amounts other) {
     var more = new TreeMap<String, Quantity>();
     byName.forEach((name, amount) -> {
-      var rest = amount.minus(other.find(name).orElse(Quantity.ZERO));
+      var rest = amount.minus(other.get(name));
       more.put(name, rest.amount().signum() < 0 ? Quantity.ZERO : rest);
     });
     return new Amounts(more);

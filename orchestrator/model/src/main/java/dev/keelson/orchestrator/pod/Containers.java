@@ -10,14 +10,19 @@ import java.util.stream.Stream;
 public final class Containers {
   private Containers() {}
 
-  /** Those that do the pod's work. */
+  /** The app containers. */
   public static List<ObjectNode> regular(JsonNode spec) {
     return of(spec, "containers");
   }
 
-  /** Those that run before, or from before. */
+  /** The init containers, sidecars included. */
   public static List<ObjectNode> initial(JsonNode spec) {
     return of(spec, "initContainers");
+  }
+
+  /** Init and app containers. Ephemeral containers cannot have requests or limits. */
+  static List<ObjectNode> withResources(JsonNode spec) {
+    return Stream.concat(initial(spec).stream(), regular(spec).stream()).toList();
   }
 
   /** All, in the order in which Kubernetes visits them: initial, regular, ephemeral. */

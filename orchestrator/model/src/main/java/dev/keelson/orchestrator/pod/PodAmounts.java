@@ -1,11 +1,13 @@
 package dev.keelson.orchestrator.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.value.Quantity;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Computes the total resource requests of a pod. Its containers run at the same time; init containers run before them
- * one after the other, and sidecars continue to run.
+ * Computes the total resource requests and limits of a pod. Its containers run at the same time; init containers run
+ * before them one after the other, and sidecars continue to run.
  */
 public final class PodAmounts {
   private PodAmounts() {}
@@ -14,25 +16,31 @@ public final class PodAmounts {
     return total(spec, PodAmounts::requestsOf).plus(Amounts.of(spec.path("overhead")));
   }
 
-  /** A pod that is limited is limited with its overhead. */
+  /** The overhead is added only to resources that have a limit. */
   public static Amounts limits(JsonNode spec) {
     var limits = total(spec, PodAmounts::limitsOf);
-    return limits.plus(Amounts.of(spec.path("overhead")).only(limits.names()));
+    return limits.plus(Amounts.of(spec.path("overhead")).only(limits.positive().names()));
   }
 
-  /** Without what the runtime needs for itself. */
+  /** The limit of the pod's cgroup. Empty unless every container has a limit for the resource. */
+  public static Optional<Quantity> cgroupLimit(JsonNode spec, String resource) {
+    boolean limited = Containers.withResources(spec).stream().allMatch(each -> limitsOf(each).isPositive(resource));
+    return limited ? limits(spec).find(resource) : Optional.empty();
+  }
+
+  /** Without the pod's overhead. */
   public static Amounts bareRequests(JsonNode spec) {
     return total(spec, PodAmounts::requestsOf);
   }
 
-  /** Without what the runtime needs for itself. */
+  /** Without the pod's overhead. */
   public static Amounts bareLimits(JsonNode spec) {
     return total(spec, PodAmounts::limitsOf);
   }
 
-  /** The requests, where each container that does not ask for a resource is taken to ask for that much. */
-  public static Amounts requests(JsonNode spec, Amounts unsaid) {
-    var together = together(spec, container -> requestsOf(container).over(unsaid));
+  /** The requests, with a default for each container that does not request a resource. */
+  public static Amounts requests(JsonNode spec, Amounts defaults) {
+    var together = together(spec, container -> requestsOf(container).over(defaults));
     return requestsOf(spec).over(together).plus(Amounts.of(spec.path("overhead")));
   }
 
@@ -45,7 +53,7 @@ public final class PodAmounts {
   }
 
   private static Amounts total(JsonNode spec, Function<JsonNode, Amounts> of) {
-    // What is said of the pod as a whole counts instead.
+    // Pod-level resources replace the sum of the containers.
     return of.apply(spec).over(together(spec, of));
   }
 

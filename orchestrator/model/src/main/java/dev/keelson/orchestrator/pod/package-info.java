@@ -1,6 +1,6 @@
 /**
- * What server, controllers and scheduler read from pods: phase, containers, resource requests, references to other
- * objects, disruption budgets.
+ * What server, controllers, scheduler and agent read from pods: phase, containers, resource requests, QoS class,
+ * references to other objects, disruption budgets.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.pod.PodAmounts}. No state.
  *

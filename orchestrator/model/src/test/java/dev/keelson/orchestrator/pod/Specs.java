@@ -1,0 +1,26 @@
+package dev.keelson.orchestrator.pod;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Pod specs for tests, written as JSON with single quotes. */
+final class Specs {
+  private Specs() {}
+
+  /** A spec whose containers have these {@code resources}. */
+  static JsonNode withResources(String... resources) {
+    return json(Stream.of(resources).map(each -> "{'resources': " + each + "}")
+        .collect(Collectors.joining(",", "{'containers': [", "]}")));
+  }
+
+  static JsonNode json(String text) {
+    try {
+      return new ObjectMapper().readTree(text.replace('\'', '"'));
+    } catch (JsonProcessingException wrong) {
+      throw new IllegalArgumentException(text, wrong);
+    }
+  }
+}
