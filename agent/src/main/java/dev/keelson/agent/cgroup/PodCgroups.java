@@ -3,6 +3,7 @@ package dev.keelson.agent.cgroup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.Mount;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.pod.QosClass;
 import dev.keelson.orchestrator.value.Quantity;
@@ -85,7 +86,7 @@ public final class PodCgroups {
    */
   public String prepare(ObjectNode pod) throws IOException {
     var quality = QosClass.of(pod.path("spec"));
-    var uid = pod.path("metadata").path("uid").asText();
+    var uid = Metadata.uid(pod);
     var path = driver.path(quality, uid);
     writer.prepare(path, PodLimits.of(pod, quality, podPidsMax, hugePages));
     if (losesOomKills()) {
@@ -127,7 +128,7 @@ public final class PodCgroups {
       for (var other : containerUsages(pod).entrySet()) {
         kills -= other.getKey().equals(id) ? 0 : other.getValue().oomKills();
       }
-      return oomKills.attribute(pod.path("metadata").path("uid").asText(), container, id, kills);
+      return oomKills.attribute(Metadata.uid(pod), container, id, kills);
     } catch (IOException _) {
       return false; // a group was removed meanwhile; the runtime's reason stands
     }
@@ -233,7 +234,7 @@ public final class PodCgroups {
   }
 
   private String path(ObjectNode pod) {
-    return driver.path(QosClass.of(pod.path("spec")), pod.path("metadata").path("uid").asText());
+    return driver.path(QosClass.of(pod.path("spec")), Metadata.uid(pod));
   }
 
   /** All burstable pods together have as much as each has asked for. */

@@ -12,6 +12,7 @@ import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.agent.runtime.gc.GarbageCollector;
 import dev.keelson.agent.stats.DiskUsage;
 import dev.keelson.agent.stats.PodDiskUsage;
+import dev.keelson.orchestrator.object.Metadata;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -70,7 +71,7 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUsage disk, Gar
       try {
         victims.add(new Victim(pod, used(pod, amount)));
       } catch (IOException | RuntimeException failed) {
-        LOG.atWarn().addKeyValue("pod", pod.path("metadata").path("uid").asText())
+        LOG.atWarn().addKeyValue("pod", Metadata.uid(pod))
             .log("Failed to read the pod's usage, so it is not considered for eviction: {}", failed.toString());
       }
     }

@@ -5,6 +5,7 @@ import dev.keelson.agent.admission.PodPriority;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.agent.stats.PodDiskUsage;
+import dev.keelson.orchestrator.object.Metadata;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,7 +63,7 @@ final class PodEviction {
   List<Eviction> look(Instant now) throws IOException {
     var crossed = pressureTracker.note(nodeView.capacities(), now);
     var pods = nodeView.pods();
-    leaving.keySet().retainAll(pods.stream().map(PodEviction::uid).collect(Collectors.toSet()));
+    leaving.keySet().retainAll(pods.stream().map(Metadata::uid).collect(Collectors.toSet()));
     leaving.values().removeIf(pod -> !now.isBefore(pod.until()));
     // A hard threshold cannot wait for a pod that uses its grace period.
     var due = crossed.stream()
@@ -94,8 +95,8 @@ final class PodEviction {
 
   private List<Eviction> excess(Collection<ObjectNode> pods) {
     var limited = pods.stream()
-        .filter(pod -> !leaving.containsKey(uid(pod)) && StorageLimits.concern(pod) && !PodPriority.isCritical(pod))
-        .toList();
+        .filter(pod -> !leaving.containsKey(Metadata.uid(pod)))
+        .filter(pod -> StorageLimits.concern(pod) && !PodPriority.isCritical(pod)).toList();
     var written = limited.isEmpty() ? List.<PodDiskUsage>of() : nodeView.written(limited);
     var evictions = new ArrayList<Eviction>();
     for (int i = 0; i < written.size(); i++) {
@@ -103,9 +104,9 @@ final class PodEviction {
       try {
         var own = StorageLimits.excess(pod, written.get(i));
         var message = own.isPresent() ? own : nodeView.volumeExcess(pod);
-        message.ifPresent(text -> evictions.add(new Eviction(uid(pod), text)));
+        message.ifPresent(text -> evictions.add(new Eviction(Metadata.uid(pod), text)));
       } catch (IOException | RuntimeException failed) {
-        LOG.atWarn().addKeyValue("pod", uid(pod)).log("Failed to check the pod's storage limits: {}",
+        LOG.atWarn().addKeyValue("pod", Metadata.uid(pod)).log("Failed to check the pod's storage limits: {}",
             failed.toString());
       }
     }
@@ -122,16 +123,12 @@ final class PodEviction {
     if (resourceCapacity == null || !threshold.isUnresolved(resourceCapacity)) {
       return Optional.empty();
     }
-    return Victim.first(nodeView.victims(resource), resource).map(victim -> new Eviction(uid(victim.pod()),
+    return Victim.first(nodeView.victims(resource), resource).map(victim -> new Eviction(Metadata.uid(victim.pod()),
         EvictionText.shortage(threshold, resourceCapacity, victim), grace(victim.pod(), threshold)));
   }
 
   private Duration grace(ObjectNode pod, Threshold threshold) {
     long own = pod.path("spec").path("terminationGracePeriodSeconds").asLong(DEFAULT_GRACE_SECONDS);
     return Duration.ofSeconds(Math.clamp(own, 0, policy.podGraceMax(threshold).toSeconds()));
-  }
-
-  private static String uid(ObjectNode pod) {
-    return pod.path("metadata").path("uid").asText();
   }
 }

@@ -3,6 +3,7 @@ package dev.keelson.agent.eviction;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.PodPriority;
 import dev.keelson.agent.node.machine.Resource;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +20,7 @@ record Victim(ObjectNode pod, Consumption consumption) {
         Comparator.comparing((Victim victim) -> victim.excess(resource) <= 0)
             .thenComparingInt(victim -> PodPriority.priority(victim.pod()))
             .thenComparing(Comparator.comparingLong((Victim victim) -> victim.excess(resource)).reversed())
-            .thenComparing(victim -> victim.pod().path("metadata").path("uid").asText()));
+            .thenComparing(victim -> Metadata.uid(victim.pod())));
   }
 
   private long excess(Resource resource) {

@@ -5,6 +5,7 @@ import dev.keelson.agent.pod.lifecycle.PodLifecycle;
 import dev.keelson.agent.pod.lifecycle.Report;
 import dev.keelson.agent.pod.lifecycle.Timers;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.Metadata;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,7 +32,7 @@ final class Fleet {
 
   /** Called by an informer: a node may have got its pod network. */
   void nodeChanged(Optional<ObjectNode> after) {
-    after.ifPresent(node -> Optional.ofNullable(nodes.get(node.path("metadata").path("name").asText()))
+    after.ifPresent(node -> Optional.ofNullable(nodes.get(Metadata.name(node)))
         .ifPresent(ours -> ours.network(node.path("spec").path("podCIDR").asText(""))));
   }
 

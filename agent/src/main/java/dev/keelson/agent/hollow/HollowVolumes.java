@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.informer.Informer;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Backoff;
 import java.time.InstantSource;
@@ -51,7 +52,7 @@ public final class HollowVolumes implements AutoCloseable {
   /** Creates the storage class unless it exists, and starts. */
   public static HollowVolumes start(ApiClient client, InstantSource clock, RandomGenerator random) {
     var classes = client.list(ResourceTypes.STORAGE_CLASSES, Selection.ALL).items();
-    if (classes.stream().noneMatch(each -> name(each).equals(CLASS))) {
+    if (classes.stream().noneMatch(each -> Metadata.name(each).equals(CLASS))) {
       boolean first = classes.stream().noneMatch(each -> annotation(each, DEFAULT).equals("true"));
       client.createIfAbsent(ResourceTypes.STORAGE_CLASSES, "", storageClass(first));
     }
@@ -93,7 +94,7 @@ public final class HollowVolumes implements AutoCloseable {
   private static boolean asks(ObjectNode claim) {
     return annotation(claim, "volume.kubernetes.io/storage-provisioner").equals(PROVISIONER)
         && claim.path("spec").path("volumeName").asText("").isEmpty()
-        && !claim.path("metadata").has("deletionTimestamp");
+        && !Metadata.isDeleting(claim);
   }
 
   private void make(ObjectNode claim) {
@@ -104,19 +105,19 @@ public final class HollowVolumes implements AutoCloseable {
 
   private static ObjectNode volume(ObjectNode claim, ObjectNode kind) {
     // The name is the claim's own, so that it has one volume however often this is tried.
-    var uid = claim.path("metadata").path("uid").asText();
+    var uid = Metadata.uid(claim);
     var volume = JsonNodeFactory.instance.objectNode();
     volume.putObject("metadata").put("name", "pvc-" + uid)
         .putObject("annotations").put("pv.kubernetes.io/provisioned-by", PROVISIONER);
     var desired = claim.path("spec");
-    var spec = volume.putObject("spec").put("storageClassName", name(kind))
+    var spec = volume.putObject("spec").put("storageClassName", Metadata.name(kind))
         .put("persistentVolumeReclaimPolicy", kind.path("reclaimPolicy").asText("Delete"))
         .put("volumeMode", desired.path("volumeMode").asText("Filesystem"));
     spec.set("accessModes", desired.path("accessModes").deepCopy());
     spec.putObject("capacity").set("storage", desired.path("resources").path("requests").path("storage"));
     spec.putObject("csi").put("driver", PROVISIONER).put("volumeHandle", uid);
     spec.putObject("claimRef").put("kind", "PersistentVolumeClaim").put("apiVersion", "v1")
-        .put("namespace", claim.path("metadata").path("namespace").asText()).put("name", name(claim)).put("uid", uid);
+        .put("namespace", Metadata.namespace(claim)).put("name", Metadata.name(claim)).put("uid", uid);
     return volume;
   }
 
@@ -124,16 +125,12 @@ public final class HollowVolumes implements AutoCloseable {
     return annotation(volume, "pv.kubernetes.io/provisioned-by").equals(PROVISIONER)
         && volume.path("status").path("phase").asText("").equals("Released")
         && volume.path("spec").path("persistentVolumeReclaimPolicy").asText("").equals("Delete")
-        && !volume.path("metadata").has("deletionTimestamp");
+        && !Metadata.isDeleting(volume);
   }
 
   private void delete(ObjectNode volume) {
     client.deleteIfThere(ResourceTypes.PERSISTENT_VOLUMES, ObjectKey.of(volume),
-        Deletion.usual().ifUid(volume.path("metadata").path("uid").asText()));
-  }
-
-  private static String name(ObjectNode object) {
-    return object.path("metadata").path("name").asText();
+        Deletion.usual().ifUid(Metadata.uid(volume)));
   }
 
   private static String annotation(ObjectNode object, String name) {

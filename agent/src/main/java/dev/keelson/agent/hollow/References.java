@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.Source;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.Metadata;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -81,6 +82,6 @@ record References(ObjectNode pod, StoredKeys stored) {
   }
 
   private ObjectKey key(String name) {
-    return new ObjectKey(pod.path("metadata").path("namespace").asText(), name);
+    return new ObjectKey(Metadata.namespace(pod), name);
   }
 }

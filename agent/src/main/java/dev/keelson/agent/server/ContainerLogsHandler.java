@@ -4,6 +4,7 @@ import dev.keelson.agent.server.NodePods.NodePod;
 import dev.keelson.agent.server.NodePods.PodContainer;
 import dev.keelson.agent.server.log.LogOptions;
 import dev.keelson.agent.server.log.LogReader;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.serving.http.HttpCall;
@@ -54,9 +55,9 @@ final class ContainerLogsHandler {
 
   private boolean isRunning(ContainerReference then) {
     var id = then.newest().map(PodContainer::id).orElse("");
-    var metadata = then.pod().path("metadata");
-    return nodePods.pod(metadata.path("namespace").asText(), metadata.path("name").asText())
-        .filter(now -> now.pod().path("metadata").path("uid").equals(metadata.path("uid")))
+    var pod = then.pod();
+    return nodePods.pod(Metadata.namespace(pod), Metadata.name(pod))
+        .filter(now -> Metadata.uid(now.pod()).equals(Metadata.uid(pod)))
         .map(NodePod::containers).map(containers -> containers.get(then.container()))
         .map(now -> now.id().equals(id) && now.running())
         .orElseGet(() -> nodePods.isRunning(id)); // A pod that was deleted by force writes until it has stopped.

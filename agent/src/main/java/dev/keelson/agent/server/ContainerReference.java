@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.server.NodePods.NodePod;
 import dev.keelson.agent.server.NodePods.PodContainer;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
@@ -33,7 +34,7 @@ record ContainerReference(NodePod nodePod, String container) {
   /** @param uid empty for whichever has that name */
   static NodePod pod(NodePods nodePods, String namespace, String name, String uid) {
     return nodePods.pod(namespace, name)
-        .filter(pod -> uid.isEmpty() || uid.equals(pod.pod().path("metadata").path("uid").asText()))
+        .filter(pod -> uid.isEmpty() || uid.equals(Metadata.uid(pod.pod())))
         .orElseThrow(() -> missing("pod \"" + name + "\" does not exist"));
   }
 
@@ -66,6 +67,6 @@ record ContainerReference(NodePod nodePod, String container) {
   }
 
   String podName() {
-    return pod().path("metadata").path("name").asText();
+    return Metadata.name(pod());
   }
 }

@@ -3,6 +3,7 @@ package dev.keelson.agent.server;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,7 +34,7 @@ final class PodLists {
     var names = runningContainers(pod);
     var brief = JsonNodeFactory.instance.objectNode();
     var metadata = brief.putObject("metadata");
-    List.of("name", "namespace", "uid").forEach(field -> metadata.set(field, pod.path("metadata").path(field)));
+    List.of("name", "namespace", "uid").forEach(field -> metadata.put(field, Metadata.text(pod, field)));
     var containers = brief.putObject("spec").putArray("containers");
     for (var kind : CONTAINERS) {
       for (var container : pod.path("spec").path(kind)) {

@@ -7,6 +7,7 @@ import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.runtime.gc.KeptContainer;
 import dev.keelson.agent.runtime.gc.RuntimeContents;
 import dev.keelson.agent.volume.Volumes;
+import dev.keelson.orchestrator.object.Metadata;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ public record DiskUsage(Volumes volumes, RuntimeContents runtime) {
     var files = new ContainerdFiles(measure("overlay mounts", linux::mounts, List.of()));
     var sandboxes = new HashMap<String, Footprint>();
     for (var pod : pods) {
-      var uid = pod.path("metadata").path("uid").asText();
+      var uid = Metadata.uid(pod);
       Set<String> ids = measure("pod " + uid, () -> cgroups.containerIds(pod), Set.of());
       for (var id : ids) {
         layers.merge(id, measure("container " + id, () -> files.layer(id), Footprint.NONE),
@@ -55,7 +56,7 @@ public record DiskUsage(Volumes volumes, RuntimeContents runtime) {
     List<KeptContainer> containers = measure("containers", runtime::containers, List.of());
     var written = new ArrayList<PodDiskUsage>();
     for (var pod : pods) {
-      var uid = pod.path("metadata").path("uid").asText();
+      var uid = Metadata.uid(pod);
       var own = containers.stream().filter(container -> container.podUid().equals(uid)).toList();
       written.add(new PodDiskUsage(measure("the containers of pod " + uid, () -> written(own, layers), Map.of()),
           measure("the directory of pod " + uid, () -> volumes.footprint(uid), Footprint.NONE)

@@ -2,6 +2,7 @@ package dev.keelson.agent.stats;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.Usage;
+import dev.keelson.orchestrator.object.Metadata;
 import java.util.List;
 
 /**
@@ -13,14 +14,14 @@ import java.util.List;
 record PodStats(
     ObjectNode pod, String group, Usage usage, List<ContainerStats> containers, List<NetworkStats> interfaces) {
   String namespace() {
-    return pod.path("metadata").path("namespace").asText();
+    return Metadata.namespace(pod);
   }
 
   String name() {
-    return pod.path("metadata").path("name").asText();
+    return Metadata.name(pod);
   }
 
   String uid() {
-    return pod.path("metadata").path("uid").asText();
+    return Metadata.uid(pod);
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.cgroup.Usage;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Times;
 import java.io.IOException;
@@ -31,7 +32,7 @@ record PodStatsReader(Path proc, PodCgroups cgroups) {
           readings.add(new PodStats(pod, cgroups.parent(pod), usage.get(), containers(pod), interfaces(pod)));
         }
       } catch (IOException | RuntimeException failed) {
-        LOG.atInfo().addKeyValue("pod", pod.path("metadata").path("uid").asText())
+        LOG.atInfo().addKeyValue("pod", Metadata.uid(pod))
             .log("Failed to read the pod's statistics: {}", failed.toString());
       }
     }

@@ -6,6 +6,7 @@ import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.selector.NodeSelector;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ final class Claim implements VolumeKind {
     busy.lock(data);
     try {
       if (!bound.path("spec").has("hostPath")) { // what is the node's own keeps its owners, as with kubelet
-        groups.apply(directory, pod, name(bound), data, isReadOnly(volume));
+        groups.apply(directory, pod, Metadata.name(bound), data, isReadOnly(volume));
       }
       Files.createDirectories(link.getParent());
       Files.createSymbolicLink(link, data);
@@ -60,22 +61,22 @@ final class Claim implements VolumeKind {
     var required = volume.path("spec").path("nodeAffinity").path("required");
     if (required.isObject() && objects.object(ResourceTypes.NODES, ObjectKey.of(node))
         .filter(found -> NodeSelector.matches(required, found)).isEmpty()) {
-      throw new ConfigFailure("the node affinity of persistentvolume \"" + name(volume)
+      throw new ConfigFailure("the node affinity of persistentvolume \"" + Metadata.name(volume)
           + "\" does not match node \"" + node + "\"");
     }
   }
 
   private JsonNode persistentVolume(ObjectNode pod, JsonNode volume) throws ConfigFailure, InterruptedException {
-    var metadata = pod.path("metadata");
     var name = volume.path("persistentVolumeClaim").path("claimName")
-        .asText(metadata.path("name").asText() + "-" + volume.path("name").asText());
-    var key = new ObjectKey(metadata.path("namespace").asText(), name);
+        .asText(Metadata.name(pod) + "-" + volume.path("name").asText());
+    var key = new ObjectKey(Metadata.namespace(pod), name);
     var claim = objects.object(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, key)
         .orElseThrow(() -> new ConfigFailure("persistentvolumeclaim \"" + name + "\" not found"));
+    var uid = Metadata.uid(pod);
     if (volume.has("ephemeral") && claim.path("metadata").path("ownerReferences").valueStream()
-        .noneMatch(owner -> owner.path("controller").asBoolean() && owner.path("uid").equals(metadata.path("uid")))) {
+        .noneMatch(owner -> owner.path("controller").asBoolean() && owner.path("uid").asText().equals(uid))) {
       throw new ConfigFailure("PVC " + key.namespace() + "/" + name + " was not created for pod " + key.namespace()
-          + "/" + name(pod) + " (pod is not owner)");
+          + "/" + Metadata.name(pod) + " (pod is not owner)");
     }
     var bound = claim.path("spec").path("volumeName").asText("");
     if (bound.isEmpty() || !claim.path("status").path("phase").asText("").equals("Bound")) {
@@ -83,14 +84,10 @@ final class Claim implements VolumeKind {
     }
     var found = objects.object(ResourceTypes.PERSISTENT_VOLUMES, ObjectKey.of(bound))
         .orElseThrow(() -> new ConfigFailure("persistentvolume \"" + bound + "\" not found"));
-    if (!found.path("spec").path("claimRef").path("uid").equals(claim.path("metadata").path("uid"))) {
+    if (!found.path("spec").path("claimRef").path("uid").asText().equals(Metadata.uid(claim))) {
       throw new ConfigFailure("persistentvolume \"" + bound + "\" is bound to another claim than \"" + name + "\"");
     }
     return found;
-  }
-
-  private static String name(JsonNode object) {
-    return object.path("metadata").path("name").asText();
   }
 
   private static Path data(JsonNode spec) throws ConfigFailure, IOException {

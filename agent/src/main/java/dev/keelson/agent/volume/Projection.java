@@ -11,6 +11,7 @@ import dev.keelson.agent.pod.environment.Source;
 import dev.keelson.agent.volume.files.Content;
 import dev.keelson.agent.volume.files.Ownership;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.Metadata;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -72,7 +73,7 @@ final class Projection {
       throws ConfigFailure, InterruptedException {
     boolean optional = source.path("optional").asBoolean(false);
     var name = source.path("secretName").asText(source.path("name").asText());
-    var key = new ObjectKey(pod.path("metadata").path("namespace").asText(), name);
+    var key = new ObjectKey(Metadata.namespace(pod), name);
     var contents = kind.contents(objects, key, optional).orElseGet(TreeMap::new);
     int mode = source.path("defaultMode").asInt(usual);
     if (source.path("items").isEmpty()) {

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Duration;
@@ -37,7 +38,7 @@ final class Tokens {
 
   /** The token that an item {@code serviceAccountToken} of a volume asks for. */
   String token(ObjectNode pod, JsonNode source) {
-    var desired = new Desired(pod.path("metadata").path("uid").asText(), source.path("audience").asText(""),
+    var desired = new Desired(Metadata.uid(pod), source.path("audience").asText(""),
         source.path("expirationSeconds").asLong(SECONDS_USUAL));
     var known = tokens.get(desired);
     var now = clock.instant();
@@ -57,7 +58,6 @@ final class Tokens {
   }
 
   private Token request(ObjectNode pod, Desired desired, Instant now) {
-    var metadata = pod.path("metadata");
     var request = JsonNodeFactory.instance.objectNode()
         .put("apiVersion", "authentication.k8s.io/v1").put("kind", "TokenRequest");
     var spec = request.putObject("spec").put("expirationSeconds", desired.seconds());
@@ -65,8 +65,8 @@ final class Tokens {
       spec.putArray("audiences").add(desired.audience());
     }
     spec.putObject("boundObjectRef").put("apiVersion", "v1").put("kind", "Pod")
-        .put("name", metadata.path("name").asText()).put("uid", desired.podUid());
-    var account = new ObjectKey(metadata.path("namespace").asText(),
+        .put("name", Metadata.name(pod)).put("uid", desired.podUid());
+    var account = new ObjectKey(Metadata.namespace(pod),
         pod.path("spec").path("serviceAccountName").asText("default"));
     var status = client.post(ResourceTypes.SERVICE_ACCOUNTS, account, "token", request).path("status");
     var end = Times.parse(status.path("expirationTimestamp").asText());

@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.object.Metadata;
 import java.io.IOException;
 import java.nio.file.AccessMode;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ public final class Volumes implements AutoCloseable {
   void updateAll() {
     checkNode();
     for (var pod : updates.pods()) {
-      if (busy.tryLock(uid(pod))) {
+      if (busy.tryLock(Metadata.uid(pod))) {
         updateAndUnlock(pod);
       }
     }
@@ -136,15 +137,15 @@ public final class Volumes implements AutoCloseable {
    */
   public void prepare(ObjectNode pod) throws VolumeFailure, InterruptedException {
     checkNode();
-    busy.lock(uid(pod));
+    busy.lock(Metadata.uid(pod));
     try {
-      leftBehind.remove(uid(pod)); // a static pod returns with the same uid
-      updates.making(uid(pod), pod);
+      leftBehind.remove(Metadata.uid(pod)); // a static pod returns with the same uid
+      updates.making(Metadata.uid(pod), pod);
       for (var volume : UsedVolumes.atStart(pod)) {
         prepare(pod, volume);
       }
     } finally {
-      busy.unlock(uid(pod));
+      busy.unlock(Metadata.uid(pod));
     }
   }
 
@@ -174,7 +175,7 @@ public final class Volumes implements AutoCloseable {
   public List<MountPoint> mounts(ObjectNode pod, JsonNode container, Map<String, String> environment)
       throws VolumeFailure, InterruptedException {
     checkNode();
-    busy.lock(uid(pod));
+    busy.lock(Metadata.uid(pod));
     try {
       for (var volume : UsedVolumes.addedBy(pod, container)) {
         prepare(pod, volume);
@@ -194,18 +195,18 @@ public final class Volumes implements AutoCloseable {
       }
       return mounts.points();
     } finally {
-      busy.unlock(uid(pod));
+      busy.unlock(Metadata.uid(pod));
     }
   }
 
   /** The pod has changed, or was found: its files are kept up to date from now on. */
   public void refresh(ObjectNode pod) {
-    updates.changed(uid(pod), pod);
+    updates.changed(Metadata.uid(pod), pod);
   }
 
   private void update(ObjectNode pod) {
     try {
-      busy.lock(uid(pod));
+      busy.lock(Metadata.uid(pod));
       updateAndUnlock(pod);
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
@@ -214,13 +215,13 @@ public final class Volumes implements AutoCloseable {
 
   private void updateAndUnlock(ObjectNode pod) {
     try {
-      if (Files.isDirectory(directory(pod).directory()) && !leftBehind.contains(uid(pod))) {
+      if (Files.isDirectory(directory(pod).directory()) && !leftBehind.contains(Metadata.uid(pod))) {
         UsedVolumes.all(pod).forEach(volume -> update(pod, volume));
       } else { // it has gone meanwhile, or is not there yet
-        updates.forget(uid(pod));
+        updates.forget(Metadata.uid(pod));
       }
     } finally {
-      busy.unlock(uid(pod));
+      busy.unlock(Metadata.uid(pod));
     }
   }
 
@@ -229,7 +230,7 @@ public final class Volumes implements AutoCloseable {
     try {
       kind(volume).refresh(directory(pod), pod, volume);
     } catch (Unreachable away) {
-      LOG.atDebug().addKeyValue("pod", uid(pod)).log("A volume was not updated: {}", away.getMessage());
+      LOG.atDebug().addKeyValue("pod", Metadata.uid(pod)).log("A volume was not updated: {}", away.getMessage());
     } catch (ConfigFailure | IOException | RuntimeException failed) {
       var failure = VolumeFailure.of(volume.path("name").asText(), failed);
       reporting.record(pod, EventType.WARNING, failure.reason(), failure.text());
@@ -310,11 +311,7 @@ public final class Volumes implements AutoCloseable {
   }
 
   private PodDirectory directory(ObjectNode pod) {
-    return new PodDirectory(pods.resolve(uid(pod)));
-  }
-
-  private static String uid(ObjectNode pod) {
-    return pod.path("metadata").path("uid").asText();
+    return new PodDirectory(pods.resolve(Metadata.uid(pod)));
   }
 
   @Override

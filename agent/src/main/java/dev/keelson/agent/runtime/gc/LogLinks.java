@@ -1,6 +1,7 @@
 package dev.keelson.agent.runtime.gc;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,9 +22,7 @@ public record LogLinks(Path directory) {
   }
 
   public void add(ObjectNode pod, String container, String containerId, Path log) throws IOException {
-    var metadata = pod.path("metadata");
-    var name = metadata.path("name").asText() + "_" + metadata.path("namespace").asText() + "_" + container + "-"
-        + containerId;
+    var name = Metadata.name(pod) + "_" + Metadata.namespace(pod) + "_" + container + "-" + containerId;
     var link = directory.resolve(name.substring(0, Math.min(name.length(), CHARS_MAX - END.length())) + END);
     Files.createDirectories(directory);
     Files.deleteIfExists(link); // of another one of a pod with so long a name

@@ -3,6 +3,7 @@ package dev.keelson.agent.volume.local;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -33,7 +34,7 @@ final class LocalVolume {
   }
 
   static boolean isOwnClass(ObjectNode storageClass) {
-    return storageClass.path("metadata").path("name").asText().equals(CLASS);
+    return Metadata.name(storageClass).equals(CLASS);
   }
 
   /** Whether claims get the class that name none. */
@@ -46,7 +47,7 @@ final class LocalVolume {
     return annotation(claim, "volume.kubernetes.io/storage-provisioner").equals(PROVISIONER)
         && annotation(claim, "volume.kubernetes.io/selected-node").equals(node)
         && claim.path("spec").path("volumeName").asText("").isEmpty()
-        && !claim.path("metadata").has("deletionTimestamp");
+        && !Metadata.isDeleting(claim);
   }
 
   /** A claim's storage class. The deprecated annotation wins over the field, as it does for the binder. */
@@ -57,7 +58,7 @@ final class LocalVolume {
 
   /** Why no volume can be created for a claim of this class; empty if one can. */
   static Optional<String> obstacle(ObjectNode claim, ObjectNode storageClass) {
-    var name = storageClass.path("metadata").path("name").asText();
+    var name = Metadata.name(storageClass);
     var provisioner = storageClass.path("provisioner").asText("");
     var spec = claim.path("spec");
     if (!provisioner.equals(PROVISIONER)) {
@@ -77,7 +78,7 @@ final class LocalVolume {
 
   /** The same for the same claim, so that it has one volume however often this is tried. */
   static String name(ObjectNode claim) {
-    return "pvc-" + claim.path("metadata").path("uid").asText();
+    return "pvc-" + Metadata.uid(claim);
   }
 
   /**
@@ -97,10 +98,9 @@ final class LocalVolume {
     spec.putObject("nodeAffinity").putObject("required").putArray("nodeSelectorTerms").addObject()
         .putArray("matchExpressions").addObject().put("key", HOST_NAME).put("operator", "In")
         .putArray("values").add(node);
-    var metadata = claim.path("metadata");
     spec.putObject("claimRef").put("apiVersion", "v1").put("kind", "PersistentVolumeClaim")
-        .put("namespace", metadata.path("namespace").asText()).put("name", metadata.path("name").asText())
-        .put("uid", metadata.path("uid").asText());
+        .put("namespace", Metadata.namespace(claim)).put("name", Metadata.name(claim))
+        .put("uid", Metadata.uid(claim));
     return volume;
   }
 

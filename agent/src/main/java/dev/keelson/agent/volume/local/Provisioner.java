@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,7 +83,7 @@ record Provisioner(ApiClient client, String node, Path directory, Mounting mount
       var key = ObjectKey.of(volume);
       mounting.delete(directory.resolve(key.name()));
       client.deleteIfThere(ResourceTypes.PERSISTENT_VOLUMES, key,
-          Deletion.usual().ifUid(volume.path("metadata").path("uid").asText()));
+          Deletion.usual().ifUid(Metadata.uid(volume)));
     }
   }
 }
