@@ -9,7 +9,7 @@
 # $ kubectl describe pod mistyped
 # ~ hostPath type check failed: /dev/null is not a block device
 # $ kubectl describe pod of-a-cloud
-# ~ azureDisk volumes are disks of a cloud, and this node is in none
+# ~ azureDisk volumes need a cloud provider and are not supported
 # $ kubectl get pod outgrown -o jsonpath='{.status.reason}: {.status.message}'
 # > Evicted: Usage of EmptyDir volume "v" exceeds the limit "1Mi".
 apiVersion: v1

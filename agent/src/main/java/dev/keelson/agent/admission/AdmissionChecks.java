@@ -16,15 +16,15 @@ import java.util.stream.Collectors;
 public final class AdmissionChecks {
   private AdmissionChecks() {}
 
-  /** Why a pod is not taken: it ends as Failed with both. */
+  /** Why a pod is rejected. Its phase becomes Failed, with this reason and message. */
   public record Refusal(String reason, String message) {}
 
   /**
-   * Looks at one pod.
+   * Why the pod is rejected; empty if it is admitted.
    *
-   * @param node as the API has it
-   * @param running the other pods that are here and have not ended
-   * @param pressures what the node is short of now
+   * @param node the Node object
+   * @param running the node's other pods that have not terminated
+   * @param pressures the node's current pressure conditions
    */
   public static Optional<Refusal> refusal(
       ObjectNode node, Collection<ObjectNode> running, ObjectNode pod, Set<Pressure> pressures) {
@@ -84,7 +84,7 @@ public final class AdmissionChecks {
   private static Optional<Refusal> ports(Collection<ObjectNode> running, ObjectNode pod) {
     var wanted = HostPort.of(pod);
     boolean taken = !wanted.isEmpty() && running.stream().map(HostPort::of).flatMap(List::stream)
-        .anyMatch(port -> wanted.stream().anyMatch(port::meets));
+        .anyMatch(port -> wanted.stream().anyMatch(port::conflictsWith));
     return taken ? failed("NodePorts", "node(s) didn't have free ports for the requested pod ports") : Optional.empty();
   }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class AppArmor {
   private AppArmor() {}
 
-  /** Whether the kernel has it, and uses it. */
+  /** Whether AppArmor is enabled in the kernel. */
   public static boolean isEnabled(Path sys) {
     try {
       return Files.isDirectory(sys.resolve("kernel/security/apparmor"))
@@ -24,7 +24,7 @@ public final class AppArmor {
     }
   }
 
-  /** Why a pod is not taken. */
+  /** Why the pod is rejected; empty if it is admitted. */
   public static Optional<Refusal> refusal(boolean enabled, ObjectNode pod) {
     var spec = pod.path("spec");
     boolean wanted = Stream.of(spec.path("initContainers"), spec.path("containers")).flatMap(JsonNode::valueStream)

@@ -22,8 +22,8 @@ record HostPort(String address, String protocol, int port) {
     return ports;
   }
 
-  /** Whether only one of the two can be had. */
-  boolean meets(HostPort other) {
+  /** Whether the two ports conflict. */
+  boolean conflictsWith(HostPort other) {
     return port == other.port && protocol.equals(other.protocol)
         && (address.equals(other.address) || address.equals(EVERY) || other.address.equals(EVERY));
   }

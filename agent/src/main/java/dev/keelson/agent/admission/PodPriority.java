@@ -2,16 +2,16 @@ package dev.keelson.agent.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** The priority of a pod. Critical pods are always accepted and never evicted. */
+/** The priority of a pod. Critical pods are admitted under node pressure, and never evicted. */
 public final class PodPriority {
-  /** Of the classes that Kubernetes has itself: no user's pod can have so much. */
+  /** The priority of system-cluster-critical. User-defined priority classes must be lower. */
   private static final int CRITICAL_MIN = 2_000_000_000;
 
   private static final String SOURCE = "kubernetes.io/config.source";
 
   private PodPriority() {}
 
-  /** Such pods are always taken, and never evicted. */
+  /** Static pods, and pods of the system priority classes. */
   public static boolean isCritical(JsonNode pod) {
     var source = pod.path("metadata").path("annotations").path(SOURCE).asText("api");
     return !source.equals("api") || priority(pod) >= CRITICAL_MIN;

@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 /**
  * The kernel parameters that pods may set: those that do not affect other pods, and those that the operator allows.
  *
- * @param patterns names; a star at the end stands for any end
+ * @param patterns names; a trailing star matches any suffix
  */
 public record Sysctls(List<String> patterns) {
-  /** As kubelet has them. */
+  /** Kubelet's safe sysctls. */
   private static final List<String> SAFE = List.of("kernel.shm_rmid_forced", "net.ipv4.ip_local_port_range",
       "net.ipv4.tcp_syncookies", "net.ipv4.ping_group_range", "net.ipv4.ip_unprivileged_port_start",
       "net.ipv4.ip_local_reserved_ports", "net.ipv4.tcp_keepalive_time", "net.ipv4.tcp_fin_timeout",
@@ -21,12 +21,12 @@ public record Sysctls(List<String> patterns) {
   public Sysctls {
     patterns = Stream.concat(SAFE.stream(), patterns.stream().map(Sysctls::dotted)).toList();
     patterns.stream().filter(pattern -> namespace(pattern).isEmpty()).findFirst().ifPresent(shared -> {
-      throw new IllegalArgumentException("\"" + shared + "\" is the same for all pods and the machine: only kernel.sem,"
-          + " kernel.shm*, kernel.msg*, fs.mqueue.* and net.* are a pod's own");
+      throw new IllegalArgumentException("\"" + shared + "\" is not a namespaced sysctl; only kernel.sem,"
+          + " kernel.shm*, kernel.msg*, fs.mqueue.* and net.* can be allowed");
     });
   }
 
-  /** Why a pod is not taken. */
+  /** Why the pod is rejected; empty if all its sysctls are allowed. */
   public Optional<Refusal> refusal(ObjectNode pod) {
     var spec = pod.path("spec");
     for (var sysctl : spec.path("securityContext").path("sysctls")) {
@@ -51,14 +51,14 @@ public record Sysctls(List<String> patterns) {
     return pattern.endsWith("*") ? name.startsWith(pattern.substring(0, pattern.length() - 1)) : name.equals(pattern);
   }
 
-  /** A name may have slashes between its parts; then dots are part of them. */
+  /** Converts the form with slashes, in which dots are literal characters, to the form with dots. */
   private static String dotted(String name) {
     int slash = name.indexOf('/');
     int dot = name.indexOf('.');
     return slash < 0 || (dot >= 0 && dot < slash) ? name : name.replace('.', '\0').replace('/', '.').replace('\0', '/');
   }
 
-  /** To which a parameter belongs, as pods call it: a pod that shares it with the machine would set the machine's. */
+  /** The kernel namespace of a sysctl, as in {@code hostNetwork} and {@code hostIPC}; empty if it has none. */
   private static String namespace(String name) {
     if (name.startsWith("net.")) {
       return "Network";

@@ -94,7 +94,7 @@ public record DriverChoice(Optional<CgroupDriver> flag, Set<CgroupDriver> inUse,
 
   private CgroupDriver usable(CgroupDriver driver, String source, String remedy) throws IOException {
     if (driver == CgroupDriver.SYSTEMD && !systemd) {
-      throw new IOException(source + ", but systemd is not the init of this machine: " + remedy);
+      throw new IOException(source + ", but systemd is not the init system of this machine: " + remedy);
     }
     return driver;
   }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Finds where control groups are mounted, from the kernel's list of mounts. */
 final class Mounts {
-  /** Whose tree is not this program's own; what it sees there begins above its own top. */
+  /** A mount with this root belongs to another cgroup namespace. */
   static final Path FOREIGN = Path.of("/..");
 
   static final Path USUAL = Path.of("/sys/fs/cgroup");
@@ -28,8 +28,8 @@ final class Mounts {
     var places = places(mounts);
     for (var needed : CgroupCheck.REQUIRED) {
       if (!places.containsKey(needed)) {
-        throw new IOException("no control groups for " + needed + ": mount them beneath " + USUAL
-            + " in the namespace of this program");
+        throw new IOException("the " + needed + " cgroup controller is not mounted; mount it under " + USUAL
+            + " in the agent's mount namespace");
       }
     }
     return new SplitTree(places);

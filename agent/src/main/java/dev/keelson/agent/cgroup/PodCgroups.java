@@ -45,7 +45,7 @@ public final class PodCgroups {
    *
    * @param proc the kernel's {@code /proc}
    * @param allocatable of the node; {@code pid}, if present, limits the processes of all pods together
-   * @param memoryFree what is kept free besides, before pods are evicted
+   * @param memoryFree the eviction threshold, which is added to the allocatable memory
    * @param podPidsMax processes and threads of each pod; no limit unless it is positive
    */
   public static PodCgroups open(Path proc, Map<String, String> allocatable, Quantity memoryFree, long podPidsMax)
@@ -80,9 +80,9 @@ public final class PodCgroups {
   }
 
   /**
-   * Makes a pod's group, if it is not there, with its limits.
+   * Creates a pod's cgroup if it does not exist, and sets its limits.
    *
-   * @return what a runtime takes for the parent of the pod's groups
+   * @return the cgroup parent for the container runtime
    */
   public String prepare(ObjectNode pod) throws IOException {
     var quality = QosClass.of(pod.path("spec"));
@@ -134,7 +134,7 @@ public final class PodCgroups {
     }
   }
 
-  /** Removes a pod's group; nothing of the pod may run any more. One that is not there is no failure. */
+  /** Removes a pod's group; its processes must have exited. Does nothing if the group does not exist. */
   public void remove(String podUid) throws IOException {
     for (var quality : QosClass.values()) {
       writer.remove(driver.path(quality, podUid));
@@ -150,7 +150,7 @@ public final class PodCgroups {
     }
   }
 
-  /** Of all pods that have a group, also those that this program has not made. */
+  /** The uids of all pods that have a cgroup, whoever created it. */
   public Set<String> podUids() throws IOException {
     var uids = new HashSet<String>();
     for (var quality : QosClass.values()) {
@@ -228,7 +228,7 @@ public final class PodCgroups {
     return "/" + driver.top();
   }
 
-  /** What a runtime takes for the parent of a pod's groups. */
+  /** The pod's cgroup parent for the container runtime. */
   public String parent(ObjectNode pod) {
     return "/" + path(pod);
   }
@@ -237,7 +237,7 @@ public final class PodCgroups {
     return driver.path(QosClass.of(pod.path("spec")), Metadata.uid(pod));
   }
 
-  /** All burstable pods together have as much as each has asked for. */
+  /** The CPU shares of the burstable group follow the sum of its pods' requests. */
   private void shareBurstable() throws IOException {
     long millis = burstableMillis.values().stream().mapToLong(Long::longValue).sum();
     writer.prepare(driver.path(QosClass.BURSTABLE), GroupLimits.ofShares(CpuShare.shares(millis)));

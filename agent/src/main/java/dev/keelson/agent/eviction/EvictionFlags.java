@@ -34,16 +34,17 @@ public final class EvictionFlags {
   private int podGraceMax;
 
   @Option(names = "--eviction-minimum-reclaim", paramLabel = "SIGNAL=AMOUNT", split = ",",
-      description = "How much beyond a threshold is freed once it was crossed, for example imagefs.available=2Gi.")
+      description = "Amount to reclaim beyond a crossed threshold, for example imagefs.available=2Gi.")
   private Map<String, String> reclaim = Map.of();
 
   @Option(names = "--eviction-pressure-transition-period", paramLabel = "TIME", defaultValue = "5m",
-      description = "How long a pressure condition stays after the shortage has ended (default: ${DEFAULT-VALUE}).")
+      description = "How long a pressure condition remains after the shortage is over (default: ${DEFAULT-VALUE}).")
   private String transition = "5m";
 
   /** Throws a {@link UserError} that begins with the wrong flag. */
   public EvictionPolicy policy() {
-    var graces = bySignal("--eviction-soft-grace-period", softGrace, EvictionFlags::time, "a time such as 1m30s");
+    var graces = bySignal("--eviction-soft-grace-period", softGrace, EvictionFlags::time,
+        "a duration such as 1m30s");
     var softThresholds = thresholds("--eviction-soft", soft);
     for (var threshold : softThresholds) {
       if (!graces.containsKey(threshold.resource())) {
@@ -53,7 +54,7 @@ public final class EvictionFlags {
       }
     }
     var period = time(transition).orElseThrow(() -> new UserError(
-        "--eviction-pressure-transition-period: " + GoQuote.quote(transition) + " is not a time such as 5m"));
+        "--eviction-pressure-transition-period: " + GoQuote.quote(transition) + " is not a duration such as 5m"));
     return new EvictionPolicy(thresholds("--eviction-hard", hard), softThresholds, graces,
         bySignal("--eviction-minimum-reclaim", reclaim, Amount::parse, "an amount such as 500Mi or 5%"), podGraceMax,
         period);

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 public final class Evictor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Evictor.class);
 
-  /** As often as kubelet looks. */
+  /** Kubelet's monitoring interval. */
   private static final Duration PERIOD = Duration.ofSeconds(10);
 
   private static final Backoff BACKOFF = new Backoff(PERIOD, PERIOD);
@@ -28,7 +28,7 @@ public final class Evictor implements AutoCloseable {
   private final InstantSource clock;
   private final WorkQueue<String> due;
   private final Thread worker;
-  /** Of the evictor's thread. */
+  /** Owned by the evictor's thread. */
   private Set<Pressure> pressures = Set.of();
 
   /** Stops pods. Called by the evictor's thread; must not block. */
@@ -48,7 +48,7 @@ public final class Evictor implements AutoCloseable {
   }
 
   /**
-   * Starts.
+   * Starts the evictor's thread.
    *
    * @param reclaiming is called with the name of a resource before each attempt to free some of it
    * @param pressed is called with the resources that are, or were recently, short whenever they change
@@ -87,7 +87,7 @@ public final class Evictor implements AutoCloseable {
   }
 
   private void evict(Eviction eviction) {
-    LOG.atWarn().addKeyValue("pod", eviction.podUid()).log("evicted: {}", eviction.message());
+    LOG.atWarn().addKeyValue("pod", eviction.podUid()).log("Evicting pod: {}", eviction.message());
     ending.evict(eviction.podUid(), REASON, eviction.message(), eviction.graceMax());
   }
 

@@ -29,13 +29,13 @@ import org.slf4j.LoggerFactory;
 /**
  * The node that this program runs on.
  *
- * @param running the pods that are here and have not ended, with their status
+ * @param running the node's pods that have not terminated, with their status
  */
 public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUsage disk, GarbageCollector housekeeper,
     Supplier<Collection<ObjectNode>> running) implements NodeView {
   private static final Logger LOG = LoggerFactory.getLogger(LocalNodeView.class);
 
-  /** What pods have together can be less than what the machine has. */
+  /** The memory limit of all pods' cgroup can leave less available than the machine does. */
   @Override
   public Map<Resource, Capacity> capacities() throws IOException {
     var capacities = gauge.read();

@@ -14,18 +14,18 @@ import java.util.Optional;
 interface NodeView {
   Map<Resource, Capacity> capacities() throws IOException;
 
-  /** Those that have not ended. */
+  /** The pods that have not terminated. */
   Collection<ObjectNode> pods();
 
-  /** What each of them uses. Costly: asked only when one has to go. */
+  /** The usage of each pod. Expensive: called only when a pod must be evicted. */
   List<Victim> victims(Resource resource);
 
-  /** Frees what it can without ending anything. */
+  /** Frees disk space without stopping any pod. */
   void reclaimDisk();
 
-  /** What each of these has written, in the same order. */
+  /** The disk usage of each pod, in the same order. */
   List<PodDiskUsage> written(List<ObjectNode> pods);
 
-  /** Why a pod must go because of one of its volumes, if there is such a reason. */
+  /** The eviction message if a volume of the pod exceeds its size limit. */
   Optional<String> volumeExcess(ObjectNode pod) throws IOException;
 }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +21,7 @@ public record Threshold(Resource resource, Amount minimum, Duration grace, Amoun
       "nodefs.available", Resource.DISK, "nodefs.inodesFree", Resource.FILES, "imagefs.available", Resource.IMAGE_DISK,
       "imagefs.inodesFree", Resource.IMAGE_FILES, "pid.available", Resource.PROCESSES);
 
-  /** Kubelet's evictionHard; and some processes, or nothing could be started to put things right. */
+  /** Kubelet's default evictionHard, plus a reserve of PIDs: without it, no process could be started for repairs. */
   public static final String USUAL = "memory.available<100Mi,nodefs.available<10%,nodefs.inodesFree<5%,"
       + "imagefs.available<15%,imagefs.inodesFree<5%,pid.available<5%";
 
@@ -39,12 +40,12 @@ public record Threshold(Resource resource, Amount minimum, Duration grace, Amoun
     int middle = part.indexOf('<');
     var resource = SIGNALS.get(part.substring(0, Math.max(0, middle)).strip());
     if (resource == null) {
-      throw new IllegalArgumentException("\"" + part + "\" is no threshold: write one of "
-          + SIGNALS.keySet().stream().sorted().toList() + ", \"<\" and an amount such as 100Mi or 10%");
+      throw new IllegalArgumentException("\"" + part + "\" is not a valid threshold: use SIGNAL<AMOUNT, for example"
+          + " memory.available<100Mi; the signals are " + String.join(", ", new TreeSet<>(SIGNALS.keySet())));
     }
     var least = part.substring(middle + 1).strip();
     var minimum = Amount.parse(least).orElseThrow(() -> new IllegalArgumentException(
-        "\"" + part + "\" is no threshold: \"" + least + "\" is no amount such as 100Mi or 10%"));
+        "\"" + part + "\" is not a valid threshold: \"" + least + "\" is not an amount such as 100Mi or 10%"));
     return new Threshold(resource, minimum, Duration.ZERO, Amount.ZERO);
   }
 
@@ -58,13 +59,13 @@ public record Threshold(Resource resource, Amount minimum, Duration grace, Amoun
     return grace.isPositive();
   }
 
-  /** What must stay free of a resource; nothing when no threshold is about it. */
+  /** How much of a resource must stay free; zero if it has no threshold. */
   public static Quantity least(List<Threshold> thresholds, Resource resource, long capacity) {
     return thresholds.stream().filter(threshold -> threshold.resource() == resource)
         .map(threshold -> threshold.least(capacity)).max(Comparator.naturalOrder()).orElse(Quantity.ZERO);
   }
 
-  /** The amount that must be there, of this capacity. */
+  /** The amount that must stay available, given the total capacity. */
   Quantity least(long capacity) {
     return minimum.of(capacity);
   }

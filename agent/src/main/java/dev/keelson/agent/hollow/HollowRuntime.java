@@ -143,7 +143,7 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
       answer(pod, Duration.ZERO, new Signal.SandboxCreated(List.of(pod.address)));
     } else {
       pod.node.events().record(pod.pod(), EventType.WARNING, "FailedCreatePodSandBox",
-          "Failed to create pod sandbox: no free address on " + pod.node.name());
+          "Failed to create pod sandbox: no free IP address on node " + pod.node.name());
       timers.after(SANDBOX_RETRY, () -> prepare(pod));
     }
   }

@@ -84,7 +84,8 @@ public final class HollowVolumes implements AutoCloseable {
       }
       due.forget(key);
     } catch (Refusal | Unreachable failed) {
-      LOG.atWarn().addKeyValue("key", key).log("no volume yet: {}", failed.getMessage());
+      LOG.atWarn().addKeyValue("key", key)
+          .log("Failed to provision or delete a volume; will retry: {}", failed.getMessage());
       due.addAfterFailure(key);
     } finally {
       due.done(key);
@@ -104,7 +105,7 @@ public final class HollowVolumes implements AutoCloseable {
   }
 
   private static ObjectNode volume(ObjectNode claim, ObjectNode kind) {
-    // The name is the claim's own, so that it has one volume however often this is tried.
+    // Named after the claim's uid, so that retries create only one volume.
     var uid = Metadata.uid(claim);
     var volume = JsonNodeFactory.instance.objectNode();
     volume.putObject("metadata").put("name", "pvc-" + uid)

@@ -47,7 +47,7 @@ final class ContainerLogsHandler {
     try {
       log.read(answer, () -> !options.previous() && isRunning(containerReference));
     } catch (IOException | InterruptedException | RuntimeException cut) {
-      answer.stream.breakOff(); // A regular end would pass the part off as the whole.
+      answer.stream.breakOff(); // A normal end would make the truncated log look complete.
       throw cut;
     }
     answer.stream.end();
@@ -95,7 +95,7 @@ final class ContainerLogsHandler {
         .formatted(containerReference.container(), containerReference.podName(), why));
   }
 
-  /** A client that reads along. */
+  /** Streams the log to the client. */
   private static final class Answer implements LogReader.Listener {
     private final PacedStream stream;
     private final CountDownLatch gone = new CountDownLatch(1);

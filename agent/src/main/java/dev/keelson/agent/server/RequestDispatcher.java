@@ -36,10 +36,10 @@ final class RequestDispatcher implements HttpHandler {
     threads.execute(() -> serve(call, route -> pages.answer(call, route)));
   }
 
-  /** Clients without authentication get that error; other requests do not need a body here. */
+  /** Authentication errors come first. No request to this server needs a body. */
   @Override
   public void refuseBody(HttpCall call) {
-    threads.execute(() -> serve(call, _ -> refuse(call, 413, "this node takes no bodies of that size")));
+    threads.execute(() -> serve(call, _ -> refuse(call, 413, "request body is too large")));
   }
 
   private void serve(HttpCall call, Consumer<Route> answer) {
@@ -51,10 +51,10 @@ final class RequestDispatcher implements HttpHandler {
       answer.accept(route);
     } catch (Refusal refused) {
       refuse(call, refused.code(), refused.text());
-    } catch (Unreachable alone) {
-      refuse(call, 500, "the API server does not say who may come in: " + alone.getMessage());
+    } catch (Unreachable failed) {
+      refuse(call, 500, "failed to authenticate or authorize the request with the API server: " + failed.getMessage());
     } catch (RuntimeException | Error broken) {
-      LOG.error("failed to answer {} {}", call.method(), call.path(), broken);
+      LOG.error("Failed to handle request {} {}", call.method(), call.path(), broken);
       refuse(call, 500, "Internal Server Error: " + broken.getMessage());
     }
   }
@@ -63,7 +63,7 @@ final class RequestDispatcher implements HttpHandler {
     try {
       call.respond(status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
     } catch (IllegalStateException answered) {
-      LOG.debug("{} {} failed after its answer had begun", call.method(), call.path(), answered);
+      LOG.debug("{} {} failed after the response had started", call.method(), call.path(), answered);
     }
   }
 }

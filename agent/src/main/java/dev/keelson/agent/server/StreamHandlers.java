@@ -76,7 +76,7 @@ final class StreamHandlers {
     var sandbox = ContainerReference.pod(nodePods, parts.getFirst(), parts.get(1),
         parts.size() == 3 ? parts.get(2) : "").sandboxId();
     if (sandbox.isEmpty()) {
-      throw new Refusal(Reason.UNKNOWN, "pod \"%s\" does not run".formatted(parts.get(1)));
+      throw new Refusal(Reason.UNKNOWN, "pod \"%s\" is not running".formatted(parts.get(1)));
     }
     var ports = ports(call);
     go(call, () -> StreamProxy.toPorts(call, streams.portForward(sandbox, ports)));
@@ -116,7 +116,7 @@ final class StreamHandlers {
     for (var text : call.query().getOrDefault("port", List.of())) {
       for (var port : text.split(",", -1)) {
         if (!port.matches("\\d{1,5}") || Integer.parseInt(port) < 1 || Integer.parseInt(port) > PORT_MAX) {
-          throw Refusals.badRequest("\"" + port + "\" is no port: a number from 1 to " + PORT_MAX);
+          throw Refusals.badRequest("\"" + port + "\" is not a valid port: use a number from 1 to " + PORT_MAX);
         }
         ports.add(Integer.parseInt(port));
       }

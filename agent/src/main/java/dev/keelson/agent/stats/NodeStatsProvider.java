@@ -70,7 +70,7 @@ public final class NodeStatsProvider implements StatsProvider {
     try {
       return page.write(clock.instant(), new PodStatsReader(about.proc(), cgroups).read(pods.get()));
     } catch (IOException unreadable) {
-      throw new UncheckedIOException("cannot read what pods use: " + unreadable.getMessage(), unreadable);
+      throw new UncheckedIOException("failed to read pod statistics: " + unreadable.getMessage(), unreadable);
     }
   }
 

@@ -46,7 +46,7 @@ final class Claim implements VolumeKind {
     var data = data(bound.path("spec"));
     busy.lock(data);
     try {
-      if (!bound.path("spec").has("hostPath")) { // what is the node's own keeps its owners, as with kubelet
+      if (!bound.path("spec").has("hostPath")) { // as in kubelet, fsGroup does not apply to hostPath volumes
         groups.apply(directory, pod, Metadata.name(bound), data, isReadOnly(volume));
       }
       Files.createDirectories(link.getParent());
@@ -85,14 +85,14 @@ final class Claim implements VolumeKind {
     var found = objects.object(ResourceTypes.PERSISTENT_VOLUMES, ObjectKey.of(bound))
         .orElseThrow(() -> new ConfigFailure("persistentvolume \"" + bound + "\" not found"));
     if (!found.path("spec").path("claimRef").path("uid").asText().equals(Metadata.uid(claim))) {
-      throw new ConfigFailure("persistentvolume \"" + bound + "\" is bound to another claim than \"" + name + "\"");
+      throw new ConfigFailure("persistentvolume \"" + bound + "\" is bound to a claim other than \"" + name + "\"");
     }
     return found;
   }
 
   private static Path data(JsonNode spec) throws ConfigFailure, IOException {
     if (spec.path("volumeMode").asText("").equals("Block")) {
-      throw new ConfigFailure("the claim's volume is a block device, which no container gets here");
+      throw new ConfigFailure("the claim's volume has volumeMode Block, which is not supported; use Filesystem");
     }
     if (spec.has("hostPath")) {
       var path = Path.of(spec.path("hostPath").path("path").asText());

@@ -54,7 +54,7 @@ final class EmptyDir implements VolumeKind {
   /** The page size of {@code HugePages} or {@code HugePages-2Mi}, which must be one that the pod requests. */
   private static long pageBytes(ObjectNode pod, String medium) throws ConfigFailure {
     if (!medium.equals(HUGE_PAGES) && !medium.startsWith(HUGE_PAGES + "-")) {
-      throw new ConfigFailure("emptyDir has no medium " + medium + " here; leave it out, or say Memory or HugePages");
+      throw new ConfigFailure("emptyDir medium " + medium + " is not supported; omit it, or use Memory or HugePages");
     }
     List<Long> sizes;
     try {
@@ -66,17 +66,17 @@ final class EmptyDir implements VolumeKind {
         sizes = sizes.contains(named) ? List.of(named) : List.of();
       }
     } catch (InvalidValue _) {
-      throw new ConfigFailure("emptyDir medium " + medium + " has no valid page size; write it like HugePages-2Mi");
+      throw new ConfigFailure("emptyDir medium " + medium + " has no valid page size; use the form HugePages-2Mi");
     }
     if (sizes.size() != 1) {
       throw new ConfigFailure("emptyDir medium " + medium + (sizes.isEmpty()
-          ? " needs a container that requests such huge pages; add them to its resources.limits"
-          : " is ambiguous, because the pod requests several page sizes; name one, like HugePages-2Mi"));
+          ? " needs a container that requests these huge pages; add them to its resources.limits"
+          : " is ambiguous, because the pod requests several page sizes; name one, such as HugePages-2Mi"));
     }
     return sizes.getFirst();
   }
 
-  /** The least of what the node has for pods, what this pod may use, and {@code sizeLimit}; 0 is no limit. */
+  /** The smallest of the node's allocatable memory, the pod's memory limit and {@code sizeLimit}; 0 is no limit. */
   private String size(ObjectNode pod, JsonNode volume) {
     var limit = volume.path("emptyDir").path("sizeLimit").asText("");
     long ofVolume = limit.isEmpty() ? 0 : Quantity.parse(limit).value();

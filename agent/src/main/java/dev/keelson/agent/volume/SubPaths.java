@@ -47,9 +47,9 @@ final class SubPaths {
   }
 
   /**
-   * Shows a part of a volume at a place of the agent's own, instead of what was there.
+   * Bind-mounts a subPath of a volume at a target in the agent's directory, replacing what is there.
    *
-   * @param making whether a directory is made when nothing is there
+   * @param making whether to create a directory if the subPath does not exist
    */
   void show(Path volume, Path part, boolean making, Path target) throws ConfigFailure, IOException {
     mounting.clear(target);
@@ -64,7 +64,7 @@ final class SubPaths {
       }
       linux.bind(opened.path(), target);
     } catch (NoSuchFileException missing) {
-      throw new ConfigFailure("subPath " + part + " is not in the volume");
+      throw new ConfigFailure("subPath " + part + " does not exist in the volume");
     } catch (LinuxFailure failure) {
       if (failure.errno() == LinuxFailure.LEADS_OUT) {
         throw new ConfigFailure("subPath " + part + " leads out of the volume");
@@ -82,9 +82,9 @@ final class SubPaths {
       if (mount.root().toString().length() > ROOT_CHARS_MAX && mount.target().startsWith(pods)) {
         try {
           linux.unmount(mount.target());
-          LOG.warn("Unmounted {}, because its pod has moved the directory too deep", mount.target());
+          LOG.warn("Unmounted subPath {}: the pod moved the directory to a path that is too long", mount.target());
         } catch (IOException failed) {
-          LOG.warn("Failed to unmount a subPath that lies too deep: {}", failed.getMessage());
+          LOG.warn("Failed to unmount a subPath whose path is too long: {}", failed.getMessage());
         }
       }
     }

@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Tokens {
   private static final long SECONDS_USUAL = 3600;
 
-  /** None is kept longer, however long it would be good. */
+  /** Tokens are renewed after this time at the latest, even if they are valid for longer. */
   private static final Duration AGE_MAX = Duration.ofHours(24);
 
   private final ApiClient client;

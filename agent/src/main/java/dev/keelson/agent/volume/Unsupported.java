@@ -7,7 +7,7 @@ import java.util.Set;
 /** Explains why some kinds of volumes are not supported. */
 final class Unsupported {
   private static final String REMEDY =
-      "; use a persistentVolumeClaim of this cluster's own storage class, a hostPath or an emptyDir";
+      "; use a persistentVolumeClaim with the built-in storage class, a hostPath or an emptyDir";
 
   private static final Set<String> OF_CLOUDS = Set.of("awsElasticBlockStore", "azureDisk", "azureFile", "cinder",
       "gcePersistentDisk", "photonPersistentDisk", "portworxVolume", "scaleIO", "storageos", "vsphereVolume");
@@ -17,17 +17,17 @@ final class Unsupported {
 
   private Unsupported() {}
 
-  /** The refusal of a volume, by the kind that it says. */
+  /** The error for a volume of an unsupported type. */
   static ConfigFailure kind(JsonNode volume) {
     for (var field : volume.properties()) {
       var kind = field.getKey();
       if (OF_CLOUDS.contains(kind)) {
-        return new ConfigFailure(kind + " volumes are disks of a cloud, and this node is in none" + REMEDY);
+        return new ConfigFailure(kind + " volumes need a cloud provider and are not supported" + REMEDY);
       }
       if (OF_SERVERS.contains(kind)) {
-        return new ConfigFailure(kind + " volumes need a driver that this node has not got" + REMEDY);
+        return new ConfigFailure(kind + " volumes need a storage driver and are not supported" + REMEDY);
       }
     }
-    return new ConfigFailure("this node knows no volumes of this kind" + REMEDY);
+    return new ConfigFailure("this volume type is not supported" + REMEDY);
   }
 }

@@ -31,7 +31,7 @@ final class VolumeContents {
     bytes += content.length() - (replaced == null ? 0 : replaced.length());
     if (bytes > BYTES_MAX) {
       throw new ConfigFailure(
-          "its files are larger than " + (BYTES_MAX >> 20) + " MiB together; spread them over several volumes");
+          "the volume's files exceed " + (BYTES_MAX >> 20) + " MiB in total; split them across several volumes");
     }
   }
 

@@ -185,7 +185,7 @@ public final class Volumes implements AutoCloseable {
       for (var mount : wanted) {
         attempt(mount, () -> {
           var volume = volume(pod, mount.path("name").asText())
-              .orElseThrow(() -> new ConfigFailure("the pod has no volume of this name"));
+              .orElseThrow(() -> new ConfigFailure("the pod has no volume with this name"));
           mounts.add(mount, volume, kind(volume));
         });
       }

@@ -50,6 +50,6 @@ final class MountsTest {
   void what_belongs_to_another_namespace_is_not_ours() {
     var failure = assertThrows(IOException.class, () -> tree(
         List.of(FOREIGN.formatted("cpu"), FOREIGN.formatted("memory"), FOREIGN.formatted("pids"))));
-    assertTrue(failure.toString().contains("no control groups for cpu"), failure.toString());
+    assertTrue(failure.toString().contains("the cpu cgroup controller is not mounted"), failure.toString());
   }
 }

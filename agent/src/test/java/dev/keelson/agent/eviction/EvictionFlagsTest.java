@@ -19,12 +19,12 @@ final class EvictionFlagsTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource(delimiter = '|', textBlock = """
       --eviction-soft=memory.available<1Gi                 | memory.available has no grace period
-      --eviction-soft=memory.available>1Gi                 | is no threshold
+      --eviction-soft=memory.available>1Gi                 | is not a valid threshold
       --eviction-soft-grace-period=memory=1m               | "memory" is not an eviction signal
-      --eviction-soft-grace-period=memory.available=90     | is not a time
-      --eviction-soft-grace-period=memory.available=-1s    | is not a time
+      --eviction-soft-grace-period=memory.available=90     | is not a duration
+      --eviction-soft-grace-period=memory.available=-1s    | is not a duration
       --eviction-minimum-reclaim=nodefs.available=101%     | is not an amount
-      --eviction-pressure-transition-period=soon           | is not a time
+      --eviction-pressure-transition-period=soon           | is not a duration
       """)
   void a_wrong_value_is_refused_with_its_flag(String flag, String expected) {
     var message = String.valueOf(assertThrows(UserError.class, () -> policy(flag)).getMessage());

@@ -23,8 +23,8 @@ final class LimitsTest {
         reserved.getMessage());
     var threshold = assertThrows(UserError.class,
         CommandLine.populateCommand(new AgentCommand(), "--eviction-hard=memory.available<much")::validate);
-    assertEquals("--eviction-hard: \"memory.available<much\" is no threshold: \"much\" is no amount such as 100Mi or"
-        + " 10%", threshold.getMessage());
+    assertEquals("--eviction-hard: \"memory.available<much\" is not a valid threshold: \"much\" is not an amount"
+        + " such as 100Mi or 10%", threshold.getMessage());
   }
 
   @Test

@@ -223,7 +223,7 @@ final class NodeServerTest {
   @Test
   void bodies_are_judged_by_their_heads() throws Exception {
     assertEquals("401 Unauthorized", post(stranger, 1 << 20));
-    assertEquals("413 this node takes no bodies of that size", post(admin, 1 << 20));
+    assertEquals("413 request body is too large", post(admin, 1 << 20));
     assertEquals("404", post(admin, 100).substring(0, 3));
   }
 
@@ -292,6 +292,7 @@ final class NodeServerTest {
     assertEquals("500 container not found (\"c\")", ask(admin, "/exec/default/p/c?command=sh&output=1"));
     assertEquals("400 you must specify at least 1 of stdin, stdout, stderr",
         ask(admin, "/exec/default/p/c?command=sh"));
-    assertEquals("400 \"x\" is no port: a number from 1 to 65535", ask(admin, "/portForward/default/p?port=x"));
+    assertEquals("400 \"x\" is not a valid port: use a number from 1 to 65535",
+        ask(admin, "/portForward/default/p?port=x"));
   }
 }

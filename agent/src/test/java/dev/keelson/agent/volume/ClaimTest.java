@@ -54,7 +54,7 @@ final class ClaimTest {
   void somebody_elses_volume_is_not_shown() {
     claim("{'local': {'path': '/'}, 'claimRef': {'uid': 'other'}}");
     var refusal = stage.refusal(pod("{'name': 'v', 'persistentVolumeClaim': {'claimName': 'c'}}"));
-    assertTrue(refusal.endsWith("persistentvolume \"pv\" is bound to another claim than \"c\""), refusal);
+    assertTrue(refusal.endsWith("persistentvolume \"pv\" is bound to a claim other than \"c\""), refusal);
   }
 
   @ParameterizedTest

@@ -95,7 +95,8 @@ final class VolumesTest {
 
   @ParameterizedTest
   @CsvSource({"HugePages, '', needs a container", "HugePages-1Gi, 2Mi, needs a container",
-      "HugePages, 2Mi 1Gi, is ambiguous", "HugePages-big, 2Mi, no valid page size", "Tape, 2Mi, has no medium Tape"})
+      "HugePages, 2Mi 1Gi, is ambiguous", "HugePages-big, 2Mi, no valid page size",
+      "Tape, 2Mi, medium Tape is not supported"})
   void an_unusable_medium_is_refused(String medium, String sizes, String cause) throws Exception {
     var pod = podWithHugePages(medium, sizes);
     var refusal = assertThrows(VolumeFailure.class, () -> stage.place(pod)).toString();
@@ -179,9 +180,9 @@ final class VolumesTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-      "'azureDisk': {'diskName': 'd'} | azureDisk volumes are disks of a cloud, and this node is in none",
-      "'nfs': {'server': 's'} | nfs volumes need a driver that this node has not got",
-      "'novelty': {} | this node knows no volumes of this kind"})
+      "'azureDisk': {'diskName': 'd'} | azureDisk volumes need a cloud provider and are not supported",
+      "'nfs': {'server': 's'} | nfs volumes need a storage driver and are not supported",
+      "'novelty': {} | this volume type is not supported"})
   void what_cannot_be_mounted_says_why(String source, String message) {
     var refusal = stage.refusal(pod("{'name': 'v', " + source + "}"));
     assertTrue(refusal.contains(message + "; use a persistentVolumeClaim"), refusal);

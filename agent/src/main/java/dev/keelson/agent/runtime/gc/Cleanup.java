@@ -22,7 +22,7 @@ final class Cleanup {
       try {
         step.run(item);
       } catch (IOException | RuntimeException failed) {
-        LOG.atWarn().addKeyValue("of", item).log("Failed to {}: {}", what, failed.toString());
+        LOG.atWarn().addKeyValue("item", item).log("Failed to {}: {}", what, failed.toString());
       }
     }
   }

@@ -65,13 +65,13 @@ final class GarbageCollection {
       switch (cleanupTask) {
         case RESERVE -> reserve.adjust(Files.getFileStore(settings.reserve().getParent()).getUnallocatedSpace());
         case LOGS -> rotateLogs();
-        case LOG_DISK -> Cleanup.each(logDisk.stream().toList(), "check the disk of the logs", LogDisk::check);
+        case LOG_DISK -> Cleanup.each(logDisk.stream().toList(), "check the free space for logs", LogDisk::check);
         case CONTAINERS -> removeContainers();
         case SANDBOXES -> removeSandboxes();
         case IMAGES -> removeImages(settings.imageDisk().bytesToFree(disk()));
       }
     } catch (IOException | RuntimeException | Error failed) { // the worker has to survive for the next task
-      LOG.atWarn().addKeyValue("chore", cleanupTask).log("cannot tidy up: {}", failed.toString());
+      LOG.atWarn().addKeyValue("task", cleanupTask).log("Garbage collection failed; will retry: {}", failed.toString());
     } finally {
       lock.unlock();
     }
@@ -84,7 +84,7 @@ final class GarbageCollection {
       removeContainers();
       removeImages(Long.MAX_VALUE);
     } catch (IOException | RuntimeException failed) {
-      LOG.atWarn().log("cannot free any disk: {}", failed.toString());
+      LOG.atWarn().log("Failed to reclaim disk space: {}", failed.toString());
     } finally {
       lock.unlock();
     }
@@ -120,7 +120,7 @@ final class GarbageCollection {
     var now = clock.instant();
     var images = runtimeContents.images();
     var used = runtimeContents.containers().stream().map(KeptContainer::imageId).collect(Collectors.toSet());
-    if (!looked) { // what was here before us is not new
+    if (!looked) { // images from before the agent started do not count as new
       ages.note(images, used, now.minus(settings.imageLifetime().min()));
       looked = true;
     }
@@ -136,7 +136,7 @@ final class GarbageCollection {
         bytesToFree - expired.stream().mapToLong(KeptImage::sizeBytes).sum(), now);
     Cleanup.each(unneeded, "remove an image", image -> runtimeContents.removeImage(image.id()));
     if (!unneeded.isEmpty()) {
-      LOG.atInfo().addKeyValue("images", unneeded.size()).log("images were removed: the disk is full");
+      LOG.atInfo().addKeyValue("images", unneeded.size()).log("Removed unused images to free disk space");
     }
   }
 

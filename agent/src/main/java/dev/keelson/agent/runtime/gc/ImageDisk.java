@@ -13,8 +13,8 @@ public record ImageDisk(int high, int low) {
 
   public ImageDisk {
     if (low < 0 || high > ALL || low >= high) {
-      throw new IllegalArgumentException("images are removed above " + high + " % until below " + low
-          + " %: give two shares of which the first is larger");
+      throw new IllegalArgumentException("invalid image garbage collection thresholds: low (" + low
+          + ") must be less than high (" + high + "), and both between 0 and 100");
     }
   }
 

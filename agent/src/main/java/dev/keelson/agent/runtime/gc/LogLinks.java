@@ -8,15 +8,15 @@ import java.nio.file.Path;
 
 /**
  * Links to the logs of containers, as kubelet names them: {@code /var/log/containers/POD_NAMESPACE_CONTAINER-ID.log}.
- * Programs that collect logs look there, and read from the name whose log it is.
+ * Log collectors look there, and take pod and container from the file name.
  */
 public record LogLinks(Path directory) {
   private static final String END = ".log";
 
-  /** Of a file's name. */
+  /** The maximum length of a file name. */
   private static final int CHARS_MAX = 255;
 
-  /** Those of the logs in this directory are in one beside it. */
+  /** The links are in the directory {@code containers}, next to the directory of the logs. */
   public static LogLinks of(Path logs) {
     return new LogLinks(logs.resolveSibling("containers"));
   }
@@ -25,7 +25,7 @@ public record LogLinks(Path directory) {
     var name = Metadata.name(pod) + "_" + Metadata.namespace(pod) + "_" + container + "-" + containerId;
     var link = directory.resolve(name.substring(0, Math.min(name.length(), CHARS_MAX - END.length())) + END);
     Files.createDirectories(directory);
-    Files.deleteIfExists(link); // of another one of a pod with so long a name
+    Files.deleteIfExists(link); // a truncated name may equal another container's
     Files.createSymbolicLink(link, log);
   }
 

@@ -23,15 +23,15 @@ public record LogRotation(long bytesMax, int filesMax) {
 
   public LogRotation {
     if (bytesMax <= 0 || filesMax < 2) {
-      throw new IllegalArgumentException("a log needs some bytes and at least two files, not " + bytesMax + " bytes in "
-          + filesMax + " files");
+      throw new IllegalArgumentException("log rotation needs a positive file size and at least 2 files, got "
+          + bytesMax + " bytes and " + filesMax + " files");
     }
   }
 
-  /** Renames the log of one that runs, if it is long. */
+  /** Rotates a running container's log if it has reached the maximum size. */
   void rotate(KeptContainer container, RuntimeContents runtimeContents, Instant now) throws IOException {
     var log = container.log();
-    if (!Files.exists(log)) { // an agent ended between the two steps below
+    if (!Files.exists(log)) { // the agent was stopped between the two steps below
       runtimeContents.reopenLog(container.id());
       return;
     }
@@ -39,7 +39,7 @@ public record LogRotation(long bytesMax, int filesMax) {
       return;
     }
     var old = older(log);
-    // With the one to come and the one that is renamed there may be so many.
+    // Leave room for the renamed file and the new one.
     while (old.size() > filesMax - 2) {
       Files.deleteIfExists(old.removeFirst());
     }
@@ -54,7 +54,7 @@ public record LogRotation(long bytesMax, int filesMax) {
     }
   }
 
-  /** The oldest first, which the names say. */
+  /** The rotated files, oldest first; their names sort by time. */
   private static List<Path> older(Path log) throws IOException {
     var found = new ArrayList<Path>();
     var directory = log.getParent();

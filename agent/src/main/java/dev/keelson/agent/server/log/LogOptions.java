@@ -71,7 +71,7 @@ public record LogOptions(
       // The same refusal.
     }
     throw Refusals.badRequest(
-        "%s must be a whole number from %d on, not \"%s\"".formatted(name, least, text.get()));
+        "%s must be an integer of at least %d, not \"%s\"".formatted(name, least, text.get()));
   }
 
   private static Instant time(String text) {

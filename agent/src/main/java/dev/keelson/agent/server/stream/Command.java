@@ -39,7 +39,7 @@ public final class Command {
       for (var data = streams.next(); data.isPresent(); data = streams.next()) {
         (data.get().stream == error ? status : output).writeBytes(data.get().bytes);
         if (output.size() > OUTPUT_BYTES_MAX) {
-          throw new IOException("the command has put out more than " + OUTPUT_BYTES_MAX + " bytes");
+          throw new IOException("the command's output exceeds " + OUTPUT_BYTES_MAX + " bytes");
         }
       }
       streams.close();

@@ -10,7 +10,7 @@ final class ExitStatus {
   /** For a stream that the runtime ended without a status. */
   static byte[] lost() {
     return JsonNodeFactory.instance.objectNode().put("status", "Failure").put("reason", "InternalError")
-        .put("message", "the connection to the container runtime was lost before the process had ended;"
+        .put("message", "the connection to the container runtime was lost before the process exited;"
             + " its output may be incomplete")
         .toString().getBytes(StandardCharsets.UTF_8);
   }

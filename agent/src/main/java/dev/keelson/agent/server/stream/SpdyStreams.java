@@ -83,13 +83,13 @@ final class SpdyStreams {
   }
 
   /**
-   * Sends a piece.
+   * Sends a data frame.
    *
    * @param last whether the stream ends with it
    */
   void write(int stream, byte[] bytes, int offset, int length, boolean last) throws IOException {
     if (length > LENGTH_MAX) {
-      throw new IOException("a piece of " + length + " bytes");
+      throw new IOException("a SPDY frame of " + length + " bytes exceeds the maximum of " + LENGTH_MAX);
     }
     write(ByteBuffer.allocate(HEAD_BYTES + length).putInt(stream).putInt(last ? LAST << 24 | length : length)
         .put(bytes, offset, length).array());

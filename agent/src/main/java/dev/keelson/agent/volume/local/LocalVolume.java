@@ -71,12 +71,12 @@ final class LocalVolume {
       return Optional.of("a new volume has no labels that the claim's selector could match; remove the selector");
     }
     if (spec.hasNonNull("dataSource") || spec.hasNonNull("dataSourceRef")) {
-      return Optional.of("volumes of the class " + name + " begin empty and cannot be filled from a dataSource");
+      return Optional.of("storage class \"" + name + "\" does not support dataSource; its volumes start empty");
     }
     return Optional.empty();
   }
 
-  /** The same for the same claim, so that it has one volume however often this is tried. */
+  /** Derived from the claim's uid, so that retries create only one volume. */
   static String name(ObjectNode claim) {
     return "pvc-" + Metadata.uid(claim);
   }
@@ -84,7 +84,7 @@ final class LocalVolume {
   /**
    * The volume for a claim.
    *
-   * @param reclaim what becomes of it after the claim: {@code Delete} or {@code Retain}
+   * @param reclaim the reclaim policy: {@code Delete} or {@code Retain}
    */
   static ObjectNode of(ObjectNode claim, String reclaim, String node, Path directory) {
     var volume = JsonNodeFactory.instance.objectNode();

@@ -203,8 +203,8 @@ final class LogReaderTest {
 
   @Test
   void a_wrong_option_is_named() {
-    assertEquals("tailLines must be a whole number from 0 on, not \"-1\"", refusal("tailLines", "-1"));
-    assertEquals("limitBytes must be a whole number from 1 on, not \"x\"", refusal("limitBytes", "x"));
+    assertEquals("tailLines must be an integer of at least 0, not \"-1\"", refusal("tailLines", "-1"));
+    assertEquals("limitBytes must be an integer of at least 1, not \"x\"", refusal("limitBytes", "x"));
     assertEquals("at most one of `sinceTime` or `sinceSeconds` may be specified",
         refusal("sinceSeconds", "1", "sinceTime", "2026-11-21T22:00:00Z"));
   }
