@@ -9,6 +9,8 @@ import dev.keelson.agent.pod.Stage.Renewing;
 import dev.keelson.agent.pod.Stage.Stopping;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Stage.Working;
+import dev.keelson.agent.pod.spec.ContainerRole;
+import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.pod.spec.PodSpec;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
 public final class PodMachine {
   private PodMachine() {}
 
-  /** The first step of a pod that nothing is known of. */
+  /** The first step of a new pod. */
   public static Step begin(PodSpec spec, Instant now) {
     var mutableRun = new MutableRun(PodRun.fresh(spec, now), now);
     if (spec.deleting()) {
@@ -33,7 +35,7 @@ public final class PodMachine {
     return settle(mutableRun);
   }
 
-  /** The first step of a pod that was looked after before. */
+  /** The first step of a pod that an earlier agent has run. */
   public static Step resume(PodRun run, Instant now) {
     var step = on(run, new Signal.SpecChanged(run.spec()), now);
     // Earlier requests were sent to a runtime that no longer exists.
@@ -53,6 +55,7 @@ public final class PodMachine {
     switch (signal) {
       case Signal.SpecChanged(var spec) -> SpecUpdate.take(mutableRun, spec);
       case Signal.SandboxCreated(var addresses) -> sandboxed(mutableRun, addresses);
+      case Signal.ContainersFound(var names) -> Progress.containersFound(mutableRun, names);
       case Signal.PullStarted began -> Starting.fetchBegan(mutableRun, began);
       case Signal.ImagePulled fetched -> Starting.fetched(mutableRun, fetched);
       case Signal.PullFailed refused -> Starting.fetchRefused(mutableRun, refused);
@@ -83,6 +86,26 @@ public final class PodMachine {
     return settle(mutableRun);
   }
 
+  /**
+   * The containers whose preStop hooks begin as soon as the pod terminates, before their turn to stop. These are the
+   * sidecars: a main container may wait for what a sidecar's hook does, or use up the whole grace period.
+   */
+  public static List<ContainerSpec> earlyPreStopHooks(PodRun run) {
+    return specs(run, true).filter(spec -> spec.json().path("lifecycle").has("preStop")).toList();
+  }
+
+  /**
+   * The order in which the containers of a force-deleted pod are stopped: sidecars last. Those of one group are stopped
+   * at the same time.
+   */
+  public static List<List<ContainerSpec>> forcedStopOrder(PodRun run) {
+    return List.of(specs(run, false).toList(), specs(run, true).toList());
+  }
+
+  private static Stream<ContainerSpec> specs(PodRun run, boolean sidecars) {
+    return run.containers().stream().filter(each -> each.is(ContainerRole.SIDECAR) == sidecars).map(ContainerRun::spec);
+  }
+
   private static void sandboxed(MutableRun mutableRun, List<String> addresses) {
     if (mutableRun.stage instanceof Preparing) {
       mutableRun.addresses = addresses;
@@ -90,7 +113,7 @@ public final class PodMachine {
     }
   }
 
-  /** Only a signal leads back to an earlier stage, so this ends. */
+  /** Only a signal leads back to an earlier stage, so the loop terminates. */
   private static Step settle(MutableRun mutableRun) {
     Stage before;
     do {

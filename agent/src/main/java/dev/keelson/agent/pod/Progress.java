@@ -11,11 +11,13 @@ import dev.keelson.agent.pod.ContainerState.Halting;
 import dev.keelson.agent.pod.ContainerState.Idle;
 import dev.keelson.agent.pod.ContainerState.Live;
 import dev.keelson.agent.pod.Stage.Cause.Through;
+import dev.keelson.agent.pod.Stage.Initialising;
 import dev.keelson.agent.pod.Stage.Stopping;
 import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 
 /** Starts the containers of a pod: init containers one after another, then the main ones; and restarts failed ones. */
 final class Progress {
@@ -42,6 +44,19 @@ final class Progress {
     return run.is(ContainerRole.SIDECAR) ? run.isStarted() : run.hasSucceeded();
   }
 
+  static void containersFound(MutableRun mutableRun, Set<String> names) {
+    if (mutableRun.stage instanceof Initialising) {
+      mutableRun.stage = new Initialising(names);
+    }
+  }
+
+  /** A running main container proves that the init containers have completed. They must not run again beside it. */
+  static boolean hasCompletedEarlier(MutableRun mutableRun, ContainerRun run) {
+    return run.is(ContainerRole.INIT) && mutableRun.stage instanceof Initialising(var found)
+        && !found.contains(run.name())
+        && mutableRun.containers.stream().anyMatch(each -> each.is(ContainerRole.MAIN) && found.contains(each.name()));
+  }
+
   static void work(MutableRun mutableRun) {
     retry(mutableRun);
     idle(mutableRun, ContainerRole.EPHEMERAL).forEach(run -> Starting.fetch(mutableRun, run));
@@ -61,7 +76,7 @@ final class Progress {
     return mutableRun.containers.stream().filter(run -> run.is(role) && run.state() instanceof Idle).toList();
   }
 
-  /** Main containers start together, but none before a postStart hook of those above it is through. */
+  /** Main containers start together, but each waits for the postStart hooks of those listed before it. */
   private static boolean isHeldUp(MutableRun mutableRun, ContainerRun run) {
     return mutableRun.containers.stream().takeWhile(each -> !each.name().equals(run.name()))
         .anyMatch(each -> each.is(ContainerRole.MAIN) && each.spec().json().at("/lifecycle/postStart").isObject()

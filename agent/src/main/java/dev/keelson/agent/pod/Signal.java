@@ -4,10 +4,11 @@ import dev.keelson.agent.pod.spec.PodSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** An event for {@link PodMachine}. */
 public sealed interface Signal {
-  /** The pod is asked for like this now; also when it is being deleted. */
+  /** The pod's object has changed; also sent when it is being deleted. */
   record SpecChanged(PodSpec spec) implements Signal {}
 
   /** The pod's sandbox is there, with its addresses. */
@@ -17,23 +18,33 @@ public sealed interface Signal {
     }
   }
 
-  /** The runtime has not got the image and fetches it. */
+  /**
+   * These containers have been running in the sandbox since before the agent started, although the pod's status does
+   * not show them: it may be out of date, and a static pod has none.
+   */
+  record ContainersFound(Set<String> names) implements Signal {
+    public ContainersFound {
+      names = Set.copyOf(names);
+    }
+  }
+
+  /** The image is not on the node, and the runtime has begun to pull it. */
   record PullStarted(String container) implements Signal {}
 
   /** The image is there; {@code pull} is empty when it was there before. */
   record ImagePulled(String container, Optional<Pull> pull) implements Signal {}
 
-  /** What it took to fetch an image, and how large it is. */
+  /** How long a pull took, and the size of the image. */
   record Pull(Duration time, long imageBytes) {}
 
-  /** The image cannot be had; {@code reason} as status has it: {@code ErrImagePull}, {@code InvalidImageName} ... */
+  /** The pull failed; {@code reason} is for the status: {@code ErrImagePull}, {@code InvalidImageName} ... */
   record PullFailed(String container, String reason, String message) implements Signal {}
 
   /** The container runs. */
   record Started(String container, Instance instance) implements Signal {}
 
   /**
-   * The container does not run, and nothing of it does.
+   * The container could not be started.
    *
    * @param reason as status has it: {@code CreateContainerConfigError}, {@code CreateContainerError} or {@code
    *     RunContainerError}
@@ -51,20 +62,20 @@ public sealed interface Signal {
   /** The container ran, but its postStart hook failed, so it was stopped. Comes instead of {@link Started}. */
   record PostStartFailed(String container, String message, Instance instance, End end) implements Signal {}
 
-  /** A container that ran before the agent did was made of this image, as the pod named it then. */
+  /** A container that ran before the agent did was created from this image, as the pod named it then. */
   record ImageFound(String container, String image) implements Signal {}
 
   /** It ended, by itself or because it was stopped. Also the answer for a container that no longer exists. */
   record Exited(String container, End end) implements Signal {}
 
-  /** Its startup probe has passed. Without one it need not be said: the container has started when it runs. */
+  /** Its startup probe has passed. Not sent without such a probe: the container has started when it runs. */
   record StartupProbePassed(String container) implements Signal {}
 
   /** What its readiness probe says. */
   record Probed(String container, boolean ready) implements Signal {}
 
   /**
-   * A probe has given it up.
+   * A probe has reached its failure threshold.
    *
    * @param probe {@code liveness} or {@code startup}
    * @param message what the probe said last
@@ -75,7 +86,7 @@ public sealed interface Signal {
   /** The sandbox is gone, or useless; containers may run on without it. */
   record SandboxLost() implements Signal {}
 
-  /** What was asked to be cleared away is gone, whatever there was of it. */
+  /** The answer to {@link Action.RemoveSandbox}: nothing of the pod is left. */
   record SandboxRemoved() implements Signal {}
 
   /**

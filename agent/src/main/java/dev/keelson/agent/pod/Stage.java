@@ -8,8 +8,16 @@ public sealed interface Stage {
   /** Its sandbox is being made. */
   record Preparing() implements Stage {}
 
-  /** Its init containers run, one after another. */
-  record Initialising() implements Stage {}
+  /**
+   * Its init containers run, one after another.
+   *
+   * @param found see {@link Signal.ContainersFound}
+   */
+  record Initialising(Set<String> found) implements Stage {
+    Initialising() {
+      this(Set.of());
+    }
+  }
 
   /** Its main containers run, are started, or started again. */
   record Working() implements Stage {}
@@ -28,7 +36,7 @@ public sealed interface Stage {
 
   /** Running containers are stopped, sidecars last; remaining ones are killed at {@code killAt}. */
   record Stopping(Cause cause, Instant killAt) implements Stage {
-    /** For another reason; that never gives more time than there was. */
+    /** Changes the cause. The grace period may shrink, but never grows. */
     Stopping atLatest(Instant killAt, Cause cause) {
       return new Stopping(cause, killAt.isBefore(this.killAt) ? killAt : this.killAt);
     }
@@ -47,13 +55,13 @@ public sealed interface Stage {
 
   /** Why a pod ends. */
   sealed interface Cause {
-    /** Its containers are through. */
+    /** Its containers have finished. */
     record Through() implements Cause {}
 
     /** It is being deleted. */
     record Deleted() implements Cause {}
 
-    /** The node has put an end to it, and says why. */
+    /** The node has terminated it, for this reason. */
     record Verdict(String reason, String message) implements Cause {
       static final Verdict DEADLINE = new Verdict(
           "DeadlineExceeded", "Pod was active on the node longer than the specified deadline");

@@ -18,20 +18,20 @@ final class Starting {
   private static final String RUN_FAILED = "RunContainerError";
   private static final String HOOK_FAILED = "PostStartHookError";
 
-  /** What is missing may come at any time, so this does not grow. */
+  /** Constant, because a missing Secret or image may appear at any time. */
   private static final Duration RETRY = Duration.ofSeconds(10);
 
-  /** So long a failure is shown as what it was, before it is shown as waiting for the next try. */
+  /** How long the status shows a failure before it shows the back-off. */
   static final Duration FAILURE_SHOWN = Duration.ofSeconds(2);
 
-  /** The one failure that is shown as another while it is waited for the next try. */
+  /** The only pull failure that is followed by ImagePullBackOff. */
   static final String PULL_FAILED = "ErrImagePull";
 
   private static final String NEVER_PULLED = "ErrImageNeverPull";
 
   private Starting() {}
 
-  /** From anywhere where it does not run. */
+  /** Begins to start a container that is not running. */
   static void fetch(MutableRun mutableRun, ContainerRun run) {
     mutableRun.put(run.in(new Fetching()));
     mutableRun.actions.add(new Action.PullImage(run.spec()));
@@ -46,10 +46,21 @@ final class Starting {
     mutableRun.container(fetched.container()).filter(run -> run.state() instanceof Fetching).ifPresent(run -> {
       mutableRun.event(run, "Pulled", fetched.pull().map(pull -> pulled(run, pull)).orElseGet(() ->
           "Container image \"" + run.spec().image() + "\" already present on machine"));
-      mutableRun.put(run.in(new Creating(Optional.empty())));
-      mutableRun.actions.add(new Action.StartContainer(run.spec(),
-          run.last().isPresent() ? run.restarts() + 1 : run.restarts()));
+      if (Progress.hasCompletedEarlier(mutableRun, run)) {
+        markCompleted(mutableRun, run);
+      } else {
+        mutableRun.put(run.in(new Creating(Optional.empty())));
+        mutableRun.actions.add(new Action.StartContainer(run.spec(),
+            run.last().isPresent() ? run.restarts() + 1 : run.restarts()));
+      }
     });
+  }
+
+  /** The runtime no longer has the container, so its id and its real times are unknown. */
+  private static void markCompleted(MutableRun mutableRun, ContainerRun run) {
+    var now = mutableRun.now;
+    mutableRun.put(run.began(new Live(now, true, true), new Instance("", run.spec().image(), ""))
+        .ended(Termination.of(End.of(0), now, now, "")).in(new Done()));
   }
 
   private static String pulled(ContainerRun run, Signal.Pull pull) {
@@ -103,7 +114,7 @@ final class Starting {
     });
   }
 
-  /** It counts as a start and an end, and is tried again as what has crashed is. */
+  /** A failed start counts as a start and an exit, and is retried like a crash. */
   private static void ends(MutableRun mutableRun, ContainerRun ended, String reason, String message) {
     int exitCode = ended.last().orElseThrow().exitCode();
     boolean again = ended.spec().role().startsAgain(exitCode, mutableRun.spec.restartPolicy());
@@ -111,12 +122,12 @@ final class Starting {
         ended.in(again ? new CreateFailed(reason, message, mutableRun.now.plus(FAILURE_SHOWN)) : new Done()));
   }
 
-  /** Whether a container that could not begin for this reason was there all the same. */
+  /** Whether a container that failed to start for this reason had been created. */
   static boolean wasMade(String reason) {
     return reason.equals(RUN_FAILED) || reason.equals(HOOK_FAILED);
   }
 
-  /** Registries are asked ever less often. */
+  /** Increases the delay before the next pull. */
   private static ContainerRun delayed(MutableRun mutableRun, ContainerRun run) {
     return run.delayed(run.crashes(), run.failures().at(mutableRun.now).next(mutableRun.now));
   }

@@ -7,7 +7,6 @@ import dev.keelson.agent.pod.End;
 import dev.keelson.agent.pod.Instance;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.probe.Prober;
-import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.pod.spec.PodSpec;
 import dev.keelson.agent.runtime.container.ContainerWork;
@@ -68,11 +67,6 @@ final class ContainerActions {
     var name = container.name();
     var target = Optional.ofNullable(pod.running.get(container.json().path("targetContainerName").asText("")));
     var found = Optional.ofNullable(pod.found.remove(name));
-    if (container.role() == ContainerRole.INIT && found.isEmpty() && isInitialised(pod)) {
-      signalSender.soon(pod, new Signal.Started(name, new Instance("", container.image(), "")));
-      signalSender.soon(pod, new Signal.Exited(name, End.of(0)));
-      return;
-    }
     found.ifPresent(id -> pod.attempts.put(name, before.attempt(id))); // the name of its log has the real attempt
     var sandboxId = pod.sandboxId;
     pod.lane.then(() -> {
@@ -127,15 +121,6 @@ final class ContainerActions {
     if (pod.sandboxId.equals(sandboxId)) {
       pod.found.put(name, id);
     }
-  }
-
-  /**
-   * Whether main containers have been running since before this process started, which means that the init containers
-   * have finished.
-   */
-  private static boolean isInitialised(RuntimePod pod) {
-    return pod.run().containers().stream().anyMatch(
-        each -> each.spec().role() == ContainerRole.MAIN && pod.found.containsKey(each.name()));
   }
 
   private void starts(RuntimePod pod, ContainerSpec container, String id, int attempt) {

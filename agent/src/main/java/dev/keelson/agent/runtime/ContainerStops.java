@@ -1,14 +1,15 @@
 package dev.keelson.agent.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.pod.PodMachine;
 import dev.keelson.agent.pod.hook.HookFailure;
 import dev.keelson.agent.pod.probe.Prober;
-import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.runtime.container.ContainerWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -69,7 +70,7 @@ final class ContainerStops {
     pod.run().killAt().ifPresent(killAt -> {
       pod.running.values().forEach(prober::ending);
       interruptStart(pod, killAt);
-      runSidecarHooks(pod, killAt);
+      runEarlyHooks(pod, killAt);
     });
   }
 
@@ -82,16 +83,11 @@ final class ContainerStops {
     });
   }
 
-  /**
-   * When a pod ends, all preStop hooks begin at once, and only the signals come in order. A main container may wait for
-   * what a sidecar's hook does, or use up all the time.
-   */
-  private void runSidecarHooks(RuntimePod pod, Instant killAt) {
-    for (var each : pod.run().containers()) {
-      var id = pod.running.get(each.name());
-      if (id != null && each.is(ContainerRole.SIDECAR) && each.spec().json().path("lifecycle").has("preStop")
-          && !pod.stopping.contains(id) && !pod.preStops.containsKey(id)) {
-        runPreStop(pod, each.spec(), id, withTimeForHook(pod.pod(), Duration.between(signalSender.now(), killAt)));
+  private void runEarlyHooks(RuntimePod pod, Instant killAt) {
+    for (var container : PodMachine.earlyPreStopHooks(pod.run())) {
+      var id = pod.running.get(container.name());
+      if (id != null && !pod.stopping.contains(id) && !pod.preStops.containsKey(id)) {
+        runPreStop(pod, container, id, withTimeForHook(pod.pod(), Duration.between(signalSender.now(), killAt)));
       }
     }
   }
@@ -108,27 +104,29 @@ final class ContainerStops {
   }
 
   /**
-   * Stops the containers of a pod that the API no longer has, sidecars last. Such a pod was deleted with a grace period
+   * Stops the containers of a pod that the API no longer has. Such a pod was deleted with a grace period
    * of zero, which replaces any longer one.
    *
    * @return the task that waits until all have ended
    */
   PodTasks.Work stopAll(RuntimePod pod) {
     follow(pod);
-    runSidecarHooks(pod, signalSender.now());
-    var mains = new ArrayList<PodTasks.Work>();
-    var sidecars = new ArrayList<PodTasks.Work>();
-    for (var each : pod.run().containers()) {
-      var id = pod.running.remove(each.name());
-      if (id != null) {
-        prober.end(id);
-        (each.is(ContainerRole.SIDECAR) ? sidecars : mains).add(stop(pod, each.spec(), id, Duration.ZERO));
+    runEarlyHooks(pod, signalSender.now());
+    var groups = new ArrayList<List<PodTasks.Work>>();
+    for (var group : PodMachine.forcedStopOrder(pod.run())) {
+      var stops = new ArrayList<PodTasks.Work>();
+      for (var container : group) {
+        var id = pod.running.remove(container.name());
+        if (id != null) {
+          prober.end(id);
+          stops.add(stop(pod, container, id, Duration.ZERO));
+        }
       }
+      groups.add(stops);
     }
     var ended = new CountDownLatch(1);
     threads.execute(() -> {
-      PodTasks.run(() -> PodTasks.runAll(mains, threads));
-      PodTasks.run(() -> PodTasks.runAll(sidecars, threads));
+      groups.forEach(stops -> PodTasks.run(() -> PodTasks.runAll(stops, threads)));
       ended.countDown();
     });
     return ended::await;

@@ -70,6 +70,8 @@ final class SandboxActions {
     var object = pod.pod();
     var id = pod.sandboxId;
     int attempt = pod.sandboxes - 1;
+    // A pod that was adopted while initialising does not wait for the sandbox before it starts a container.
+    signalSender.soon(pod, new Signal.ContainersFound(pod.found.keySet()));
     pod.lane.then(() -> {
       try {
         var sandbox = sandboxes.found(object, id, attempt);
@@ -109,6 +111,9 @@ final class SandboxActions {
     }
     pod.sandboxId = sandbox.id();
     signalSender.handle(pod, new Signal.SandboxCreated(sandbox.addresses()));
+    if (!pod.found.isEmpty()) {
+      signalSender.handle(pod, new Signal.ContainersFound(pod.found.keySet()));
+    }
   }
 
   /** Compares with what the runtime has now. */
