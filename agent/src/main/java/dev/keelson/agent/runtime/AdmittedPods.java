@@ -78,6 +78,6 @@ final class AdmittedPods {
   }
 
   private static boolean isOver(RuntimePod pod) {
-    return pod.isGone || pod.run().hasEnded();
+    return pod.isGone() || pod.run().hasEnded();
   }
 }

@@ -9,19 +9,21 @@ import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.probe.Prober;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.pod.spec.PodSpec;
+import dev.keelson.agent.runtime.RuntimeContainer.Inactive;
+import dev.keelson.agent.runtime.RuntimeContainer.Running;
+import dev.keelson.agent.runtime.RuntimeContainer.Starting;
 import dev.keelson.agent.runtime.container.ContainerWork;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /** Starts and stops the containers of pods, and notices their end. Owned by the loop; what blocks runs elsewhere. */
 final class ContainerActions {
-  /** Many containers have finished by then, and others wait for them. */
-  private static final Duration FIRST_LOOK = Duration.ofMillis(200);
+  /** Short-lived containers have exited by then, and others wait for them. */
+  private static final Duration FIRST_CHECK = Duration.ofMillis(200);
 
   private final ContainerWork containers;
   private final ContainerStops stops;
@@ -44,9 +46,10 @@ final class ContainerActions {
   /** Continues with a container that an earlier agent started. */
   void adopt(RuntimePod pod, ContainerRun container, Instance instance) {
     var id = instance.id().substring(instance.id().lastIndexOf('/') + 1);
-    pod.found.remove(container.name(), id);
-    pod.attempts.put(container.name(), before.attempt(id));
-    runs(pod, container.spec(), id, switch (container.state()) {
+    if (id.equals(pod.found().get(container.name()))) {
+      pod.takeFound(container.name());
+    }
+    runs(pod, new Running(container.spec(), id, before.attempt(id), new PreStopHook()), switch (container.state()) {
       case ContainerState.Live live -> live.startedAt();
       case ContainerState.Halting halting -> halting.was().startedAt();
       case ContainerState.Idle _, ContainerState.Fetching _, ContainerState.FetchFailed _,
@@ -65,24 +68,28 @@ final class ContainerActions {
   void begin(RuntimePod pod, ContainerSpec container, int attempt) {
     var object = pod.pod();
     var name = container.name();
-    var target = Optional.ofNullable(pod.running.get(container.json().path("targetContainerName").asText("")));
-    var found = Optional.ofNullable(pod.found.remove(name));
-    found.ifPresent(id -> pod.attempts.put(name, before.attempt(id))); // the name of its log has the real attempt
-    var sandboxId = pod.sandboxId;
-    pod.lane.then(() -> {
+    var target = pod.running(container.json().path("targetContainerName").asText("")).map(Running::id);
+    var found = pod.takeFound(name);
+    int logAttempt = found.map(before::attempt).orElse(attempt); // the status of a found container may be out of date
+    found.ifPresent(_ -> pod.put(name, new Inactive(logAttempt)));
+    var sandboxId = pod.sandboxId();
+    var preStop = new PreStopHook();
+    pod.tasks.then(() -> {
       try {
-        var sandbox = pod.sandbox.orElseThrow(
+        var sandbox = pod.taskState.sandbox.orElseThrow(
             () -> new ContainerWork.StartFailure("CreateContainerError", "the pod's sandbox is gone"));
         var begun = found.isPresent() ? containers.found(container.json(), found.get())
-            : containers.begin(object, container.json(), attempt, sandbox, target,
-                id -> signalSender.then(() -> starts(pod, container, id, attempt)));
+            : containers.begin(object, container.json(), attempt, sandbox, target, id -> signalSender.then(
+                () -> starts(pod, new Starting(container, id, attempt, preStop, Optional.empty()))));
+        var running = new Running(container, begun.id(), logAttempt, preStop);
         if (begun.hookFailure().isPresent()) {
-          failedHook(pod, object, container, begun, sandbox.address());
+          failedHook(pod, object, running, begun, sandbox.address());
         } else {
-          signalSender.then(() -> began(pod, container, begun));
+          signalSender.then(() -> began(pod, running, begun));
         }
       } catch (ContainerWork.StartFailure failed) {
-        found.ifPresent(id -> signalSender.then(() -> findAgain(pod, sandboxId, name, id)));
+        // A found container runs, although the runtime did not answer. The next attempt must not start a second one.
+        found.ifPresent(id -> signalSender.then(() -> pod.returnFound(sandboxId.orElseThrow(), name, id)));
         signalSender.then(() -> startFailed(pod, name, attempt, failed));
       } catch (RuntimeException | Error broken) {
         // Otherwise the state machine would wait for it forever, even when the pod is deleted.
@@ -93,16 +100,16 @@ final class ContainerActions {
   }
 
   private void startFailed(RuntimePod pod, String name, int attempt, ContainerWork.StartFailure failed) {
-    pod.starting = Optional.empty();
-    failed.instance().ifPresent(_ -> pod.attempts.put(name, attempt));
+    failed.instance().ifPresentOrElse(_ -> pod.put(name, new Inactive(attempt)), () -> pod.deactivate(name));
     signalSender.handle(pod, new Signal.StartFailed(name, failed.reason(), failed.text(), failed.instance()));
   }
 
   /** Stops it like any other container, as kubelet does: with its preStop hook and its grace period. Blocks. */
-  private void failedHook(RuntimePod pod, ObjectNode object, ContainerSpec container, ContainerWork.Started begun,
+  private void failedHook(RuntimePod pod, ObjectNode object, Running running, ContainerWork.Started begun,
       String address) throws InterruptedException {
+    var container = running.spec();
     var grace = PodSpec.of(object).grace();
-    if (pod.stopping.add(begun.id())) {
+    if (running.preStop().claim() instanceof PreStopHook.Pending) {
       containers.halt(object, container.json(), begun.id(), address, grace, stops.warning(pod, container));
     } else {
       containers.end(begun.id(), grace);
@@ -110,22 +117,14 @@ final class ContainerActions {
     var failed = new Signal.PostStartFailed(container.name(), begun.hookFailure().orElseThrow(), begun.instance(),
         containers.collect(object, container.json(), begun.id()));
     signalSender.then(() -> {
-      pod.starting = Optional.empty();
-      pod.stopping.remove(begun.id());
+      pod.deactivate(container.name());
       signalSender.handle(pod, failed);
     });
   }
 
-  /** It runs, but the runtime could not be asked about it. The next attempt must not start a second one. */
-  private static void findAgain(RuntimePod pod, String sandboxId, String name, String id) {
-    if (pod.sandboxId.equals(sandboxId)) {
-      pod.found.put(name, id);
-    }
-  }
-
-  private void starts(RuntimePod pod, ContainerSpec container, String id, int attempt) {
-    pod.starting = Optional.of(new RuntimePod.Starting(container, id, Instant.MAX));
-    pod.attempts.put(container.name(), attempt);
+  private void starts(RuntimePod pod, Starting starting) {
+    var container = starting.spec();
+    pod.put(container.name(), starting);
     if (container.json().path("lifecycle").has("postStart")) {
       signalSender.handle(pod, new Signal.PostStartBegan(container.name()));
     }
@@ -138,77 +137,71 @@ final class ContainerActions {
   }
 
   /** The container is registered before the signal, because the state machine may stop it at once. */
-  private void began(RuntimePod pod, ContainerSpec container, ContainerWork.Started begun) {
-    if (pod.isGone) {
+  private void began(RuntimePod pod, Running running, ContainerWork.Started begun) {
+    var name = running.spec().name();
+    if (pod.isGone()) {
+      pod.deactivate(name);
       return; // The task that removes the pod comes after it.
     }
-    pod.starting = Optional.empty();
-    runs(pod, container, begun.id(), begun.startedAt());
-    signalSender.handle(pod, new Signal.Started(container.name(), begun.instance()));
-    reportImage(pod, container.name(), begun.id());
+    runs(pod, running, begun.startedAt());
+    signalSender.handle(pod, new Signal.Started(name, begun.instance()));
+    reportImage(pod, name, running.id());
     var object = pod.pod();
-    signalSender.later(FIRST_LOOK,
-        () -> threads.execute(() -> PodTasks.run(() -> look(pod, object, container, begun.id()))));
+    signalSender.later(FIRST_CHECK, () -> threads.execute(() -> PodTasks.run(() -> checkExit(pod, object, running))));
   }
 
-  private void runs(RuntimePod pod, ContainerSpec container, String id, Instant since) {
-    pod.running.put(container.name(), id);
-    prober.begin(pod.pod(), container, id, pod.run().address(), since, signal -> signalSender.post(pod, signal),
+  private void runs(RuntimePod pod, Running running, Instant since) {
+    var container = running.spec();
+    pod.put(container.name(), running);
+    prober.begin(pod.pod(), container, running.id(), pod.run().address(), since,
+        signal -> signalSender.post(pod, signal),
         (reason, message) -> signalSender.warn(pod, container, reason, message));
   }
 
+  /** A container that does not run has exited, and the signal for that is on its way. */
   void halt(RuntimePod pod, ContainerSpec container, Duration grace) {
-    var id = pod.running.get(container.name());
-    if (id == null) {
-      return; // It has ended, and the signal for that is on its way.
-    }
-    var object = pod.pod();
-    var stop = stops.stop(pod, container, id, grace);
-    stops.follow(pod);
-    threads.execute(() -> PodTasks.run(() -> {
-      stop.run();
-      look(pod, object, container, id);
-    }));
+    pod.running(container.name()).ifPresent(running -> {
+      var object = pod.pod();
+      var stop = stops.stop(pod, running, grace);
+      stops.follow(pod);
+      threads.execute(() -> PodTasks.run(() -> {
+        stop.run();
+        checkExit(pod, object, running);
+      }));
+    });
   }
 
-  /** Finds out whether a container has ended, and how. */
-  private void look(RuntimePod pod, ObjectNode object, ContainerSpec container, String id) {
+  /** Finds out whether a container has exited, and how. Blocks. */
+  private void checkExit(RuntimePod pod, ObjectNode object, Running running) {
     try {
-      containers.ended(object, container.json(), id).ifPresent(
-          end -> signalSender.then(() -> ended(pod, container.name(), id, end)));
+      containers.ended(object, running.spec().json(), running.id()).ifPresent(
+          end -> signalSender.then(() -> ended(pod, running.spec().name(), running.id(), end)));
     } catch (CriFailure unknown) {
-      // The next look at the runtime asks again.
+      // The next periodic check asks again.
     }
   }
 
   private void ended(RuntimePod pod, String name, String id, End end) {
-    if (pod.running.remove(name, id)) {
-      pod.stopping.remove(id);
-      pod.preStops.remove(id);
+    if (pod.running(name).filter(running -> running.id().equals(id)).isPresent()) {
+      pod.deactivate(name);
       prober.end(id);
       signalSender.handle(pod, new Signal.Exited(name, end));
       threads.execute(() -> PodTasks.run(() -> containers.remove(id)));
     }
   }
 
-  /** Compares with what the runtime has now: missing containers may have ended. */
+  /** Compares with what the runtime has now: missing containers may have exited. */
   void observe(RuntimePod pod, Inventory inventory) {
     stops.follow(pod); // No container is asked to stop while all others are still starting, or stopping already.
     var object = pod.pod();
-    for (var running : Map.copyOf(pod.running).entrySet()) {
-      if (!inventory.runs(running.getValue())) {
-        spec(pod, running.getKey()).ifPresent(
-            container -> threads.execute(() -> PodTasks.run(() -> look(pod, object, container, running.getValue()))));
+    for (var running : pod.running()) {
+      if (!inventory.runs(running.id())) {
+        threads.execute(() -> PodTasks.run(() -> checkExit(pod, object, running)));
       }
     }
   }
 
-  private static Optional<ContainerSpec> spec(RuntimePod pod, String name) {
-    return pod.run().containers().stream().filter(each -> each.name().equals(name)).map(ContainerRun::spec)
-        .findFirst();
-  }
-
-  /** The API has the pod no more: stops its containers, and returns the task that waits for their end. */
+  /** For a pod that was removed from the API: stops its containers, and returns the task that waits for their end. */
   PodTasks.Work forget(RuntimePod pod) {
     return stops.stopAll(pod);
   }

@@ -5,19 +5,20 @@ import dev.keelson.agent.pod.PodMachine;
 import dev.keelson.agent.pod.hook.HookFailure;
 import dev.keelson.agent.pod.probe.Prober;
 import dev.keelson.agent.pod.spec.ContainerSpec;
+import dev.keelson.agent.runtime.RuntimeContainer.Active;
+import dev.keelson.agent.runtime.RuntimeContainer.Running;
 import dev.keelson.agent.runtime.container.ContainerWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Stops containers, after their preStop hooks. Owned by the loop; what blocks runs elsewhere. */
 final class ContainerStops {
-  /** What a pod has that was deleted by force: this long for its hooks, and again after the signal. */
+  /** A force-deleted pod gets this long for its preStop hooks, and again after SIGTERM. */
   static final Duration GRACE_FORCED = Duration.ofSeconds(2);
 
   private final ContainerWork containers;
@@ -33,21 +34,17 @@ final class ContainerStops {
   }
 
   /** Returns the task that stops a container. It may be asked for again, with less time. */
-  PodTasks.Work stop(RuntimePod pod, ContainerSpec container, String id, Duration grace) {
+  PodTasks.Work stop(RuntimePod pod, Active container, Duration grace) {
+    var id = container.id();
     prober.ending(id);
-    boolean first = pod.stopping.add(id);
-    var hook = pod.preStops.get(id);
     var object = pod.pod();
     var address = pod.run().address();
     var time = withTimeForHook(object, grace);
-    return () -> {
-      if (hook != null) {
-        containers.endAfter(hook, id, time);
-      } else if (first) {
-        containers.halt(object, container.json(), id, address, time, warning(pod, container));
-      } else {
-        containers.end(id, grace); // It has less time now; its hook runs already, or has run.
-      }
+    return switch (container.preStop().claim()) {
+      case PreStopHook.Pending _ ->
+          () -> containers.halt(object, container.spec().json(), id, address, time, warning(pod, container.spec()));
+      case PreStopHook.Early(var finished) -> () -> containers.endAfter(finished, id, time);
+      case PreStopHook.Claimed _ -> () -> containers.end(id, grace);
     };
   }
 
@@ -63,12 +60,12 @@ final class ContainerStops {
 
   /** If the pod is terminating, does what cannot wait until the state machine stops each container. */
   void follow(RuntimePod pod) {
-    if (pod.isGone) {
+    if (pod.isGone()) {
       interruptStart(pod, signalSender.now());
       return;
     }
     pod.run().killAt().ifPresent(killAt -> {
-      pod.running.values().forEach(prober::ending);
+      pod.running().forEach(running -> prober.ending(running.id()));
       interruptStart(pod, killAt);
       runEarlyHooks(pod, killAt);
     });
@@ -76,30 +73,32 @@ final class ContainerStops {
 
   /** A pod that is terminating does not wait for a postStart hook: the hook ends with its container. */
   private void interruptStart(RuntimePod pod, Instant killAt) {
-    pod.starting.filter(starting -> killAt.isBefore(starting.killAt())).ifPresent(starting -> {
-      pod.starting = Optional.of(new RuntimePod.Starting(starting.container(), starting.id(), killAt));
-      var stop = stop(pod, starting.container(), starting.id(), Duration.between(signalSender.now(), killAt));
+    pod.starting().filter(starting -> starting.killAt().map(killAt::isBefore).orElse(true)).ifPresent(starting -> {
+      pod.put(starting.spec().name(), starting.stoppedAt(killAt));
+      var stop = stop(pod, starting, Duration.between(signalSender.now(), killAt));
       threads.execute(() -> PodTasks.run(stop));
     });
   }
 
   private void runEarlyHooks(RuntimePod pod, Instant killAt) {
     for (var container : PodMachine.earlyPreStopHooks(pod.run())) {
-      var id = pod.running.get(container.name());
-      if (id != null && !pod.stopping.contains(id) && !pod.preStops.containsKey(id)) {
-        runPreStop(pod, container, id, withTimeForHook(pod.pod(), Duration.between(signalSender.now(), killAt)));
-      }
+      pod.running(container.name()).ifPresent(running -> runEarlyHook(pod, running, killAt));
     }
   }
 
-  private void runPreStop(RuntimePod pod, ContainerSpec container, String id, Duration grace) {
+  private void runEarlyHook(RuntimePod pod, Running running, Instant killAt) {
+    var finished = new CountDownLatch(1);
+    if (!running.preStop().claimEarly(finished)) {
+      return;
+    }
     var object = pod.pod();
+    var container = running.spec();
+    var id = running.id();
     var address = pod.run().address();
-    var through = new CountDownLatch(1);
-    pod.preStops.put(id, through);
+    var grace = withTimeForHook(object, Duration.between(signalSender.now(), killAt));
     threads.execute(() -> {
       PodTasks.run(() -> containers.preStop(object, container.json(), id, address, grace, warning(pod, container)));
-      through.countDown();
+      finished.countDown();
     });
   }
 
@@ -116,11 +115,11 @@ final class ContainerStops {
     for (var group : PodMachine.forcedStopOrder(pod.run())) {
       var stops = new ArrayList<PodTasks.Work>();
       for (var container : group) {
-        var id = pod.running.remove(container.name());
-        if (id != null) {
-          prober.end(id);
-          stops.add(stop(pod, container, id, Duration.ZERO));
-        }
+        pod.running(container.name()).ifPresent(running -> {
+          pod.deactivate(container.name());
+          prober.end(running.id());
+          stops.add(stop(pod, running, Duration.ZERO));
+        });
       }
       groups.add(stops);
     }

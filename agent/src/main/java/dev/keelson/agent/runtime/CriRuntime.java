@@ -6,6 +6,8 @@ import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.lifecycle.PodRuntime;
 import dev.keelson.agent.pod.spec.ContainerSpec;
+import dev.keelson.agent.runtime.SandboxState.Absent;
+import dev.keelson.agent.runtime.SandboxState.Present;
 import dev.keelson.agent.runtime.container.ContainerWork;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.container.PodDependencies;
@@ -13,6 +15,7 @@ import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.agent.runtime.image.ImageWork;
 import dev.keelson.agent.runtime.image.PullCredentials;
+import dev.keelson.orchestrator.object.Metadata;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -35,13 +38,13 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   private final KeptReferences references;
   private final AdmittedPods admittedPods;
 
-  /** What was there before this process was. */
+  /** What the runtime had when the agent started. */
   private final Inventory before;
 
-  /** The pods of which something was there, and that have not been seen since: it is theirs only once. */
+  /** The uids of the pods in {@link #before} that have not been tracked yet. Each is adopted only once. */
   private final Set<String> awaited = new HashSet<>();
 
-  /** By uid, where pods that are gone are cleared away: a static pod may come back under its uid at once. */
+  /** By uid, the tasks of pods that are being removed: a static pod may come back with the same uid at once. */
   private final Map<String, PodTasks> clearing = new HashMap<>();
 
   CriRuntime(PodDependencies podDependencies, RuntimeSettings settings, Inventory before, AdmittedPods admittedPods,
@@ -63,16 +66,14 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
 
   @Override
   public Optional<RuntimePod> track(ObjectNode object, PodRun run) {
-    var uid = object.path("metadata").path("uid").asText();
-    var pod = new RuntimePod(object, run, clearing.getOrDefault(uid, new PodTasks(threads)));
-    if (awaited.remove(uid)) {
-      pod.sandboxes = before.attempts(uid);
-      before.sandbox(uid).ifPresent(sandbox -> {
-        pod.found.putAll(before.running(sandbox.getId()));
-        pod.sandboxId = sandbox.getId();
-      });
+    var uid = Metadata.uid(object);
+    var tasks = clearing.getOrDefault(uid, new PodTasks(threads));
+    if (!awaited.remove(uid)) {
+      return Optional.of(new RuntimePod(object, run, tasks, new Absent(), 0));
     }
-    return Optional.of(pod);
+    var sandbox = before.sandbox(uid)
+        .<SandboxState>map(found -> new Present(found.getId(), before.running(found.getId()))).orElseGet(Absent::new);
+    return Optional.of(new RuntimePod(object, run, tasks, sandbox, before.attempts(uid)));
   }
 
   @Override
@@ -80,7 +81,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
     return settings.nodeAddresses();
   }
 
-  /** The pod's status says what ran; whether it still does, the next look at the runtime shows. */
+  /** The pod's status says what ran; the next periodic check shows whether it still does. */
   @Override
   public void adopt(RuntimePod pod) {
     if (pod.run().hasEnded()) {
@@ -97,7 +98,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
         container.instance().ifPresent(instance -> containers.adopt(pod, container, instance));
       }
     }
-    if (pod.sandboxId.isEmpty()) {
+    if (pod.sandboxId().isEmpty()) {
       signalSender.soon(pod, new Signal.SandboxLost());
       return;
     }
@@ -157,10 +158,10 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   /** It may have been deleted without waiting for its end. */
   @Override
   public void gone(RuntimePod pod) {
-    pod.isGone = true;
+    pod.markGone();
     references.release(pod);
     sandboxes.forget(pod, containers.forget(pod));
     clearing.values().removeIf(PodTasks::isIdle);
-    clearing.put(pod.uid(), pod.lane);
+    clearing.put(pod.uid(), pod.tasks);
   }
 }

@@ -30,7 +30,7 @@ final class KeptReferences {
   }
 
   private void fetch(RuntimePod pod) {
-    if (pod.isGone || pod.run().hasEnded()) {
+    if (pod.isGone() || pod.run().hasEnded()) {
       return;
     }
     var object = pod.pod();

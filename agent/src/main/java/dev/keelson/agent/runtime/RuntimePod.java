@@ -3,62 +3,130 @@ package dev.keelson.agent.runtime;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.lifecycle.TrackedPod;
-import dev.keelson.agent.pod.spec.ContainerSpec;
+import dev.keelson.agent.runtime.RuntimeContainer.Active;
+import dev.keelson.agent.runtime.RuntimeContainer.Inactive;
+import dev.keelson.agent.runtime.RuntimeContainer.Running;
+import dev.keelson.agent.runtime.RuntimeContainer.Starting;
+import dev.keelson.agent.runtime.SandboxState.Absent;
+import dev.keelson.agent.runtime.SandboxState.Present;
 import dev.keelson.agent.runtime.container.Sandbox;
-import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 
-/** A pod in the container runtime. Owned by the loop. */
+/** A pod in the container runtime: its sandbox and its containers. Owned by the loop. */
 final class RuntimePod extends TrackedPod {
-  final PodTasks lane;
+  final PodTasks tasks;
+  final TaskState taskState = new TaskState();
+  private final Map<String, RuntimeContainer> containers = new HashMap<>();
+  private SandboxState sandbox;
+  private int sandboxAttempts;
+  private boolean gone;
 
-  /** Belongs to whatever runs in the lane, not to the loop. */
-  Optional<Sandbox> sandbox = Optional.empty();
+  /** Owned by the pod's {@link #tasks}, not by the loop: each task sees what the one before it has left. */
+  static final class TaskState {
+    Optional<Sandbox> sandbox = Optional.empty();
+    /** How often in a row the runtime has failed to create the sandbox. */
+    int sandboxRefusals;
+  }
 
-  /** Empty while there is none. */
-  String sandboxId = "";
-
-  /** How many were made: attempts count from 0. */
-  int sandboxes;
-
-  /** How often in a row the runtime has failed to create one. Belongs to the lane. */
-  int sandboxRefusals;
-
-  /** The ids of containers that ran before this process started and that the pod's status does not contain, by name. */
-  final Map<String, String> found = new HashMap<>();
-
-  /** The ids of those that run, by name. */
-  final Map<String, String> running = new HashMap<>();
-
-  /** The container that runs, but whose postStart hook has not ended. */
-  Optional<Starting> starting = Optional.empty();
-
-  /** The ids of containers that have been asked to stop. Also used in the lane. */
-  final Set<String> stopping = ConcurrentHashMap.newKeySet();
-
-  /** By the ids of sidecars whose preStop hook was begun before their turn to stop: opens when it is through. */
-  final Map<String, CountDownLatch> preStops = new HashMap<>();
-
-  /** The newest attempt of each that has a log, by name: its log is called so. */
-  final Map<String, Integer> attempts = new HashMap<>();
-
-  /** The API has the pod no more. */
-  boolean isGone;
-
-  /**
-   * A container during its postStart hook.
-   *
-   * @param killAt {@link Instant#MAX} until it is asked to stop
-   */
-  record Starting(ContainerSpec container, String id, Instant killAt) {}
-
-  RuntimePod(ObjectNode pod, PodRun run, PodTasks lane) {
+  /** @param sandboxAttempts how many sandboxes the pod has had */
+  RuntimePod(ObjectNode pod, PodRun run, PodTasks tasks, SandboxState sandbox, int sandboxAttempts) {
     super(pod, run);
-    this.lane = lane;
+    this.tasks = tasks;
+    this.sandbox = sandbox;
+    this.sandboxAttempts = sandboxAttempts;
+  }
+
+  /** Whether the pod has been removed from the API. */
+  boolean isGone() {
+    return gone;
+  }
+
+  void markGone() {
+    gone = true;
+  }
+
+  Optional<String> sandboxId() {
+    return switch (sandbox) {
+      case Present(var id, _) -> Optional.of(id);
+      case Absent _ -> Optional.empty();
+    };
+  }
+
+  boolean hasSandbox(String id) {
+    return sandboxId().filter(id::equals).isPresent();
+  }
+
+  /** Counts an attempt to create a sandbox, and returns its number, from 0. */
+  int nextSandboxAttempt() {
+    return sandboxAttempts++;
+  }
+
+  int lastSandboxAttempt() {
+    return sandboxAttempts - 1;
+  }
+
+  void sandboxReady(String id) {
+    sandbox = new Present(id, found());
+  }
+
+  void dropSandbox() {
+    sandbox = new Absent();
+  }
+
+  /** See {@link Present#found}. */
+  Map<String, String> found() {
+    return switch (sandbox) {
+      case Present(_, var found) -> found;
+      case Absent _ -> Map.of();
+    };
+  }
+
+  /** Removes a container from {@link #found}, and returns its id. */
+  Optional<String> takeFound(String name) {
+    var id = Optional.ofNullable(found().get(name));
+    if (sandbox instanceof Present present) {
+      sandbox = present.without(name);
+    }
+    return id;
+  }
+
+  /** Undoes {@link #takeFound}, unless the pod has lost that sandbox since. */
+  void returnFound(String sandboxId, String name, String id) {
+    if (sandbox instanceof Present present && present.id().equals(sandboxId)) {
+      sandbox = present.with(name, id);
+    }
+  }
+
+  Optional<RuntimeContainer> container(String name) {
+    return Optional.ofNullable(containers.get(name));
+  }
+
+  Optional<Active> active(String name) {
+    return containers.get(name) instanceof Active active ? Optional.of(active) : Optional.empty();
+  }
+
+  Optional<Running> running(String name) {
+    return containers.get(name) instanceof Running running ? Optional.of(running) : Optional.empty();
+  }
+
+  List<Running> running() {
+    return containers.values().stream().filter(Running.class::isInstance).map(Running.class::cast).toList();
+  }
+
+  /** There is at most one, because the pod's tasks start one container after another. */
+  Optional<Starting> starting() {
+    return containers.values().stream().filter(Starting.class::isInstance).map(Starting.class::cast).findAny();
+  }
+
+  void put(String name, RuntimeContainer container) {
+    containers.put(name, container);
+  }
+
+  /** The container keeps the number of its attempt, for its log. */
+  void deactivate(String name) {
+    containers.computeIfPresent(name, (_, container) -> new Inactive(container.attempt()));
   }
 }

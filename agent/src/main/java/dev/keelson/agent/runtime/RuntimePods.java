@@ -2,6 +2,7 @@ package dev.keelson.agent.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.ContainerRun;
+import dev.keelson.agent.runtime.RuntimeContainer.Active;
 import dev.keelson.agent.runtime.config.ContainerRequest;
 import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.runtime.container.RuntimeSettings;
@@ -9,6 +10,7 @@ import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.ContainerState;
 import dev.keelson.agent.server.NodePods;
+import dev.keelson.orchestrator.object.Metadata;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -31,9 +33,8 @@ public final class RuntimePods implements NodePods {
   @Override
   public Optional<NodePod> pod(String namespace, String name) {
     return node.ask(lifecycle -> lifecycle.pods().stream()
-        .filter(pod -> pod.pod().path("metadata").path("namespace").asText().equals(namespace)
-            && pod.pod().path("metadata").path("name").asText().equals(name))
-        .findFirst().map(pod -> new NodePod(pod.current(), pod.sandboxId, containers(pod))));
+        .filter(pod -> Metadata.namespace(pod.pod()).equals(namespace) && Metadata.name(pod.pod()).equals(name))
+        .findFirst().map(pod -> new NodePod(pod.current(), pod.sandboxId().orElse(""), containers(pod))));
   }
 
   @Override
@@ -50,17 +51,12 @@ public final class RuntimePods implements NodePods {
     }
   }
 
-  private static Optional<String> runningId(RuntimePod pod, String name) {
-    return Optional.ofNullable(pod.running.get(name)).or(() ->
-        pod.starting.filter(starting -> starting.container().name().equals(name)).map(RuntimePod.Starting::id));
-  }
-
   private Map<String, PodContainer> containers(RuntimePod pod) {
     var logs = sandboxes.logs(pod.pod());
     var containers = new HashMap<String, PodContainer>();
     for (var container : pod.run().containers()) {
       var name = container.name();
-      var id = runningId(pod, name)
+      var id = pod.active(name).map(Active::id)
           .or(() -> container.instance().map(each -> each.id().substring(each.id().lastIndexOf('/') + 1)));
       id.ifPresent(known -> containers.put(name, container(pod, container, known, logs)));
     }
@@ -70,9 +66,9 @@ public final class RuntimePods implements NodePods {
   private static PodContainer container(RuntimePod pod, ContainerRun container, String id, Path logs) {
     var name = container.name();
     // What ended before this process began is known by the pod's status only.
-    int attempt = pod.attempts.getOrDefault(name, container.restarts());
+    int attempt = pod.container(name).map(RuntimeContainer::attempt).orElse(container.restarts());
     var previous = Optional.of(logs.resolve(ContainerRequest.log(name, attempt - 1))).filter(Files::exists);
-    return new PodContainer(id, runningId(pod, name).isPresent(), logs.resolve(ContainerRequest.log(name, attempt)),
+    return new PodContainer(id, pod.active(name).isPresent(), logs.resolve(ContainerRequest.log(name, attempt)),
         previous, container.spec().json().path("tty").asBoolean(false));
   }
 }

@@ -33,7 +33,7 @@ final class SandboxActions {
   }
 
   void prepare(RuntimePod pod) {
-    if (!pod.sandboxId.isEmpty()) {
+    if (pod.sandboxId().isPresent()) {
       admittedPods.keep(pod);
       find(pod);
       return;
@@ -42,16 +42,17 @@ final class SandboxActions {
       return;
     }
     var object = pod.pod();
-    int attempt = pod.sandboxes++;
-    pod.lane.then(() -> {
+    int attempt = pod.nextSandboxAttempt();
+    pod.tasks.then(() -> {
       try {
         var sandbox = sandboxes.make(object, attempt);
-        pod.sandboxRefusals = 0;
-        pod.sandbox = Optional.of(sandbox);
+        pod.taskState.sandboxRefusals = 0;
+        pod.taskState.sandbox = Optional.of(sandbox);
         signalSender.then(() -> made(pod, sandbox));
       } catch (SandboxWork.SandboxFailure failed) {
         signalSender.warn(pod, failed.reason(), failed.text());
-        signalSender.after(failed.isRefusedByRuntime() ? backoff(pod.sandboxRefusals++) : RETRY, () -> again(pod));
+        var delay = failed.isRefusedByRuntime() ? backoff(pod.taskState.sandboxRefusals++) : RETRY;
+        signalSender.after(delay, () -> again(pod));
       } catch (RuntimeException | Error broken) {
         signalSender.warn(pod, "FailedCreatePodSandBox", "Failed to create pod sandbox: " + broken);
         signalSender.after(RETRY, () -> again(pod));
@@ -68,14 +69,14 @@ final class SandboxActions {
   /** Continues with a sandbox that an earlier agent created. */
   void find(RuntimePod pod) {
     var object = pod.pod();
-    var id = pod.sandboxId;
-    int attempt = pod.sandboxes - 1;
+    var id = pod.sandboxId().orElseThrow();
+    int attempt = pod.lastSandboxAttempt();
     // A pod that was adopted while initialising does not wait for the sandbox before it starts a container.
-    signalSender.soon(pod, new Signal.ContainersFound(pod.found.keySet()));
-    pod.lane.then(() -> {
+    signalSender.soon(pod, new Signal.ContainersFound(pod.found().keySet()));
+    pod.tasks.then(() -> {
       try {
         var sandbox = sandboxes.found(object, id, attempt);
-        pod.sandbox = Optional.of(sandbox);
+        pod.taskState.sandbox = Optional.of(sandbox);
         signalSender.then(() -> made(pod, sandbox));
       } catch (SandboxWork.SandboxFailure failed) {
         boolean lost = sandboxes.isLost(id);
@@ -86,7 +87,7 @@ final class SandboxActions {
 
   /** A runtime that does not answer for a moment says nothing about the pod. */
   private void unfound(RuntimePod pod, String id, boolean lost) {
-    if (pod.run().hasEnded() || !pod.sandboxId.equals(id)) {
+    if (pod.run().hasEnded() || !pod.hasSandbox(id)) {
       return;
     }
     if (!lost) {
@@ -94,45 +95,43 @@ final class SandboxActions {
     } else if (pod.run().isSandboxed()) {
       lost(pod, id);
     } else {
-      clear(pod);
+      clear(pod, id);
       prepare(pod);
     }
   }
 
   private void again(RuntimePod pod) {
-    if (!pod.run().hasEnded() && !pod.isGone) {
+    if (!pod.run().hasEnded() && !pod.isGone()) {
       prepare(pod);
     }
   }
 
   private void made(RuntimePod pod, Sandbox sandbox) {
-    if (pod.isGone || pod.run().hasEnded()) {
+    if (pod.isGone() || pod.run().hasEnded()) {
       return; // The task that removes the pod comes after it.
     }
-    pod.sandboxId = sandbox.id();
+    pod.sandboxReady(sandbox.id());
     signalSender.handle(pod, new Signal.SandboxCreated(sandbox.addresses()));
-    if (!pod.found.isEmpty()) {
-      signalSender.handle(pod, new Signal.ContainersFound(pod.found.keySet()));
+    if (!pod.found().isEmpty()) {
+      signalSender.handle(pod, new Signal.ContainersFound(pod.found().keySet()));
     }
   }
 
   /** Compares with what the runtime has now. */
   void observe(RuntimePod pod, Inventory inventory) {
-    var id = pod.sandboxId;
-    if (!id.isEmpty() && pod.run().isSandboxed() && !inventory.isReady(id)) {
-      threads.execute(() -> {
-        if (sandboxes.isLost(id)) {
-          signalSender.then(() -> lost(pod, id));
-        }
-      });
-    }
+    pod.sandboxId().filter(id -> pod.run().isSandboxed() && !inventory.isReady(id)).ifPresent(id ->
+        threads.execute(() -> {
+          if (sandboxes.isLost(id)) {
+            signalSender.then(() -> lost(pod, id));
+          }
+        }));
   }
 
   /** Other nodes route a former network of this node elsewhere, so an address in it is of no use. */
   void renewIfIn(RuntimePod pod, List<String> formerNetworks) {
-    if (!pod.sandboxId.isEmpty() && !pod.run().spec().hostNetwork() && formerNetworks.stream().anyMatch(
+    if (!pod.run().spec().hostNetwork() && formerNetworks.stream().anyMatch(
         network -> pod.run().addresses().stream().anyMatch(address -> isIn(network, address)))) {
-      lost(pod, pod.sandboxId);
+      pod.sandboxId().ifPresent(id -> lost(pod, id));
     }
   }
 
@@ -141,31 +140,27 @@ final class SandboxActions {
   }
 
   private void lost(RuntimePod pod, String id) {
-    if (pod.sandboxId.equals(id) && pod.run().isSandboxed()) {
-      clear(pod);
+    if (pod.hasSandbox(id) && pod.run().isSandboxed()) {
+      clear(pod, id);
       signalSender.handle(pod, new Signal.SandboxLost());
     }
   }
 
   /** The pod gets another sandbox. */
-  private void clear(RuntimePod pod) {
-    var id = pod.sandboxId;
-    pod.sandboxId = "";
-    pod.found.clear();
-    pod.lane.then(() -> {
-      pod.sandbox = Optional.empty();
-      if (!id.isEmpty()) {
-        sandboxes.clear(id);
-      }
+  private void clear(RuntimePod pod, String id) {
+    pod.dropSandbox();
+    pod.tasks.then(() -> {
+      pod.taskState.sandbox = Optional.empty();
+      sandboxes.clear(id);
     });
   }
 
   /** The pod has ended. Its logs remain until it is removed from the API. */
   void clearAll(RuntimePod pod) {
-    pod.sandboxId = "";
+    pod.dropSandbox();
     var uid = pod.uid();
-    pod.lane.then(() -> {
-      pod.sandbox = Optional.empty();
+    pod.tasks.then(() -> {
+      pod.taskState.sandbox = Optional.empty();
       try {
         sandboxes.clearAll(uid);
         sandboxes.release(uid);
@@ -178,12 +173,12 @@ final class SandboxActions {
     });
   }
 
-  /** The API has the pod no more: removes its logs and files too, after {@code end} has stopped its containers. */
+  /** For a pod that was removed from the API: removes its logs and files too, after {@code end}. */
   void forget(RuntimePod pod, PodTasks.Work end) {
-    pod.sandboxId = "";
+    pod.dropSandbox();
     var object = pod.pod();
     var uid = pod.uid();
-    pod.lane.then(() -> {
+    pod.tasks.then(() -> {
       end.run();
       sandboxes.clearAll(uid);
       sandboxes.release(uid);

@@ -1,0 +1,38 @@
+package dev.keelson.agent.runtime;
+
+import dev.keelson.agent.pod.spec.ContainerSpec;
+import java.time.Instant;
+import java.util.Optional;
+
+/** What the runtime has of one container of a pod. A container that was never created has no such state. */
+sealed interface RuntimeContainer {
+  /** The number of the newest attempt that has a log; the log file is named after it. */
+  int attempt();
+
+  /** Its process runs, as far as the agent knows. */
+  sealed interface Active extends RuntimeContainer {
+    ContainerSpec spec();
+
+    String id();
+
+    PreStopHook preStop();
+  }
+
+  /**
+   * Its postStart hook has not finished.
+   *
+   * @param killAt present once it has been asked to stop
+   */
+  record Starting(ContainerSpec spec, String id, int attempt, PreStopHook preStop, Optional<Instant> killAt)
+      implements Active {
+    Starting stoppedAt(Instant time) {
+      return new Starting(spec, id, attempt, preStop, Optional.of(time));
+    }
+  }
+
+  /** It is probed, and checked for its exit. */
+  record Running(ContainerSpec spec, String id, int attempt, PreStopHook preStop) implements Active {}
+
+  /** Only its log is left. */
+  record Inactive(int attempt) implements RuntimeContainer {}
+}
