@@ -9,6 +9,7 @@ import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.probe.Prober;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.pod.spec.PodSpec;
+import dev.keelson.agent.runtime.PodThreads.Work;
 import dev.keelson.agent.runtime.RuntimeContainer.Inactive;
 import dev.keelson.agent.runtime.RuntimeContainer.Running;
 import dev.keelson.agent.runtime.RuntimeContainer.Starting;
@@ -18,7 +19,6 @@ import dev.keelson.agent.runtime.cri.CriFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 
 /** Starts and stops the containers of pods, and notices their end. Owned by the loop; what blocks runs elsewhere. */
 final class ContainerActions {
@@ -31,10 +31,10 @@ final class ContainerActions {
   /** What ran before this process started. */
   private final Inventory before;
   private final SignalSender signalSender;
-  private final Executor threads;
+  private final PodThreads threads;
 
   ContainerActions(
-      ContainerWork containers, Prober prober, Inventory before, SignalSender signalSender, Executor threads) {
+      ContainerWork containers, Prober prober, Inventory before, SignalSender signalSender, PodThreads threads) {
     this.containers = containers;
     this.stops = new ContainerStops(containers, prober, signalSender, threads);
     this.prober = prober;
@@ -91,8 +91,8 @@ final class ContainerActions {
         // A found container runs, although the runtime did not answer. The next attempt must not start a second one.
         found.ifPresent(id -> signalSender.then(() -> pod.returnFound(sandboxId.orElseThrow(), name, id)));
         signalSender.then(() -> startFailed(pod, name, attempt, failed));
-      } catch (RuntimeException | Error broken) {
-        // Otherwise the state machine would wait for it forever, even when the pod is deleted.
+      } catch (RuntimeException | StackOverflowError broken) {
+        // The pod's own content may cause these, so they must neither stop the agent nor leave the pod waiting.
         var failed = new ContainerWork.StartFailure("CreateContainerError", broken.toString());
         signalSender.then(() -> startFailed(pod, name, attempt, failed));
       }
@@ -147,7 +147,7 @@ final class ContainerActions {
     signalSender.handle(pod, new Signal.Started(name, begun.instance()));
     reportImage(pod, name, running.id());
     var object = pod.pod();
-    signalSender.later(FIRST_CHECK, () -> threads.execute(() -> PodTasks.run(() -> checkExit(pod, object, running))));
+    signalSender.later(FIRST_CHECK, () -> threads.start(() -> checkExit(pod, object, running)));
   }
 
   private void runs(RuntimePod pod, Running running, Instant since) {
@@ -164,10 +164,10 @@ final class ContainerActions {
       var object = pod.pod();
       var stop = stops.stop(pod, running, grace);
       stops.follow(pod);
-      threads.execute(() -> PodTasks.run(() -> {
+      threads.start(() -> {
         stop.run();
         checkExit(pod, object, running);
-      }));
+      });
     });
   }
 
@@ -186,7 +186,7 @@ final class ContainerActions {
       pod.deactivate(name);
       prober.end(id);
       signalSender.handle(pod, new Signal.Exited(name, end));
-      threads.execute(() -> PodTasks.run(() -> containers.remove(id)));
+      threads.start(() -> containers.remove(id));
     }
   }
 
@@ -196,13 +196,13 @@ final class ContainerActions {
     var object = pod.pod();
     for (var running : pod.running()) {
       if (!inventory.runs(running.id())) {
-        threads.execute(() -> PodTasks.run(() -> checkExit(pod, object, running)));
+        threads.startUnlessRunning(running.id(), () -> checkExit(pod, object, running));
       }
     }
   }
 
   /** For a pod that was removed from the API: stops its containers, and returns the task that waits for their end. */
-  PodTasks.Work forget(RuntimePod pod) {
+  Work forget(RuntimePod pod) {
     return stops.stopAll(pod);
   }
 }

@@ -5,6 +5,7 @@ import dev.keelson.agent.pod.PodMachine;
 import dev.keelson.agent.pod.hook.HookFailure;
 import dev.keelson.agent.pod.probe.Prober;
 import dev.keelson.agent.pod.spec.ContainerSpec;
+import dev.keelson.agent.runtime.PodThreads.Work;
 import dev.keelson.agent.runtime.RuntimeContainer.Active;
 import dev.keelson.agent.runtime.RuntimeContainer.Running;
 import dev.keelson.agent.runtime.container.ContainerWork;
@@ -13,7 +14,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Stops containers, after their preStop hooks. Owned by the loop; what blocks runs elsewhere. */
@@ -24,9 +24,9 @@ final class ContainerStops {
   private final ContainerWork containers;
   private final Prober prober;
   private final SignalSender signalSender;
-  private final Executor threads;
+  private final PodThreads threads;
 
-  ContainerStops(ContainerWork containers, Prober prober, SignalSender signalSender, Executor threads) {
+  ContainerStops(ContainerWork containers, Prober prober, SignalSender signalSender, PodThreads threads) {
     this.containers = containers;
     this.prober = prober;
     this.signalSender = signalSender;
@@ -34,7 +34,7 @@ final class ContainerStops {
   }
 
   /** Returns the task that stops a container. It may be asked for again, with less time. */
-  PodTasks.Work stop(RuntimePod pod, Active container, Duration grace) {
+  Work stop(RuntimePod pod, Active container, Duration grace) {
     var id = container.id();
     prober.ending(id);
     var object = pod.pod();
@@ -76,7 +76,7 @@ final class ContainerStops {
     pod.starting().filter(starting -> starting.killAt().map(killAt::isBefore).orElse(true)).ifPresent(starting -> {
       pod.put(starting.spec().name(), starting.stoppedAt(killAt));
       var stop = stop(pod, starting, Duration.between(signalSender.now(), killAt));
-      threads.execute(() -> PodTasks.run(stop));
+      threads.start(stop);
     });
   }
 
@@ -96,10 +96,8 @@ final class ContainerStops {
     var id = running.id();
     var address = pod.run().address();
     var grace = withTimeForHook(object, Duration.between(signalSender.now(), killAt));
-    threads.execute(() -> {
-      PodTasks.run(() -> containers.preStop(object, container.json(), id, address, grace, warning(pod, container)));
-      finished.countDown();
-    });
+    threads.start(() -> containers.preStop(object, container.json(), id, address, grace, warning(pod, container)),
+        finished::countDown);
   }
 
   /**
@@ -108,12 +106,12 @@ final class ContainerStops {
    *
    * @return the task that waits until all have ended
    */
-  PodTasks.Work stopAll(RuntimePod pod) {
+  Work stopAll(RuntimePod pod) {
     follow(pod);
     runEarlyHooks(pod, signalSender.now());
-    var groups = new ArrayList<List<PodTasks.Work>>();
+    var groups = new ArrayList<List<Work>>();
     for (var group : PodMachine.forcedStopOrder(pod.run())) {
-      var stops = new ArrayList<PodTasks.Work>();
+      var stops = new ArrayList<Work>();
       for (var container : group) {
         pod.running(container.name()).ifPresent(running -> {
           pod.deactivate(container.name());
@@ -124,10 +122,11 @@ final class ContainerStops {
       groups.add(stops);
     }
     var ended = new CountDownLatch(1);
-    threads.execute(() -> {
-      groups.forEach(stops -> PodTasks.run(() -> PodTasks.runAll(stops, threads)));
-      ended.countDown();
-    });
+    threads.start(() -> {
+      for (var stops : groups) {
+        threads.runAll(stops);
+      }
+    }, ended::countDown);
     return ended::await;
   }
 }

@@ -24,13 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
 
 /** Runs pods in a container runtime. Owned by the loop; everything that blocks runs on other threads. */
 final class CriRuntime implements PodRuntime<RuntimePod> {
   private final PodDependencies podDependencies;
   private final RuntimeSettings settings;
-  private final Executor threads;
+  private final PodThreads threads;
   private final SignalSender signalSender;
   private final SandboxActions sandboxes;
   private final ContainerActions containers;
@@ -48,7 +47,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   private final Map<String, PodTasks> clearing = new HashMap<>();
 
   CriRuntime(PodDependencies podDependencies, RuntimeSettings settings, Inventory before, AdmittedPods admittedPods,
-      Executor threads, SignalSender signalSender, InstantSource clock) {
+      PodThreads threads, SignalSender signalSender, InstantSource clock) {
     this.admittedPods = admittedPods;
     this.podDependencies = podDependencies;
     this.settings = settings;
@@ -109,7 +108,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   @Override
   public void changed(RuntimePod pod) {
     var object = pod.pod();
-    threads.execute(() -> podDependencies.volumes().refresh(object));
+    threads.start(() -> podDependencies.volumes().refresh(object));
     containers.changed(pod);
   }
 
@@ -133,14 +132,14 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
 
   private void fetch(RuntimePod pod, ContainerSpec container) {
     var object = pod.pod();
-    threads.execute(() -> PodTasks.run(() -> {
+    threads.start(() -> {
       try {
         images.fetch(object, container, signal -> signalSender.post(pod, signal));
-      } catch (RuntimeException broken) {
+      } catch (RuntimeException | StackOverflowError broken) {
         // Otherwise the state machine would wait for the image forever.
         signalSender.post(pod, new Signal.PullFailed(container.name(), "ErrImagePull", broken.toString()));
       }
-    }));
+    });
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.keelson.agent.runtime;
 
 import dev.keelson.agent.pod.environment.ReferencedObjects;
 import java.time.Duration;
-import java.util.concurrent.Executor;
 
 /**
  * Makes sure that the agent has every object that a pod needs to restart its containers, before an outage of the API
@@ -15,9 +14,9 @@ final class KeptReferences {
 
   private final ReferencedObjects objects;
   private final SignalSender signalSender;
-  private final Executor threads;
+  private final PodThreads threads;
 
-  KeptReferences(ReferencedObjects objects, SignalSender signalSender, Executor threads) {
+  KeptReferences(ReferencedObjects objects, SignalSender signalSender, PodThreads threads) {
     this.objects = objects;
     this.signalSender = signalSender;
     this.threads = threads;
@@ -34,11 +33,11 @@ final class KeptReferences {
       return;
     }
     var object = pod.pod();
-    threads.execute(() -> PodTasks.run(() -> {
+    threads.start(() -> {
       if (!objects.fetchMissing(object)) {
         signalSender.after(RETRY, () -> fetch(pod));
       }
-    }));
+    });
   }
 
   void release(RuntimePod pod) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.runtime.PodThreads.Work;
 import dev.keelson.agent.runtime.config.Labels;
 import dev.keelson.agent.runtime.container.ContainerWork;
 import dev.keelson.agent.runtime.container.Inventory;
@@ -15,7 +16,6 @@ import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.PodSandbox;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,9 +30,9 @@ final class Leftovers {
   private final SandboxWork sandboxes;
   private final ContainerWork containers;
   private final Inventory before;
-  private final Executor threads;
+  private final PodThreads threads;
 
-  Leftovers(PodDependencies podDependencies, RuntimeSettings settings, Inventory before, Executor threads,
+  Leftovers(PodDependencies podDependencies, RuntimeSettings settings, Inventory before, PodThreads threads,
       InstantSource clock) {
     this.podDependencies = podDependencies;
     this.settings = settings;
@@ -45,9 +45,8 @@ final class Leftovers {
   /** @param known the uids of the pods that still exist */
   void remove(List<String> known) throws InterruptedException {
     var byPod = before.sandboxes().stream().collect(Collectors.groupingBy(Inventory::podUid));
-    PodTasks.runAll(byPod.entrySet().stream()
-        .<PodTasks.Work>map(pod -> () -> remove(pod.getKey(), pod.getValue(), known.contains(pod.getKey()))).toList(),
-        threads);
+    threads.runAll(byPod.entrySet().stream()
+        .<Work>map(pod -> () -> remove(pod.getKey(), pod.getValue(), known.contains(pod.getKey()))).toList());
     podDependencies.volumes().removeOthers(known);
   }
 
@@ -55,8 +54,8 @@ final class Leftovers {
   private void remove(String uid, List<PodSandbox> all, boolean exists) throws InterruptedException {
     for (var sandbox : all) {
       if (!exists) {
-        PodTasks.runAll(before.running(sandbox.getId()).values().stream()
-            .<PodTasks.Work>map(id -> () -> stop(sandbox, id)).toList(), threads);
+        threads.runAll(before.running(sandbox.getId()).values().stream()
+            .<Work>map(id -> () -> stop(sandbox, id)).toList());
       }
       if (!exists || before.sandbox(uid).filter(sandbox::equals).isEmpty()) {
         LOG.info("removing what is left of pod {}", sandbox.getMetadata().getName());

@@ -34,10 +34,11 @@ public final class PodNode implements AutoCloseable {
   /** As kubelet looks for what has changed. */
   private static final Duration LOOK_PERIOD = Duration.ofSeconds(1);
 
-  private final ExecutorService threads =
+  private final ExecutorService executor =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("pods-", 0).factory());
   private final Thread watcher = Worker.thread("runtime events", this::watch);
   private final PodDependencies podDependencies;
+  private final PodThreads threads;
   private final Leftovers leftovers;
   private final Loop loop;
   private final PodLifecycle<RuntimePod> lifecycle;
@@ -49,6 +50,7 @@ public final class PodNode implements AutoCloseable {
       Dependencies dependencies) {
     this.podDependencies = podDependencies;
     var clock = dependencies.clock();
+    this.threads = new PodThreads(executor, dependencies.fault());
     this.leftovers = new Leftovers(podDependencies, settings, before, threads, clock);
     var timers = new Timers(clock.instant());
     this.loop = new Loop(timers, clock, dependencies.fault());
@@ -90,7 +92,7 @@ public final class PodNode implements AutoCloseable {
   public void complete() {
     loop.post(() -> {
       var known = lifecycle.pods().stream().map(RuntimePod::uid).toList();
-      threads.execute(() -> PodTasks.run(() -> leftovers.remove(known)));
+      threads.start(() -> leftovers.remove(known));
     });
   }
 
@@ -151,6 +153,6 @@ public final class PodNode implements AutoCloseable {
   public void close() {
     watcher.interrupt();
     loop.close(); // First: it gives work to the threads.
-    threads.shutdownNow();
+    executor.shutdownNow();
   }
 }

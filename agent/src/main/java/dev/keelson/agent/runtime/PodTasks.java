@@ -1,56 +1,59 @@
 package dev.keelson.agent.runtime;
 
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import dev.keelson.agent.runtime.PodThreads.Work;
+import java.util.ArrayDeque;
+import java.util.Queue;
 
-/** Runs the tasks of one pod in order: each starts when the previous one has finished. Owned by the loop. */
+/**
+ * Runs the tasks of one pod in order: each starts when the previous one has finished. Thread-safe.
+ *
+ * <p>The queue is bounded by the size of the pod: the state machine waits for the result of a task before it asks for
+ * another one for the same container or sandbox. A static pod that comes back with the same uid shares the queue with
+ * its predecessor, and {@link #thenRemove} keeps that from adding up.
+ */
 final class PodTasks {
-  private static final Logger LOG = LoggerFactory.getLogger(PodTasks.class);
+  private record Task(Work work, boolean removal) {}
 
-  /** May wait, and is interrupted when the agent ends. */
-  @FunctionalInterface
-  interface Work {
-    void run() throws InterruptedException;
-  }
+  private final PodThreads threads;
+  private final Queue<Task> waiting = new ArrayDeque<>();
+  private boolean busy;
 
-  private final Executor threads;
-  private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
-
-  PodTasks(Executor threads) {
+  PodTasks(PodThreads threads) {
     this.threads = threads;
   }
 
-  void then(Work work) {
-    last = last.thenRunAsync(() -> run(work), threads);
+  synchronized void then(Work work) {
+    add(new Task(work, false));
   }
 
-  /** Whether every piece has ended. */
-  boolean isIdle() {
-    return last.isDone();
+  /**
+   * Adds the task that removes everything of the pod, in place of the waiting tasks, whose results it would only undo.
+   * If an earlier removal is still waiting, nothing has run since, and that one is enough.
+   */
+  synchronized void thenRemove(Work work) {
+    waiting.removeIf(task -> !task.removal());
+    if (waiting.isEmpty()) {
+      add(new Task(work, true));
+    }
   }
 
-  /** Runs these at the same time, and returns when all have ended. Any thread but the loop. */
-  static void runAll(List<Work> works, Executor threads) throws InterruptedException {
-    var left = new CountDownLatch(works.size());
-    works.forEach(work -> threads.execute(() -> {
-      run(work);
-      left.countDown();
-    }));
-    left.await();
+  /** Whether every task has finished. */
+  synchronized boolean isIdle() {
+    return !busy;
   }
 
-  static void run(Work work) {
-    try {
-      work.run();
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    } catch (RuntimeException | Error broken) {
-      // The state machine gets no signal and the pod stays as it is; all others continue.
-      LOG.error("work for a pod has broken", broken);
+  private void add(Task task) {
+    waiting.add(task);
+    if (!busy) {
+      startNext();
+    }
+  }
+
+  private synchronized void startNext() {
+    var next = waiting.poll();
+    busy = next != null;
+    if (next != null) {
+      threads.start(next.work(), this::startNext);
     }
   }
 }

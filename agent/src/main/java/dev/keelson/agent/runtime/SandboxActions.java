@@ -1,6 +1,7 @@
 package dev.keelson.agent.runtime;
 
 import dev.keelson.agent.pod.Signal;
+import dev.keelson.agent.runtime.PodThreads.Work;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.container.Sandbox;
 import dev.keelson.agent.runtime.container.SandboxWork;
@@ -8,7 +9,6 @@ import dev.keelson.orchestrator.value.IpSyntax;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,9 +23,9 @@ final class SandboxActions {
   private final SandboxWork sandboxes;
   private final AdmittedPods admittedPods;
   private final SignalSender signalSender;
-  private final Executor threads;
+  private final PodThreads threads;
 
-  SandboxActions(SandboxWork sandboxes, AdmittedPods admittedPods, SignalSender signalSender, Executor threads) {
+  SandboxActions(SandboxWork sandboxes, AdmittedPods admittedPods, SignalSender signalSender, PodThreads threads) {
     this.sandboxes = sandboxes;
     this.admittedPods = admittedPods;
     this.signalSender = signalSender;
@@ -53,7 +53,7 @@ final class SandboxActions {
         signalSender.warn(pod, failed.reason(), failed.text());
         var delay = failed.isRefusedByRuntime() ? backoff(pod.taskState.sandboxRefusals++) : RETRY;
         signalSender.after(delay, () -> again(pod));
-      } catch (RuntimeException | Error broken) {
+      } catch (RuntimeException | StackOverflowError broken) {
         signalSender.warn(pod, "FailedCreatePodSandBox", "Failed to create pod sandbox: " + broken);
         signalSender.after(RETRY, () -> again(pod));
       }
@@ -120,7 +120,7 @@ final class SandboxActions {
   /** Compares with what the runtime has now. */
   void observe(RuntimePod pod, Inventory inventory) {
     pod.sandboxId().filter(id -> pod.run().isSandboxed() && !inventory.isReady(id)).ifPresent(id ->
-        threads.execute(() -> {
+        threads.startUnlessRunning(id, () -> {
           if (sandboxes.isLost(id)) {
             signalSender.then(() -> lost(pod, id));
           }
@@ -165,7 +165,7 @@ final class SandboxActions {
         sandboxes.clearAll(uid);
         sandboxes.release(uid);
         signalSender.post(pod, new Signal.SandboxRemoved());
-      } catch (RuntimeException | Error broken) {
+      } catch (RuntimeException | StackOverflowError broken) {
         // Otherwise a deleted pod would remain forever.
         LOG.atError().addKeyValue("pod", uid).log("cannot clear away what is left of a pod", broken);
         signalSender.after(RETRY, () -> clearAll(pod));
@@ -174,11 +174,11 @@ final class SandboxActions {
   }
 
   /** For a pod that was removed from the API: removes its logs and files too, after {@code end}. */
-  void forget(RuntimePod pod, PodTasks.Work end) {
+  void forget(RuntimePod pod, Work end) {
     pod.dropSandbox();
     var object = pod.pod();
     var uid = pod.uid();
-    pod.tasks.then(() -> {
+    pod.tasks.thenRemove(() -> {
       end.run();
       sandboxes.clearAll(uid);
       sandboxes.release(uid);
