@@ -140,7 +140,7 @@ final class NodeAgent {
     NodeBaseline.record(settings);
     var socket = socket(cgroups);
     var cri = parts.add(Cri.open(socket));
-    var runtime = RuntimeStart.await(cri, socket, settings.runtime().isEmpty());
+    var runtime = RuntimeStart.await(cri, socket, settings.runtime().isEmpty(), SystemTime.CLOCK);
     var events = parts.add(EventWriter.start(client, SystemTime.CLOCK))
         .recorder(new EventSource("kubelet", settings.name()));
     var archives = importArchives(new CtrImageStore(runtime.getRuntimeName(), socket, name -> has(cri, name)), events);

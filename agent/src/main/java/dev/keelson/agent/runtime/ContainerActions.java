@@ -91,6 +91,10 @@ final class ContainerActions {
         // A found container runs, although the runtime did not answer. The next attempt must not start a second one.
         found.ifPresent(id -> signalSender.then(() -> pod.returnFound(sandboxId.orElseThrow(), name, id)));
         signalSender.then(() -> startFailed(pod, name, attempt, failed));
+      } catch (CriFailure notStopped) {
+        // After a failed postStart hook. The next attempt removes the container, because it needs its name.
+        var failed = new ContainerWork.StartFailure("CreateContainerError", notStopped.text());
+        signalSender.then(() -> startFailed(pod, name, attempt, failed));
       } catch (RuntimeException | StackOverflowError broken) {
         // The pod's own content may cause these, so they must neither stop the agent nor leave the pod waiting.
         var failed = new ContainerWork.StartFailure("CreateContainerError", broken.toString());
@@ -106,7 +110,7 @@ final class ContainerActions {
 
   /** Stops it like any other container, as kubelet does: with its preStop hook and its grace period. Blocks. */
   private void failedHook(RuntimePod pod, ObjectNode object, Running running, ContainerWork.Started begun,
-      String address) throws InterruptedException {
+      String address) throws CriFailure, InterruptedException {
     var container = running.spec();
     var grace = PodSpec.of(object).grace();
     if (running.preStop().claim() instanceof PreStopHook.Pending) {

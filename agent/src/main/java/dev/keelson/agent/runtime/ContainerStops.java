@@ -9,6 +9,7 @@ import dev.keelson.agent.runtime.PodThreads.Work;
 import dev.keelson.agent.runtime.RuntimeContainer.Active;
 import dev.keelson.agent.runtime.RuntimeContainer.Running;
 import dev.keelson.agent.runtime.container.ContainerWork;
+import dev.keelson.agent.runtime.cri.CriFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +21,9 @@ import java.util.function.Consumer;
 final class ContainerStops {
   /** A force-deleted pod gets this long for its preStop hooks, and again after SIGTERM. */
   static final Duration GRACE_FORCED = Duration.ofSeconds(2);
+  /** Kubelet's reason for the event about a container or sandbox that could not be stopped. */
+  static final String FAILED_KILL = "FailedKillPod";
+  private static final Duration RETRY = Duration.ofSeconds(5);
 
   private final ContainerWork containers;
   private final Prober prober;
@@ -40,12 +44,27 @@ final class ContainerStops {
     var object = pod.pod();
     var address = pod.run().address();
     var time = withTimeForHook(object, grace);
-    return switch (container.preStop().claim()) {
-      case PreStopHook.Pending _ ->
-          () -> containers.halt(object, container.spec().json(), id, address, time, warning(pod, container.spec()));
-      case PreStopHook.Early(var finished) -> () -> containers.endAfter(finished, id, time);
-      case PreStopHook.Claimed _ -> () -> containers.end(id, grace);
+    var hook = container.preStop().claim();
+    return () -> {
+      try {
+        switch (hook) {
+          case PreStopHook.Pending _ ->
+              containers.halt(object, container.spec().json(), id, address, time, warning(pod, container.spec()));
+          case PreStopHook.Early(var finished) -> containers.endAfter(finished, id, time);
+          case PreStopHook.Claimed _ -> containers.end(id, grace);
+        }
+      } catch (CriFailure failed) {
+        signalSender.warn(pod, container.spec(), FAILED_KILL, "Failed to stop container: " + failed.textWithCode());
+        signalSender.after(RETRY, () -> stopAgain(pod, container, grace));
+      }
     };
+  }
+
+  /** The state machine asks only once. The periodic check notices the exit. */
+  private void stopAgain(RuntimePod pod, Active container, Duration grace) {
+    if (pod.active(container.spec().name()).filter(now -> now.id().equals(container.id())).isPresent()) {
+      threads.start(stop(pod, container, grace));
+    }
   }
 
   /** Only a pod that asks for no grace period at all does without its hooks. */
@@ -101,8 +120,8 @@ final class ContainerStops {
   }
 
   /**
-   * Stops the containers of a pod that the API no longer has. Such a pod was deleted with a grace period
-   * of zero, which replaces any longer one.
+   * Stops the containers of a pod that the API no longer has. Such a pod was deleted with a grace period of zero, which
+   * replaces any longer one.
    *
    * @return the task that waits until all have ended
    */

@@ -56,7 +56,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
     this.threads = threads;
     this.signalSender = signalSender;
     this.sandboxes =
-        new SandboxActions(new SandboxWork(podDependencies, settings), admittedPods, signalSender, threads);
+        new SandboxActions(new SandboxWork(podDependencies, settings, clock), admittedPods, signalSender, threads);
     this.references = new KeptReferences(podDependencies.objects(), signalSender, threads);
     this.containers = new ContainerActions(
         new ContainerWork(podDependencies, settings, clock), podDependencies.prober(), before, signalSender, threads);

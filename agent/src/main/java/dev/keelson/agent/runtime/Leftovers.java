@@ -36,7 +36,7 @@ final class Leftovers {
       InstantSource clock) {
     this.podDependencies = podDependencies;
     this.settings = settings;
-    this.sandboxes = new SandboxWork(podDependencies, settings);
+    this.sandboxes = new SandboxWork(podDependencies, settings, clock);
     this.containers = new ContainerWork(podDependencies, settings, clock);
     this.before = before;
     this.threads = threads;
@@ -59,7 +59,7 @@ final class Leftovers {
       }
       if (!exists || before.sandbox(uid).filter(sandbox::equals).isEmpty()) {
         LOG.info("removing what is left of pod {}", sandbox.getMetadata().getName());
-        sandboxes.clear(sandbox.getId());
+        sandboxes.clearOrphan(sandbox.getId());
       }
     }
     if (!exists) {
@@ -68,17 +68,30 @@ final class Leftovers {
   }
 
   private void stop(PodSandbox sandbox, String id) throws InterruptedException {
+    try {
+      stopWithHook(sandbox, id);
+    } catch (CriFailure logged) {
+      // The removal of the sandbox kills it.
+    }
+  }
+
+  private void stopWithHook(PodSandbox sandbox, String id) throws CriFailure, InterruptedException {
     var metadata = sandbox.getMetadata();
     var pod = JSON.createObjectNode();
     pod.putObject("metadata").put("name", metadata.getName()).put("namespace", metadata.getNamespace())
         .put("uid", metadata.getUid());
+    ObjectNode container;
+    String address;
     try {
-      containers.halt(pod, specification(id), id, address(sandbox), ContainerStops.GRACE_FORCED,
-          failed -> LOG.warn("{}", failed.getMessage()));
+      container = specification(id);
+      address = address(sandbox);
     } catch (CriFailure | JsonProcessingException failed) {
       LOG.warn("Stopping a container of pod {} without its preStop hook: {}", metadata.getName(), failed.getMessage());
       containers.end(id, ContainerStops.GRACE_FORCED);
+      return;
     }
+    containers.halt(pod, container, id, address, ContainerStops.GRACE_FORCED,
+        failed -> LOG.warn("{}", failed.getMessage()));
   }
 
   /** As much of the container's specification as its preStop hook needs. */

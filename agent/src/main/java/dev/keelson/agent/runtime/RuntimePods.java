@@ -6,7 +6,6 @@ import dev.keelson.agent.runtime.RuntimeContainer.Active;
 import dev.keelson.agent.runtime.config.ContainerRequest;
 import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.runtime.container.RuntimeSettings;
-import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.ContainerState;
 import dev.keelson.agent.server.NodePods;
@@ -21,13 +20,13 @@ import java.util.Optional;
 /** The node's pods for the node's HTTP server. */
 public final class RuntimePods implements NodePods {
   private final PodNode node;
-  private final SandboxWork sandboxes;
+  private final RuntimeSettings settings;
   private final PodDependencies podDependencies;
 
   public RuntimePods(PodNode node, PodDependencies podDependencies, RuntimeSettings settings) {
     this.node = node;
     this.podDependencies = podDependencies;
-    this.sandboxes = new SandboxWork(podDependencies, settings);
+    this.settings = settings;
   }
 
   @Override
@@ -52,7 +51,7 @@ public final class RuntimePods implements NodePods {
   }
 
   private Map<String, PodContainer> containers(RuntimePod pod) {
-    var logs = sandboxes.logs(pod.pod());
+    var logs = settings.logsOf(pod.pod());
     var containers = new HashMap<String, PodContainer>();
     for (var container : pod.run().containers()) {
       var name = container.name();

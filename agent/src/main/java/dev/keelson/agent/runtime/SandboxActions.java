@@ -5,6 +5,8 @@ import dev.keelson.agent.runtime.PodThreads.Work;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.container.Sandbox;
 import dev.keelson.agent.runtime.container.SandboxWork;
+import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.orchestrator.value.Backoff;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.time.Duration;
 import java.util.List;
@@ -16,9 +18,9 @@ import org.slf4j.LoggerFactory;
 final class SandboxActions {
   private static final Logger LOG = LoggerFactory.getLogger(SandboxActions.class);
 
-  /** As kubelet tries again when a sandbox could not be created. */
+  /** The delay before the next attempt to create, inspect or remove a sandbox. */
   private static final Duration RETRY = Duration.ofSeconds(5);
-  private static final Duration RETRY_MAX = Duration.ofSeconds(30);
+  private static final Backoff REFUSED = new Backoff(RETRY, Duration.ofSeconds(30));
 
   private final SandboxWork sandboxes;
   private final AdmittedPods admittedPods;
@@ -62,8 +64,7 @@ final class SandboxActions {
 
   /** 5, 5, 10, 20 and then 30 seconds. */
   static Duration backoff(int earlierRefusals) {
-    var delay = RETRY.multipliedBy(1L << Math.clamp(earlierRefusals - 1, 0, 3));
-    return delay.compareTo(RETRY_MAX) > 0 ? RETRY_MAX : delay;
+    return REFUSED.after(earlierRefusals);
   }
 
   /** Continues with a sandbox that an earlier agent created. */
@@ -151,8 +152,16 @@ final class SandboxActions {
     pod.dropSandbox();
     pod.tasks.then(() -> {
       pod.taskState.sandbox = Optional.empty();
-      sandboxes.clear(id);
+      try {
+        sandboxes.clear(id);
+      } catch (CriFailure failed) {
+        warnNotRemoved(pod, failed); // It is tried again before the next sandbox is created.
+      }
     });
+  }
+
+  private void warnNotRemoved(RuntimePod pod, CriFailure failed) {
+    signalSender.warn(pod, ContainerStops.FAILED_KILL, "Failed to remove pod sandbox: " + failed.textWithCode());
   }
 
   /** The pod has ended. Its logs remain until it is removed from the API. */
@@ -165,10 +174,21 @@ final class SandboxActions {
         sandboxes.clearAll(uid);
         sandboxes.release(uid);
         signalSender.post(pod, new Signal.SandboxRemoved());
+      } catch (CriFailure failed) {
+        warnNotRemoved(pod, failed);
+        clearAllLater(pod);
       } catch (RuntimeException | StackOverflowError broken) {
-        // Otherwise a deleted pod would remain forever.
-        LOG.atError().addKeyValue("pod", uid).log("cannot clear away what is left of a pod", broken);
-        signalSender.after(RETRY, () -> clearAll(pod));
+        LOG.atError().addKeyValue("pod", uid).setCause(broken).log("Failed to clean up a terminated pod; will retry");
+        clearAllLater(pod);
+      }
+    });
+  }
+
+  /** Once the pod is gone, {@link #forget} takes over, and its uid may belong to a new static pod. */
+  private void clearAllLater(RuntimePod pod) {
+    signalSender.after(RETRY, () -> {
+      if (!pod.isGone()) {
+        clearAll(pod);
       }
     });
   }
@@ -180,7 +200,7 @@ final class SandboxActions {
     var uid = pod.uid();
     pod.tasks.thenRemove(() -> {
       end.run();
-      sandboxes.clearAll(uid);
+      sandboxes.clearOrphans(uid);
       sandboxes.release(uid);
       sandboxes.forget(object);
     });

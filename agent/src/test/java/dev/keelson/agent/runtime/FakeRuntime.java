@@ -81,6 +81,7 @@ final class FakeRuntime implements AutoCloseable {
   private boolean startIsUnanswered;
   private StatusResponse status = StatusResponse.getDefaultInstance();
   private boolean pluginFails;
+  private boolean stopFails;
 
   FakeRuntime(Path socket, long seed, double failureRate) throws IOException {
     this.random = new Random(seed);
@@ -113,6 +114,11 @@ final class FakeRuntime implements AutoCloseable {
   /** As in containerd 1.x with a broken CNI plugin: a failed sandbox stays, and can be neither stopped nor removed. */
   synchronized void breakPlugin(boolean broken) {
     pluginFails = broken;
+  }
+
+  /** From now on, requests to stop a container fail, or succeed again. */
+  synchronized void breakStop(boolean broken) {
+    stopFails = broken;
   }
 
   private void runPlugin() {
@@ -343,6 +349,9 @@ final class FakeRuntime implements AutoCloseable {
     @Override
     public void stopContainer(StopContainerRequest request, StreamObserver<StopContainerResponse> caller) {
       answer(caller, () -> {
+        if (stopFails) {
+          throw Status.UNKNOWN.withDescription("failed to kill").asRuntimeException();
+        }
         exit(found(containers, request.getContainerId()).getId());
         graces.add(request.getTimeout());
         return StopContainerResponse.getDefaultInstance();

@@ -699,4 +699,27 @@ final class PodNodeTest {
       } while (!event.contains("SandboxChanged"));
     }
   }
+
+  @Test
+  void what_the_runtime_fails_to_stop_or_remove_is_reported_and_tried_again() throws Exception {
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
+      var pod = pod(1);
+      pod.withArray("/spec/containers").remove(1);
+      node.podChanged(Optional.empty(), Optional.of(pod));
+      await(List.of(pod), "Running");
+      runtime.breakStop(true);
+      runtime.breakPlugin(true);
+      var deleted = pod.deepCopy();
+      deleted.withObject("/metadata").put("deletionTimestamp", "2026-12-21T20:00:00Z");
+      node.podChanged(Optional.of(pod), Optional.of(deleted));
+      assertEquals("spec.containers{a} FailedKillPod: Failed to stop container: rpc error: code = Unknown desc = failed"
+          + " to kill", awaitEventWith("FailedKillPod"));
+      runtime.breakStop(false);
+      awaitEventWith("FailedKillPod: Failed to remove pod sandbox");
+      assertEquals(List.of(), runtime.running());
+      runtime.breakPlugin(false);
+      assertEquals("", runtime.awaitEmpty(PATIENCE));
+    }
+  }
 }

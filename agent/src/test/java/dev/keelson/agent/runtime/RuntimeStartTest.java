@@ -12,11 +12,19 @@ import dev.keelson.agent.runtime.cri.proto.RuntimeConfigResponse;
 import dev.keelson.agent.runtime.cri.proto.RuntimeServiceGrpc.RuntimeServiceImplBase;
 import dev.keelson.agent.runtime.cri.proto.StatusRequest;
 import dev.keelson.agent.runtime.cri.proto.StatusResponse;
+import dev.keelson.agent.runtime.cri.proto.VersionRequest;
+import dev.keelson.agent.runtime.cri.proto.VersionResponse;
 import dev.keelson.serving.lifecycle.Closer;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -46,8 +54,32 @@ final class RuntimeStartTest {
   @Test
   void a_runtime_without_cri_ends_the_wait() throws IOException {
     var cri = connect(new RuntimeServiceImplBase() {});
-    var failure = assertThrows(IOException.class, () -> RuntimeStart.await(cri, Path.of("/c.sock"), false)).toString();
+    var failure = assertThrows(IOException.class,
+        () -> RuntimeStart.await(cri, Path.of("/c.sock"), false, InstantSource.system())).toString();
     assertTrue(failure.contains("/c.sock does not serve CRI v1") && failure.contains("disabled_plugins"), failure);
+  }
+
+  @Test
+  void a_long_outage_is_reported_and_outlasted() throws Exception {
+    var seconds = new AtomicInteger();
+    var requestTimes = List.of(1, 86_400, 86_401).iterator();
+    var cri = connect(new RuntimeServiceImplBase() {
+      @Override
+      public void version(VersionRequest request, StreamObserver<VersionResponse> response) {
+        if (requestTimes.hasNext()) {
+          seconds.set(requestTimes.next());
+          response.onError(Status.UNAVAILABLE.withDescription("starting").asRuntimeException());
+        } else {
+          response.onNext(VersionResponse.newBuilder().setRuntimeName("fake").build());
+          response.onCompleted();
+        }
+      }
+    });
+    var errors = new ArrayList<String>();
+    assertEquals("fake", RuntimeStart.await(
+        cri, Path.of("/c.sock"), false, () -> Instant.ofEpochSecond(seconds.get()), errors::add).getRuntimeName());
+    assertEquals(List.of("Failed to reach the container runtime at /c.sock for 86400 s; will keep trying: starting;"
+        + " start the runtime, or correct --runtime-endpoint"), errors);
   }
 
   @ParameterizedTest

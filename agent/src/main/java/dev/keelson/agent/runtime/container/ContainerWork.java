@@ -53,9 +53,11 @@ public final class ContainerWork {
   private final PodFiles files;
   private final RecursiveMounts recursiveMounts;
   private final InstantSource clock;
+  private final Retries retries;
 
   public ContainerWork(PodDependencies podDependencies, RuntimeSettings settings, InstantSource clock) {
     this.clock = clock;
+    this.retries = new Retries(clock);
     this.podDependencies = podDependencies;
     this.settings = settings;
     this.files = new PodFiles(settings);
@@ -146,11 +148,18 @@ public final class ContainerWork {
     }
   }
 
-  /** Whether the container was started although the request for it failed; it may have ended meanwhile. */
+  /**
+   * Whether the container was started although the request for it failed; it may have exited since. False if the
+   * runtime does not tell.
+   */
   private boolean hasBegun(String id) throws InterruptedException {
     var state = new AtomicReference<>(ContainerState.CONTAINER_CREATED);
-    Retries.until("look at a container",
-        () -> state.set(podDependencies.cri().containers().status(id).getState()));
+    try {
+      retries.until("get the status of container " + id,
+          () -> state.set(podDependencies.cri().containers().status(id).getState()));
+    } catch (CriFailure logged) {
+      return false;
+    }
     return state.get() != ContainerState.CONTAINER_CREATED;
   }
 
@@ -229,7 +238,7 @@ public final class ContainerWork {
    * @param hookFailed is called if the preStop hook fails; the container is stopped all the same
    */
   public void halt(ObjectNode pod, JsonNode container, String id, String address, Duration grace,
-      Consumer<HookFailure> hookFailed) throws InterruptedException {
+      Consumer<HookFailure> hookFailed) throws CriFailure, InterruptedException {
     var begun = clock.instant();
     end(id, preStop(pod, container, id, address, grace, hookFailed) ? left(grace, begun) : grace);
   }
@@ -249,7 +258,7 @@ public final class ContainerWork {
   }
 
   /** Stops a container whose preStop hook was begun earlier. Returns when it has ended. */
-  public void endAfter(CountDownLatch hook, String id, Duration grace) throws InterruptedException {
+  public void endAfter(CountDownLatch hook, String id, Duration grace) throws CriFailure, InterruptedException {
     var begun = clock.instant();
     end(id, hook.await(grace.toMillis(), TimeUnit.MILLISECONDS) ? left(grace, begun) : Duration.ZERO);
   }
@@ -268,10 +277,10 @@ public final class ContainerWork {
   }
 
   /** Without its hook. Returns when it has ended. */
-  public void end(String id, Duration grace) throws InterruptedException {
+  public void end(String id, Duration grace) throws CriFailure, InterruptedException {
     // The runtime counts whole seconds, and a container must not get less time than it was promised.
     var time = grace.compareTo(GRACE_MIN) < 0 ? GRACE_MIN : grace.plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
-    Retries.until("stop a container", () -> podDependencies.cri().containers().stop(id, time));
+    retries.until("stop container " + id, () -> podDependencies.cri().containers().stop(id, time));
   }
 
   /** How it ended; empty while it runs. */
@@ -299,9 +308,9 @@ public final class ContainerWork {
   }
 
   /** How one ended that has been stopped. It is removed; its log stays. */
-  public End collect(ObjectNode pod, JsonNode container, String id) throws InterruptedException {
+  public End collect(ObjectNode pod, JsonNode container, String id) throws CriFailure, InterruptedException {
     var end = new AtomicReference<>(UNKNOWN);
-    Retries.until("look at a container", () -> ended(pod, container, id).ifPresent(end::set));
+    retries.until("get the status of container " + id, () -> ended(pod, container, id).ifPresent(end::set));
     remove(id);
     return end.get();
   }
@@ -323,8 +332,12 @@ public final class ContainerWork {
     return Instant.EPOCH.plusNanos(Math.max(0, nanos));
   }
 
-  /** What has ended is kept in its log and in the pod's status only. */
+  /** Removes a container that has exited. Its log stays. */
   public void remove(String id) throws InterruptedException {
-    Retries.until("remove a container", () -> podDependencies.cri().containers().remove(id));
+    try {
+      retries.until("remove container " + id, () -> podDependencies.cri().containers().remove(id));
+    } catch (CriFailure logged) {
+      // Garbage collection removes it later, or it goes with its sandbox.
+    }
   }
 }

@@ -1,42 +1,60 @@
 package dev.keelson.agent.runtime.container;
 
 import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Repeats tasks until they succeed, however long the runtime is unavailable. */
+/**
+ * Repeats a request to the container runtime, and gives up when the runtime keeps failing it. Time during which the
+ * runtime is unreachable does not count: nothing else could proceed either, and the node reports that it is not ready.
+ */
 final class Retries {
   private static final Logger LOG = LoggerFactory.getLogger(Retries.class);
-  private static final Duration PAUSE_MIN = Duration.ofMillis(200);
-  private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
+  static final Duration FAILING_MAX = Duration.ofMinutes(1);
 
-  /** May be done twice. */
+  /** Must be safe to repeat. */
   @FunctionalInterface
-  interface Duty {
-    void run() throws CriFailure;
+  interface Request {
+    void run() throws CriFailure, InterruptedException;
   }
 
-  private Retries() {}
+  private final InstantSource clock;
 
-  /** Returns when it is done, or when there is nothing left to do it to. */
-  static void until(String what, Duty duty) throws InterruptedException {
-    for (var pause = PAUSE_MIN; ; pause = longer(pause)) {
+  Retries(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  /**
+   * Returns when the request has succeeded, or its object no longer exists.
+   *
+   * @param what completes "Failed to ..."
+   * @throws CriFailure the last failure, after {@link #FAILING_MAX}; it has been logged as an error
+   */
+  void until(String what, Request request) throws CriFailure, InterruptedException {
+    Optional<Instant> failingSince = Optional.empty();
+    for (int failures = 1; ; failures++) {
       try {
-        duty.run();
+        request.run();
         return;
       } catch (CriFailure failed) {
         if (failed.isNotFound()) {
           return;
         }
-        LOG.info("cannot {} yet: {}", what, failed.text());
-        Thread.sleep(pause);
+        var now = clock.instant();
+        failingSince = failed.isUnavailable() ? Optional.empty() : Optional.of(failingSince.orElse(now));
+        if (failingSince.filter(since -> !now.isBefore(since.plus(FAILING_MAX))).isPresent()) {
+          LOG.error("Failed to {} after {} attempts: {}", what, failures, failed.text());
+          throw failed;
+        }
+        LOG.info("Failed to {}; will retry: {}", what, failed.text());
+        Thread.sleep(BACKOFF.after(failures));
       }
     }
-  }
-
-  private static Duration longer(Duration pause) {
-    var doubled = pause.multipliedBy(2);
-    return doubled.compareTo(PAUSE_MAX) > 0 ? PAUSE_MAX : doubled;
   }
 }

@@ -1,6 +1,8 @@
 package dev.keelson.agent.runtime.container;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.NodeResolvers;
+import dev.keelson.orchestrator.object.Metadata;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -20,5 +22,10 @@ public record RuntimeSettings(
     NodeResolvers resolvers, long memoryBytes, String runtimeName, boolean seccompDefault) {
   public RuntimeSettings {
     nodeAddresses = List.copyOf(nodeAddresses);
+  }
+
+  /** The directory with the logs of a pod's containers. */
+  public Path logsOf(ObjectNode pod) {
+    return logs.resolve(Metadata.namespace(pod) + "_" + Metadata.name(pod) + "_" + Metadata.uid(pod));
   }
 }

@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,10 +30,12 @@ public final class SandboxWork {
 
   private final PodDependencies podDependencies;
   private final RuntimeSettings settings;
+  private final Retries retries;
 
-  public SandboxWork(PodDependencies podDependencies, RuntimeSettings settings) {
+  public SandboxWork(PodDependencies podDependencies, RuntimeSettings settings, InstantSource clock) {
     this.podDependencies = podDependencies;
     this.settings = settings;
+    this.retries = new Retries(clock);
   }
 
   /** Something of it could not be made; all of it can be tried again. */
@@ -150,17 +153,11 @@ public final class SandboxWork {
 
   private PodSandboxConfig config(ObjectNode pod, int attempt, String cgroupParent)
       throws IOException {
-    return SandboxConfig.of(pod, attempt, dns(pod), settings.domain(), cgroupParent, logs(pod));
+    return SandboxConfig.of(pod, attempt, dns(pod), settings.domain(), cgroupParent, settings.logsOf(pod));
   }
 
   private DnsConfig dns(ObjectNode pod) throws IOException {
     return PodDns.of(pod, settings.dns(), settings.domain(), settings.resolvers().read(), settings.nodeAddresses());
-  }
-
-  public Path logs(ObjectNode pod) {
-    var metadata = pod.path("metadata");
-    return settings.logs().resolve(metadata.path("namespace").asText() + "_" + metadata.path("name").asText() + "_"
-        + metadata.path("uid").asText());
   }
 
   /** Whether the sandbox can no longer be used; false if that is unknown. */
@@ -176,24 +173,46 @@ public final class SandboxWork {
    * Removes the sandbox and its containers. The logs remain for inspection. Removing stops what runs, and containerd
    * takes the network down each time that it stops a sandbox, so only a runtime that refuses is asked to stop it first.
    */
-  public void clear(String id) throws InterruptedException {
+  public void clear(String id) throws CriFailure, InterruptedException {
     try {
       podDependencies.cri().sandboxes().remove(id);
       return;
     } catch (CriFailure refused) {
       LOG.atDebug().addKeyValue("sandbox", id).log("it is stopped before it is removed: {}", refused.text());
     }
-    Retries.until("stop a sandbox", () -> podDependencies.cri().sandboxes().stop(id));
-    Retries.until("remove a sandbox", () -> podDependencies.cri().sandboxes().remove(id));
+    retries.until("stop pod sandbox " + id, () -> podDependencies.cri().sandboxes().stop(id));
+    retries.until("remove pod sandbox " + id, () -> podDependencies.cri().sandboxes().remove(id));
   }
 
   /** Removes all sandboxes of a pod, including those whose creation was never confirmed. */
-  public void clearAll(String podUid) throws InterruptedException {
+  public void clearAll(String podUid) throws CriFailure, InterruptedException {
     var all = new ArrayList<String>();
-    Retries.until("look for sandboxes", () -> podDependencies.cri().sandboxes().list().stream()
+    retries.until("list the pod sandboxes", () -> podDependencies.cri().sandboxes().list().stream()
         .filter(each -> Inventory.podUid(each).equals(podUid)).map(PodSandbox::getId).forEach(all::add));
     for (var id : all) {
       clear(id);
+    }
+  }
+
+  /** Like {@link #clear}, but does not give up. */
+  public void clearOrphan(String id) throws InterruptedException {
+    persist(() -> clear(id));
+  }
+
+  /** Like {@link #clearAll}, but does not give up. */
+  public void clearOrphans(String podUid) throws InterruptedException {
+    persist(() -> clearAll(podUid));
+  }
+
+  /** Nothing else retries for a pod that is no longer tracked, and its volumes must stay while it may still run. */
+  private static void persist(Retries.Request removal) throws InterruptedException {
+    while (true) {
+      try {
+        removal.run();
+        return;
+      } catch (CriFailure logged) {
+        // Each round takes a minute, and logs an error.
+      }
     }
   }
 
@@ -208,7 +227,7 @@ public final class SandboxWork {
   }
 
   public void forget(ObjectNode pod) {
-    delete(logs(pod));
+    delete(settings.logsOf(pod));
   }
 
   private static void delete(Path directory) {

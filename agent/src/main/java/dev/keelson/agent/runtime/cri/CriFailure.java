@@ -13,7 +13,7 @@ public final class CriFailure extends Exception {
 
   private final Status.Code code;
 
-  CriFailure(StatusRuntimeException refused) {
+  public CriFailure(StatusRuntimeException refused) {
     super(words(refused.getStatus()), refused);
     this.code = refused.getStatus().getCode();
   }
@@ -28,7 +28,7 @@ public final class CriFailure extends Exception {
     return String.valueOf(getMessage());
   }
 
-  /** The same with its code, as kubelet tells it of images and sandboxes: people look for it. */
+  /** The message with its gRPC code, as kubelet reports it for images and sandboxes: users search for it. */
   public String textWithCode() {
     return GoRpcError.text(code.name(), text());
   }
@@ -41,7 +41,12 @@ public final class CriFailure extends Exception {
     return code == Status.Code.UNIMPLEMENTED;
   }
 
-  /** Whether the same may be answered otherwise soon: the runtime is not there, or busy. */
+  /** Whether the runtime could not be reached. */
+  public boolean isUnavailable() {
+    return code == Status.Code.UNAVAILABLE;
+  }
+
+  /** Whether the same request may succeed soon: the runtime is unreachable or busy. */
   public boolean isTransient() {
     return switch (code) {
       case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> true;
