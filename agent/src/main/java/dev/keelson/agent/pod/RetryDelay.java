@@ -1,31 +1,35 @@
 package dev.keelson.agent.pod;
 
+import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 
 /**
  * The delay before something that failed is tried again: 10 s, 20 s ... 300 s.
  *
- * @param delay zero before the first failure
- * @param since when it last grew
+ * @param failures in a row
+ * @param since when the delay last grew
  */
-public record RetryDelay(Duration delay, Instant since) {
+public record RetryDelay(int failures, Instant since) {
   static final Duration FIRST = Duration.ofSeconds(10);
   static final Duration LONGEST = Duration.ofMinutes(5);
-
-  /** After so long without failure all is forgotten: client-go's flowcontrol takes twice the longest. */
+  /** The delay is reset after this long without a failure: twice the longest, as in client-go's flowcontrol. */
   static final Duration FORGOTTEN_AFTER = LONGEST.multipliedBy(2);
+  private static final Backoff BACKOFF = new Backoff(FIRST, LONGEST);
 
-  static final RetryDelay NONE = new RetryDelay(Duration.ZERO, Instant.EPOCH);
+  static final RetryDelay NONE = new RetryDelay(0, Instant.EPOCH);
 
-  /** The next one, counted from a try that begins now. */
-  RetryDelay next(Instant now) {
-    var doubled = delay.multipliedBy(2);
-    var grown = doubled.isZero() ? FIRST : doubled.compareTo(LONGEST) > 0 ? LONGEST : doubled;
-    return new RetryDelay(grown, now);
+  /** Zero before the first failure. */
+  public Duration delay() {
+    return failures == 0 ? Duration.ZERO : BACKOFF.after(failures);
   }
 
-  /** The same, or none when it is long ago. */
+  /** The next delay, counted from an attempt that begins now. */
+  RetryDelay next(Instant now) {
+    return new RetryDelay(failures + 1, now);
+  }
+
+  /** This delay, or none if the last failure is long ago. */
   RetryDelay at(Instant now) {
     return now.isAfter(since.plus(FORGOTTEN_AFTER)) ? NONE : this;
   }
