@@ -87,7 +87,7 @@ import org.slf4j.LoggerFactory;
 final class NodeAgent {
   private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
 
-  /** The version of Kubernetes whose kubelet this is as good as. */
+  /** The kubelet version that the agent is compatible with. */
   private static final String KUBELET_VERSION = "v1.32.0";
 
   static final Path LOGS = Path.of("/var/log/pods");
@@ -104,7 +104,7 @@ final class NodeAgent {
   private final CompletableFuture<Throwable> fault;
   private final AgentLife life;
 
-  /** @param cluster sees what connects pods, on all nodes; {@code client} this node and its pods */
+  /** @param cluster reads the network objects of all nodes; {@code client} reads this node and its pods */
   NodeAgent(AgentSettings settings, ApiClient client, ApiClient cluster, Closer parts, AgentLife life) {
     this.settings = settings;
     this.client = client;
@@ -114,7 +114,7 @@ final class NodeAgent {
     this.fault = life.fault();
   }
 
-  /** Returns what ends it: an error that it cannot go on with, also while its start still waits for the API. */
+  /** Runs until a fatal error occurs, even one during the start, and returns that error. */
   Throwable run() throws IOException {
     Thread.setDefaultUncaughtExceptionHandler(Worker.onDeath(fault::complete));
     Thread.ofPlatform().name("start").daemon().start(() -> {
@@ -178,7 +178,7 @@ final class NodeAgent {
 
     // From here on the cluster is needed. It may be one of the static pods that serves it.
     heartbeats.awaitRegistered();
-    LOG.info("registered as node {}", settings.name());
+    LOG.info("Registered as node {}", settings.name());
     var network = new Connections(settings, cluster, random, events, readiness, fault::complete)
         .open(networkSettings(), nodes, names, selfTest, parts);
     parts.add(LocalVolumes.start(cluster, client, settings.data().resolve("volumes"), settings.name(), events,
@@ -314,6 +314,6 @@ final class NodeAgent {
     var server = parts.add(
         NodeServer.open(serverSettings, client, pods, new CriStreams(cri), figures, SystemTime.CLOCK));
     certificate.start(server::present);
-    LOG.info("serving logs and commands on port {}", settings.port());
+    LOG.info("Serving the kubelet API (logs, exec, metrics) on port {}", settings.port());
   }
 }

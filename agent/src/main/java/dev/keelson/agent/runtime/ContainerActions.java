@@ -77,7 +77,7 @@ final class ContainerActions {
     pod.tasks.then(() -> {
       try {
         var sandbox = pod.taskState.sandbox.orElseThrow(
-            () -> new ContainerWork.StartFailure("CreateContainerError", "the pod's sandbox is gone"));
+            () -> new ContainerWork.StartFailure("CreateContainerError", "the pod's sandbox no longer exists"));
         var begun = found.isPresent() ? containers.found(container.json(), found.get())
             : containers.begin(object, container.json(), attempt, sandbox, target, id -> signalSender.then(
                 () -> starts(pod, new Starting(container, id, attempt, preStop, Optional.empty()))));

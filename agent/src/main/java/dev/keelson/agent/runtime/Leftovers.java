@@ -50,7 +50,7 @@ final class Leftovers {
     podDependencies.volumes().removeOthers(known);
   }
 
-  /** Of a pod that exists, only sandboxes that are of no use are removed. */
+  /** Of a pod that exists, only the unusable sandboxes are removed. */
   private void remove(String uid, List<PodSandbox> all, boolean exists) throws InterruptedException {
     for (var sandbox : all) {
       if (!exists) {
@@ -58,7 +58,7 @@ final class Leftovers {
             .<Work>map(id -> () -> stop(sandbox, id)).toList());
       }
       if (!exists || before.sandbox(uid).filter(sandbox::equals).isEmpty()) {
-        LOG.info("removing what is left of pod {}", sandbox.getMetadata().getName());
+        LOG.info("Removing a leftover sandbox of pod {}", sandbox.getMetadata().getName());
         sandboxes.clearOrphan(sandbox.getId());
       }
     }

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class PodNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PodNode.class);
 
-  /** As kubelet looks for what has changed. */
+  /** The same as kubelet's relist period. */
   private static final Duration LOOK_PERIOD = Duration.ofSeconds(1);
 
   private final ExecutorService executor =
@@ -144,11 +144,11 @@ public final class PodNode implements AutoCloseable {
       loop.post(() -> lifecycle.pods().forEach(
           pod -> lifecycle.guarded(pod.pod(), () -> runtime.observe(pod, now, formerNetworks))));
     } catch (CriFailure absent) {
-      LOG.debug("the runtime does not answer: {}", absent.text());
+      LOG.debug("Failed to list the containers of the runtime: {}", absent.text());
     }
   }
 
-  /** The containers run on. */
+  /** The containers keep running. */
   @Override
   public void close() {
     watcher.interrupt();

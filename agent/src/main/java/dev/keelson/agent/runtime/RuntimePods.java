@@ -64,7 +64,7 @@ public final class RuntimePods implements NodePods {
 
   private static PodContainer container(RuntimePod pod, ContainerRun container, String id, Path logs) {
     var name = container.name();
-    // What ended before this process began is known by the pod's status only.
+    // For a container that exited before the agent started, only the pod's status has the attempt.
     int attempt = pod.container(name).map(RuntimeContainer::attempt).orElse(container.restarts());
     var previous = Optional.of(logs.resolve(ContainerRequest.log(name, attempt - 1))).filter(Files::exists);
     return new PodContainer(id, pod.active(name).isPresent(), logs.resolve(ContainerRequest.log(name, attempt)),

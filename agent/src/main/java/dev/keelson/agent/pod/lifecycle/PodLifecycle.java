@@ -36,9 +36,9 @@ public final class PodLifecycle<S extends TrackedPod> {
   private final BiConsumer<ObjectKey, Report> outbox;
 
   /**
-   * A keeper without pods.
+   * Starts without pods.
    *
-   * @param runtime is made here, and given where its signals go; they come on the loop
+   * @param runtime creates the runtime from the receiver of its signals, which it must call on the loop
    */
   public PodLifecycle(Timers timers, Function<BiConsumer<S, Signal>, PodRuntime<S>> runtime,
       BiConsumer<ObjectKey, Report> outbox) {
@@ -126,7 +126,7 @@ public final class PodLifecycle<S extends TrackedPod> {
     }
   }
 
-  /** Hands over what has changed since the last time, of each pod the newest. */
+  /** Reports the newest status of each pod that has changed since the last call. */
   public void flush() {
     touched.forEach(tracked -> guarded(tracked.pod, () -> report(tracked)));
     touched.clear();

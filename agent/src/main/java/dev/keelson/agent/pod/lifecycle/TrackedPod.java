@@ -17,10 +17,10 @@ public abstract class TrackedPod {
   /** Whether the status has been changed by others since. */
   boolean overruled;
 
-  /** Whether it was handed over that the API should remove the pod. */
+  /** Whether the deletion of the pod's object has been requested. */
   boolean removed;
 
-  /** When the pod is looked at again; {@link Instant#MAX} for never. */
+  /** When the pod gets its next tick; {@link Instant#MAX} for never. */
   Instant wakeAt = Instant.MAX;
 
   protected TrackedPod(ObjectNode pod, PodRun run) {

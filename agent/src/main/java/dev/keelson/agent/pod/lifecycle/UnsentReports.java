@@ -57,7 +57,7 @@ final class UnsentReports {
         return;
       }
     } catch (IOException garbled) {
-      LOG.warn("a report is lost: {}", garbled.getMessage());
+      LOG.warn("Discarding the unreadable pod status in {}: {}", file, garbled.getMessage());
     }
     Files.delete(file); // the machine crashed during the write
   }
@@ -76,7 +76,8 @@ final class UnsentReports {
         write(key, report);
       }
     } catch (IOException full) {
-      LOG.atWarn().addKeyValue("pod", key).log("a report is not kept: {}", full.getMessage());
+      LOG.atWarn().addKeyValue("pod", key).log(
+          "Failed to save the pod's status; it is lost if the agent exits before sending it: {}", full.getMessage());
     } finally {
       lock.unlock();
     }
@@ -103,7 +104,7 @@ final class UnsentReports {
         Files.deleteIfExists(file(report));
       }
     } catch (IOException failed) {
-      LOG.warn("a report stays that was written: {}", failed.getMessage());
+      LOG.warn("Failed to delete a saved pod status after sending it: {}", failed.getMessage());
     } finally {
       lock.unlock();
     }

@@ -12,13 +12,13 @@ import java.util.Optional;
  *
  * @param containers init containers first and ephemeral ones last, each in the pod's order
  * @param lifeMax {@code activeDeadlineSeconds}
- * @param deleting whether it is to go away
+ * @param deleting whether it is being deleted
  * @param grace how long its containers have to end
  */
 public record PodSpec(
     String namespace, String name, String uid, List<ContainerSpec> containers, RestartPolicy restartPolicy,
     Optional<Duration> lifeMax, boolean hostNetwork, boolean deleting, Duration grace) {
-  /** What Kubernetes gives a pod that says nothing. */
+  /** Kubernetes' default grace period. */
   static final Duration GRACE_USUAL = Duration.ofSeconds(30);
 
   public PodSpec {

@@ -68,7 +68,7 @@ final class ManifestDirectory {
       reported.retainAll(now.keySet());
       begun = true;
     } catch (IOException unreadable) {
-      LOG.warn("cannot look for manifests in {}; static pods stay as they are: {}", place, unreadable.toString());
+      LOG.warn("Failed to list the manifests in {}; static pods stay unchanged: {}", place, unreadable.toString());
     }
     return pods();
   }
@@ -113,7 +113,7 @@ final class ManifestDirectory {
     try {
       return Optional.of(Manifest.pod(TextFile.decode(file.toString(), content), nodeName));
     } catch (IOException wrong) {
-      LOG.error("{} is no manifest of a pod: {}", file.getFileName(), wrong.getMessage());
+      LOG.error("{} is not a valid pod manifest: {}", file.getFileName(), wrong.getMessage());
       return Optional.empty();
     }
   }
@@ -126,7 +126,7 @@ final class ManifestDirectory {
       if (pods.putIfAbsent(key, pod) == null) {
         places.put(key, file);
       } else {
-        LOG.debug("{} is left aside: {} has a pod of the same name", file, places.get(key));
+        LOG.debug("Ignoring {}: {} defines a pod with the same name", file, places.get(key));
       }
     }));
     return pods;

@@ -116,7 +116,7 @@ public final class MirrorPods implements AutoCloseable {
     } catch (Unreachable away) {
       due.addAfter(key, OUTAGE_RETRY);
     } catch (Refusal failed) {
-      LOG.atInfo().addKeyValue("pod", key).log("no mirror yet: {}", failed.getMessage());
+      LOG.atInfo().addKeyValue("pod", key).log("Failed to update the mirror pod; will retry: {}", failed.getMessage());
       due.addAfterFailure(key);
     } catch (RuntimeException broken) {
       LOG.atError().addKeyValue("pod", key).setCause(broken).log("Failed to update the mirror pod; will retry");

@@ -40,7 +40,7 @@ public final class ContainerWork {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerWork.class);
 
   /**
-   * However little time is left, after a preStop hook or after the main containers, a container gets so long to end by
+   * However little time is left, after a preStop hook or after the main containers, a container gets this long to exit by
    * itself (kubelet's minimumGracePeriodInSeconds).
    */
   private static final Duration GRACE_MIN = Duration.ofSeconds(2);
@@ -71,7 +71,7 @@ public final class ContainerWork {
    */
   public record Started(String id, Instance instance, Instant startedAt, Optional<String> hookFailure) {}
 
-  /** It does not run; {@code reason} as status has it. */
+  /** The container could not be started; {@code reason} is for its status. */
   public static final class StartFailure extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -130,7 +130,8 @@ public final class ContainerWork {
     try {
       LogLinks.of(settings.logs()).add(pod, container, id, log);
     } catch (IOException failed) {
-      LOG.atWarn().addKeyValue("log", log).log("who collects logs does not find one: {}", failed.toString());
+      LOG.atWarn().addKeyValue("log", log).log(
+          "Failed to create the symlink by which log collectors find this log: {}", failed.toString());
     }
   }
 
@@ -142,7 +143,7 @@ public final class ContainerWork {
         return;
       }
       remove(id);
-      // A runtime that was away has tried nothing: that must not count as a start and an end.
+      // An unreachable runtime has tried nothing, so this must not count as a start and an exit.
       throw failed.isTransient() ? new StartFailure("CreateContainerError", failed.text())
           : new StartFailure("RunContainerError", failed.text(), instance);
     }
@@ -163,7 +164,7 @@ public final class ContainerWork {
     return state.get() != ContainerState.CONTAINER_CREATED;
   }
 
-  /** One that runs since before this process did. */
+  /** Adopts a container that an earlier agent started. */
   public Started found(JsonNode container, String id) throws StartFailure {
     return new Started(id, instance(id, container, image(container)), clock.instant(), Optional.empty());
   }
@@ -172,7 +173,7 @@ public final class ContainerWork {
     var name = container.path("image").asText();
     try {
       return podDependencies.cri().images().find(name)
-          .orElseThrow(() -> new StartFailure("CreateContainerError", "the image \"" + name + "\" has gone meanwhile"));
+          .orElseThrow(() -> new StartFailure("CreateContainerError", "image \"" + name + "\" is no longer present"));
     } catch (CriFailure failed) {
       throw new StartFailure("CreateContainerError", failed.text());
     }
@@ -222,7 +223,7 @@ public final class ContainerWork {
         }
       }
     } catch (CriFailure silent) {
-      // The next try comes to the same.
+      // The next attempt fails on the name too, and removes it then.
     }
   }
 
@@ -276,7 +277,7 @@ public final class ContainerWork {
     }
   }
 
-  /** Without its hook. Returns when it has ended. */
+  /** Stops it without its preStop hook. Returns when it has exited. */
   public void end(String id, Duration grace) throws CriFailure, InterruptedException {
     // The runtime counts whole seconds, and a container must not get less time than it was promised.
     var time = grace.compareTo(GRACE_MIN) < 0 ? GRACE_MIN : grace.plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
@@ -307,7 +308,7 @@ public final class ContainerWork {
     };
   }
 
-  /** How one ended that has been stopped. It is removed; its log stays. */
+  /** Returns how a stopped container exited, and removes it. Its log stays. */
   public End collect(ObjectNode pod, JsonNode container, String id) throws CriFailure, InterruptedException {
     var end = new AtomicReference<>(UNKNOWN);
     retries.until("get the status of container " + id, () -> ended(pod, container, id).ifPresent(end::set));
@@ -318,7 +319,7 @@ public final class ContainerWork {
   /** A container must not start in the sandbox of another pod, nor end because another one has. */
   private static void require(String expected, String actual) {
     if (!expected.equals(actual)) {
-      throw new IllegalStateException("the container runtime was asked about " + expected + ", and has " + actual);
+      throw new IllegalStateException("expected " + expected + " from the container runtime, but got " + actual);
     }
   }
 

@@ -38,7 +38,7 @@ public final class SandboxWork {
     this.retries = new Retries(clock);
   }
 
-  /** Something of it could not be made; all of it can be tried again. */
+  /** The sandbox could not be created. It is safe to try again. */
   public static final class SandboxFailure extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -133,12 +133,12 @@ public final class SandboxWork {
     }
   }
 
-  /** One that was made before this process was. */
+  /** Adopts a sandbox that an earlier agent created. */
   public Sandbox found(ObjectNode pod, String id, int attempt) throws SandboxFailure {
     try {
       return new Sandbox(id, config(pod, attempt, podDependencies.cgroups().prepare(pod)), addresses(pod, id));
     } catch (CriFailure | IOException failed) {
-      throw new SandboxFailure("FailedCreatePodSandBox", "Failed to look at pod sandbox: " + failed.getMessage());
+      throw new SandboxFailure("FailedCreatePodSandBox", "Failed to inspect pod sandbox: " + failed.getMessage());
     }
   }
 
@@ -178,7 +178,7 @@ public final class SandboxWork {
       podDependencies.cri().sandboxes().remove(id);
       return;
     } catch (CriFailure refused) {
-      LOG.atDebug().addKeyValue("sandbox", id).log("it is stopped before it is removed: {}", refused.text());
+      LOG.atDebug().addKeyValue("sandbox", id).log("Failed to remove the sandbox; stopping it first: {}", refused.text());
     }
     retries.until("stop pod sandbox " + id, () -> podDependencies.cri().sandboxes().stop(id));
     retries.until("remove pod sandbox " + id, () -> podDependencies.cri().sandboxes().remove(id));
@@ -216,13 +216,13 @@ public final class SandboxWork {
     }
   }
 
-  /** Everything that a pod had outside of the container runtime but its logs. */
+  /** Removes the pod's volumes and cgroups. Its logs stay. */
   public void release(String uid) {
     podDependencies.volumes().remove(uid);
     try {
       podDependencies.cgroups().remove(uid);
     } catch (IOException busy) {
-      // Something in it still ends; the sweep at the next start finds it.
+      // A process in the cgroup is still exiting; the cleanup at the next start removes it.
     }
   }
 

@@ -114,8 +114,8 @@ public final class Containerd implements AutoCloseable {
       Files.writeString(pidFile(config), Long.toString(process.pid()));
       return process.toHandle();
     } catch (IOException absent) {
-      throw new IOException("containerd cannot be started (" + absent.getMessage()
-          + "): install it, or name a runtime that runs with --runtime-endpoint", absent);
+      throw new IOException("failed to start containerd (" + absent.getMessage()
+          + "): install it, or set --runtime-endpoint to the socket of a running container runtime", absent);
     }
   }
 
@@ -129,7 +129,7 @@ public final class Containerd implements AutoCloseable {
     try {
       while (true) {
         if (hasEnded()) {
-          LOG.warn("containerd has ended; starting it again");
+          LOG.warn("containerd has exited; restarting it");
           Thread.sleep(PAUSE);
           Worker.attempt("restart containerd", this::relaunch);
         } else {
@@ -139,11 +139,11 @@ public final class Containerd implements AutoCloseable {
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException broken) {
-      throw new IllegalStateException("cannot wait for containerd", broken);
+      throw new IllegalStateException("failed to wait for the containerd process", broken);
     }
   }
 
-  /** Waits until it has, or its log is due. */
+  /** Waits until the process has exited, or its log is due for rotation. */
   private boolean hasEnded() throws InterruptedException, ExecutionException {
     try {
       process.onExit().get(LOG_PERIOD.toSeconds(), TimeUnit.SECONDS);

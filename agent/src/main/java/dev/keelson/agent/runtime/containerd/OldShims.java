@@ -88,7 +88,7 @@ public final class OldShims implements AutoCloseable {
         if (!gone.isEmpty()) {
           Thread.sleep(ENDING);
         }
-        Worker.attempt("look for old shims", () -> look(gone));
+        Worker.attempt("check for leftover shims", () -> look(gone));
       }
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
@@ -108,14 +108,14 @@ public final class OldShims implements AutoCloseable {
       var now = new HashMap<Long, String>();
       idle.forEach((shim, id) -> {
         if (!known.contains(id)) {
-          LOG.atInfo().addKeyValue("sandbox", id).log("ending a shim that containerd has left behind");
+          LOG.atInfo().addKeyValue("sandbox", id).log("Killing a shim that containerd has left behind");
           boolean _ = asked.containsKey(shim.pid()) ? shim.destroyForcibly() : shim.destroy();
           now.put(shim.pid(), id);
         }
       });
       asked = now;
     } catch (IOException silent) {
-      LOG.debug("cannot look for old shims: {}", silent.getMessage());
+      LOG.debug("Failed to check for leftover shims: {}", silent.getMessage());
     }
   }
 

@@ -23,7 +23,7 @@ record ProcessLog(Path file, long bytesMax) {
         FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING).close();
       }
     } catch (IOException full) {
-      LOG.warn("{} stays as long as it is: {}", file, full.getMessage());
+      LOG.warn("Failed to rotate {}: {}", file, full.getMessage());
     }
   }
 }

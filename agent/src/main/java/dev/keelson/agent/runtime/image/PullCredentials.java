@@ -49,7 +49,7 @@ public final class PullCredentials {
       return config == null ? JSON.readTree(data.getOrDefault(".dockercfg", NOTHING))
           : JSON.readTree(config).path("auths");
     } catch (IOException | Refusal | Unreachable unreadable) {
-      // The registry says what it thinks of that.
+      // The pull goes ahead without this secret, and fails if the registry requires it.
       return JSON.createObjectNode();
     }
   }
