@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -89,7 +90,7 @@ public final class Environment {
 
   private List<ObjectNode> services(ObjectNode pod) throws InterruptedException {
     var services = new ArrayList<ObjectNode>();
-    var namespace = pod.path("metadata").path("namespace").asText();
+    var namespace = Metadata.namespace(pod);
     boolean linked = pod.path("spec").path("enableServiceLinks").asBoolean(true);
     if (!linked || !namespace.equals(API_SERVICE.namespace())) {
       objects.object(ResourceTypes.SERVICES, API_SERVICE).ifPresent(services::add);

@@ -1,6 +1,7 @@
 package dev.keelson.agent.pod.environment;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
 
 /** Computes the host name of a pod. */
 public final class HostName {
@@ -27,12 +28,12 @@ public final class HostName {
   static String full(ObjectNode pod, String domain) {
     var subdomain = pod.path("spec").path("subdomain").asText("");
     return subdomain.isEmpty() ? ""
-        : ofItsOwn(pod) + "." + subdomain + "." + pod.path("metadata").path("namespace").asText() + ".svc." + domain;
+        : ofItsOwn(pod) + "." + subdomain + "." + Metadata.namespace(pod) + ".svc." + domain;
   }
 
   static String ofItsOwn(ObjectNode pod) {
     var name = pod.path("spec").path("hostname").asText("");
-    var whole = name.isEmpty() ? pod.path("metadata").path("name").asText() : name;
+    var whole = name.isEmpty() ? Metadata.name(pod) : name;
     return whole.length() <= CHARS_MAX ? whole : whole.substring(0, CHARS_MAX).replaceAll("[-.]+$", "");
   }
 }

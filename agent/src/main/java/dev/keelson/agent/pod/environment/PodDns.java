@@ -2,6 +2,7 @@ package dev.keelson.agent.pod.environment;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -73,7 +74,7 @@ public final class PodDns {
   private static DnsConfig cluster(ObjectNode pod, String address, String domain, DnsConfig node) {
     var services = "svc." + domain;
     var searches = Stream.concat(
-        Stream.of(pod.path("metadata").path("namespace").asText() + "." + services, services, domain),
+        Stream.of(Metadata.namespace(pod) + "." + services, services, domain),
         node.searches().stream());
     return new DnsConfig(List.of(address), searches.distinct().toList(), List.of(NDOTS));
   }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.object.Metadata;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +18,7 @@ import java.util.Set;
 record Reference(ResourceType type, ObjectKey key) {
   /** What the containers of a pod need to start, apart from its volumes. */
   static Set<Reference> allOf(ObjectNode pod) {
-    var namespace = pod.path("metadata").path("namespace").asText();
+    var namespace = Metadata.namespace(pod);
     var spec = pod.path("spec");
     var all = new HashSet<Reference>();
     all.add(new Reference(ResourceTypes.SERVICES, Environment.API_SERVICE));

@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import java.nio.charset.StandardCharsets;
@@ -93,7 +94,7 @@ public final class ReferencedObjects {
 
   /** Remembers the objects of this pod's variables and images until it is released, however many others are read. */
   public void keep(ObjectNode pod) {
-    known.keep(pod.path("metadata").path("uid").asText(), Reference.allOf(pod));
+    known.keep(Metadata.uid(pod), Reference.allOf(pod));
   }
 
   public void release(String podUid) {

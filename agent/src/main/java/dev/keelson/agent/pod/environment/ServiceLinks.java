@@ -2,6 +2,7 @@ package dev.keelson.agent.pod.environment;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +25,7 @@ final class ServiceLinks {
   }
 
   private static void add(Map<String, String> links, ObjectNode service, String address) {
-    var name = variable(service.path("metadata").path("name").asText());
+    var name = variable(Metadata.name(service));
     var ports = service.path("spec").path("ports");
     links.put(name + "_SERVICE_HOST", address);
     links.put(name + "_SERVICE_PORT", ports.path(0).path("port").asText());

@@ -3,6 +3,7 @@ package dev.keelson.agent.pod.environment;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.Metadata;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +73,7 @@ record Variables(ObjectNode pod, JsonNode container, Addresses addresses, Refere
   }
 
   private String namespace() {
-    return pod.path("metadata").path("namespace").asText();
+    return Metadata.namespace(pod);
   }
 
   private static String text(byte[] bytes) {

@@ -9,6 +9,7 @@ import dev.keelson.agent.pod.probe.wire.Dial;
 import dev.keelson.agent.pod.probe.wire.HttpGet;
 import dev.keelson.agent.pod.probe.wire.Port;
 import dev.keelson.agent.pod.probe.wire.Port.BadPort;
+import dev.keelson.orchestrator.object.Metadata;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -105,10 +106,9 @@ public final class Hooks {
 
   /** {@code Exec lifecycle hook ([false]) for Container "c" in Pod "p_ns(uid)" failed - error: ...} */
   private static String words(JsonNode hook, ObjectNode pod, JsonNode container, Exception failure) {
-    var metadata = pod.path("metadata");
     return "%s for Container \"%s\" in Pod \"%s_%s(%s)\" failed - error: %s".formatted(name(hook),
-        container.path("name").asText(), metadata.path("name").asText(), metadata.path("namespace").asText(),
-        metadata.path("uid").asText(), failure.getMessage());
+        container.path("name").asText(), Metadata.name(pod), Metadata.namespace(pod), Metadata.uid(pod),
+        failure.getMessage());
   }
 
   private static String name(JsonNode hook) {

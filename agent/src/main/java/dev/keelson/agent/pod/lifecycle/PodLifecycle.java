@@ -8,6 +8,7 @@ import dev.keelson.agent.pod.Step;
 import dev.keelson.agent.pod.spec.PodSpec;
 import dev.keelson.agent.pod.status.PodStatus;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.Metadata;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -49,8 +50,8 @@ public final class PodLifecycle<S extends TrackedPod> {
 
   /** Called by an informer. */
   public void podChanged(Optional<ObjectNode> before, Optional<ObjectNode> after) {
-    var uid = after.map(PodLifecycle::uid).orElse("");
-    before.filter(old -> !uid(old).equals(uid)).ifPresent(old -> guarded(old, () -> gone(uid(old))));
+    var uid = after.map(Metadata::uid).orElse("");
+    before.filter(old -> !Metadata.uid(old).equals(uid)).ifPresent(old -> guarded(old, () -> gone(Metadata.uid(old))));
     after.ifPresent(pod -> guarded(pod, () -> pod(pod)));
   }
 
@@ -65,7 +66,7 @@ public final class PodLifecycle<S extends TrackedPod> {
   }
 
   private void pod(ObjectNode pod) {
-    var tracked = podByUid.get(uid(pod));
+    var tracked = podByUid.get(Metadata.uid(pod));
     if (tracked != null) {
       // After a restore of the store, the API has an older status than the one that was reported.
       tracked.overruled |= Report.isOverruled(pod) || version(pod) < version(tracked.pod) || isUndone(tracked, pod);
@@ -78,7 +79,7 @@ public final class PodLifecycle<S extends TrackedPod> {
     var first = known.map(run -> PodMachine.resume(run, timers.now()))
         .orElseGet(() -> PodMachine.begin(PodSpec.of(pod), timers.now()));
     runtime.track(pod, known.orElseGet(first::run)).ifPresent(place -> {
-      podByUid.put(uid(pod), place);
+      podByUid.put(Metadata.uid(pod), place);
       known.ifPresent(_ -> runtime.adopt(place));
       take(place, first);
     });
@@ -149,9 +150,5 @@ public final class PodLifecycle<S extends TrackedPod> {
 
   private static long version(ObjectNode pod) {
     return pod.path("metadata").path("resourceVersion").asLong();
-  }
-
-  private static String uid(ObjectNode pod) {
-    return pod.path("metadata").path("uid").asText();
   }
 }

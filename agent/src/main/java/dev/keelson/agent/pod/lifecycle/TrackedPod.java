@@ -3,6 +3,7 @@ package dev.keelson.agent.pod.lifecycle;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.PodRun;
+import dev.keelson.orchestrator.object.Metadata;
 import java.time.Instant;
 
 /** A pod that is managed here. A runtime extends it with its own data. Owned by the loop. */
@@ -46,6 +47,6 @@ public abstract class TrackedPod {
   }
 
   public final String uid() {
-    return pod.path("metadata").path("uid").asText();
+    return Metadata.uid(pod);
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.agent.pod.spec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,10 +34,10 @@ public record PodSpec(
     spec.path("initContainers").forEach(each -> containers.add(ContainerSpec.init(each)));
     spec.path("containers").forEach(each -> containers.add(ContainerSpec.main(each)));
     spec.path("ephemeralContainers").forEach(each -> containers.add(ContainerSpec.ephemeral(each)));
-    return new PodSpec(metadata.path("namespace").asText(), metadata.path("name").asText(),
-        metadata.path("uid").asText(), containers, RestartPolicy.of(spec.path("restartPolicy").asText()),
+    return new PodSpec(Metadata.namespace(pod), Metadata.name(pod), Metadata.uid(pod), containers,
+        RestartPolicy.of(spec.path("restartPolicy").asText()),
         seconds(spec.path("activeDeadlineSeconds")), spec.path("hostNetwork").asBoolean(false),
-        metadata.hasNonNull("deletionTimestamp"), grace(metadata, spec));
+        Metadata.isDeleting(pod), grace(metadata, spec));
   }
 
   private static Duration grace(JsonNode metadata, JsonNode spec) {

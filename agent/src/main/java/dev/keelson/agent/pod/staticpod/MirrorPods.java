@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
@@ -147,12 +148,11 @@ public final class MirrorPods implements AutoCloseable {
   private static boolean isOf(ObjectNode mirror, ObjectNode pod) {
     var metadata = mirror.path("metadata");
     return !metadata.has("deletionTimestamp")
-        && metadata.path("annotations").path(MIRROR).asText().equals(pod.path("metadata").path("uid").asText());
+        && metadata.path("annotations").path(MIRROR).asText().equals(Metadata.uid(pod));
   }
 
   private void remove(ObjectKey key, ObjectNode mirror) {
-    client.deleteIfThere(ResourceTypes.PODS, key,
-        Deletion.usual().graceSeconds(0).ifUid(mirror.path("metadata").path("uid").asText()));
+    client.deleteIfThere(ResourceTypes.PODS, key, Deletion.usual().graceSeconds(0).ifUid(Metadata.uid(mirror)));
     mirrors.remove(key, mirror);
   }
 
@@ -173,15 +173,14 @@ public final class MirrorPods implements AutoCloseable {
     var hash = metadata.remove("uid").asText();
     metadata.withObjectProperty("annotations").put(MIRROR, hash);
     metadata.putArray("ownerReferences").addObject().put("apiVersion", "v1").put("kind", "Node")
-        .put("name", node.path("metadata").path("name").asText())
-        .put("uid", node.path("metadata").path("uid").asText()).put("controller", true);
+        .put("name", Metadata.name(node)).put("uid", Metadata.uid(node)).put("controller", true);
     return mirror;
   }
 
   private void report(ObjectKey key, ObjectNode mirror) {
     var report = newest.get(key);
     if (report != null) {
-      reports.accept(key, new Report(mirror.path("metadata").path("uid").asText(), report.status(), false));
+      reports.accept(key, new Report(Metadata.uid(mirror), report.status(), false));
     }
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.pod.lifecycle.Report;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.value.Times;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -98,14 +99,14 @@ public final class StaticPods implements AutoCloseable {
   /** Starts and ends pods as far as possible now, so that {@code wanted} runs. */
   void settle(SortedMap<ObjectKey, ObjectNode> wanted) {
     Map.copyOf(running).forEach((key, pod) -> {
-      boolean stays = Optional.ofNullable(wanted.get(key)).filter(now -> uid(now).equals(uid(pod))).isPresent();
+      boolean stays = wanted.containsKey(key) && Metadata.uid(wanted.get(key)).equals(Metadata.uid(pod));
       if (!stays && ending.add(key)) {
         runner.podChanged(Optional.of(pod), Optional.of(deleted(pod)));
       }
     });
     wanted.forEach((key, pod) -> {
       if (running.putIfAbsent(key, pod) == null) {
-        uids.add(uid(pod));
+        uids.add(Metadata.uid(pod));
         mirrors.begin(pod);
         runner.podChanged(Optional.empty(), Optional.of(pod));
       }
@@ -122,7 +123,7 @@ public final class StaticPods implements AutoCloseable {
     var pod = running.remove(key);
     if (pod != null) {
       ending.remove(key);
-      uids.remove(uid(pod));
+      uids.remove(Metadata.uid(pod));
       runner.podChanged(Optional.of(pod), Optional.empty());
       mirrors.end(key);
     }
@@ -144,10 +145,6 @@ public final class StaticPods implements AutoCloseable {
         ended.add(key);
       }
     };
-  }
-
-  private static String uid(ObjectNode pod) {
-    return pod.path("metadata").path("uid").asText();
   }
 
   @Override

@@ -18,6 +18,7 @@ import dev.keelson.agent.runtime.cri.proto.Mount;
 import dev.keelson.agent.runtime.cri.proto.MountPropagation;
 import dev.keelson.agent.runtime.cri.proto.Signal;
 import dev.keelson.agent.volume.MountPoint;
+import dev.keelson.orchestrator.object.Metadata;
 import java.util.List;
 import java.util.Map;
 
@@ -42,7 +43,6 @@ public record ContainerRequest(
   public ContainerConfig config(LinuxContainerSecurityContext security, ContainerResources resources)
       throws ConfigFailure {
     var name = container.path("name").asText();
-    var metadata = pod.path("metadata");
     var config = ContainerConfig.newBuilder()
         .setMetadata(ContainerMetadata.newBuilder().setName(name).setAttempt(attempt))
         .setImage(ImageSpec.newBuilder().setImage(imageId))
@@ -50,9 +50,9 @@ public record ContainerRequest(
         .addAllArgs(Environment.expand(container.path("args"), environment))
         .setWorkingDir(container.path("workingDir").asText(""))
         .putLabels(Labels.CONTAINER_NAME, name)
-        .putLabels(Labels.POD_NAME, metadata.path("name").asText())
-        .putLabels(Labels.POD_NAMESPACE, metadata.path("namespace").asText())
-        .putLabels(Labels.POD_UID, metadata.path("uid").asText())
+        .putLabels(Labels.POD_NAME, Metadata.name(pod))
+        .putLabels(Labels.POD_NAMESPACE, Metadata.namespace(pod))
+        .putLabels(Labels.POD_UID, Metadata.uid(pod))
         .putAnnotations(Labels.IMAGE, container.path("image").asText())
         .setStopSignal(stopSignal())
         .setLogPath(log(name, attempt))

@@ -11,6 +11,7 @@ import dev.keelson.agent.runtime.cri.proto.PodSandboxConfig;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxMetadata;
 import dev.keelson.agent.runtime.cri.proto.PortMapping;
 import dev.keelson.agent.runtime.cri.proto.Protocol;
+import dev.keelson.orchestrator.object.Metadata;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,17 +35,17 @@ public final class SandboxConfig {
     var metadata = pod.path("metadata");
     var spec = pod.path("spec");
     var config = PodSandboxConfig.newBuilder()
-        .setMetadata(PodSandboxMetadata.newBuilder().setName(metadata.path("name").asText())
-            .setNamespace(metadata.path("namespace").asText()).setUid(metadata.path("uid").asText())
+        .setMetadata(PodSandboxMetadata.newBuilder().setName(Metadata.name(pod))
+            .setNamespace(Metadata.namespace(pod)).setUid(Metadata.uid(pod))
             .setAttempt(attempt))
         .setLogDirectory(logs.toString())
         .setDnsConfig(DNSConfig.newBuilder().addAllServers(dns.servers()).addAllSearches(dns.searches())
             .addAllOptions(dns.options()))
         .addAllPortMappings(ports(spec))
         .putAllLabels(texts(metadata.path("labels")))
-        .putLabels(Labels.POD_NAME, metadata.path("name").asText())
-        .putLabels(Labels.POD_NAMESPACE, metadata.path("namespace").asText())
-        .putLabels(Labels.POD_UID, metadata.path("uid").asText())
+        .putLabels(Labels.POD_NAME, Metadata.name(pod))
+        .putLabels(Labels.POD_NAMESPACE, Metadata.namespace(pod))
+        .putLabels(Labels.POD_UID, Metadata.uid(pod))
         .putAllAnnotations(texts(metadata.path("annotations")))
         .setLinux(linux(spec, cgroupParent));
     if (!spec.path("hostNetwork").asBoolean(false)) {

@@ -12,6 +12,7 @@ import dev.keelson.agent.runtime.cri.proto.NamespaceOption;
 import dev.keelson.agent.runtime.cri.proto.ProfileType;
 import dev.keelson.agent.runtime.cri.proto.SELinuxOption;
 import dev.keelson.agent.runtime.cri.proto.SecurityProfile;
+import dev.keelson.orchestrator.object.Metadata;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +44,8 @@ public final class SecurityContext {
     this.pod = pod.path("spec").path("securityContext");
     this.own = container.path("securityContext");
     this.appArmor = AppArmorProfile.of(pod, container);
-    var metadata = pod.path("metadata");
-    this.subject = "(pod: \"" + metadata.path("name").asText() + "_" + metadata.path("namespace").asText() + "("
-        + metadata.path("uid").asText() + ")\", container: " + container.path("name").asText() + ")";
+    this.subject = "(pod: \"" + Metadata.name(pod) + "_" + Metadata.namespace(pod) + "("
+        + Metadata.uid(pod) + ")\", container: " + container.path("name").asText() + ")";
   }
 
   /**

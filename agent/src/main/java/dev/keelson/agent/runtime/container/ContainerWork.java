@@ -19,6 +19,7 @@ import dev.keelson.agent.runtime.cri.proto.ContainerStatus;
 import dev.keelson.agent.runtime.cri.proto.Image;
 import dev.keelson.agent.runtime.gc.LogLinks;
 import dev.keelson.agent.volume.VolumeFailure;
+import dev.keelson.orchestrator.object.Metadata;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,8 +41,8 @@ public final class ContainerWork {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerWork.class);
 
   /**
-   * However little time is left, after a preStop hook or after the main containers, a container gets this long to exit by
-   * itself (kubelet's minimumGracePeriodInSeconds).
+   * However little time is left, after a preStop hook or after the main containers, a container gets this long to exit
+   * by itself (kubelet's minimumGracePeriodInSeconds).
    */
   private static final Duration GRACE_MIN = Duration.ofSeconds(2);
 
@@ -184,7 +185,7 @@ public final class ContainerWork {
   private String create(Place place, JsonNode container, Image image) throws StartFailure, InterruptedException {
     var pod = place.pod();
     var sandbox = place.sandbox();
-    require(pod.path("metadata").path("uid").asText(), sandbox.config().getMetadata().getUid());
+    require(Metadata.uid(pod), sandbox.config().getMetadata().getUid());
     try {
       var addresses = new Addresses(sandbox.addresses(), settings.nodeAddresses());
       var environment = podDependencies.environment().of(pod, container, addresses);
@@ -214,7 +215,7 @@ public final class ContainerWork {
    * A container that was created without this process learning of it still has the name, which the next attempt needs.
    */
   private void removeNamesake(Place place, String name) throws InterruptedException {
-    var uid = place.pod().path("metadata").path("uid").asText();
+    var uid = Metadata.uid(place.pod());
     try {
       for (var each : podDependencies.cri().containers().list()) {
         if (each.getLabelsMap().getOrDefault(Labels.POD_UID, "").equals(uid)

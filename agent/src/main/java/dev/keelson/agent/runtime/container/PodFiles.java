@@ -6,6 +6,7 @@ import dev.keelson.agent.pod.environment.HostsFile;
 import dev.keelson.agent.runtime.cri.proto.ContainerStatus;
 import dev.keelson.agent.volume.MountPoint;
 import dev.keelson.agent.volume.Propagation;
+import dev.keelson.orchestrator.object.Metadata;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +58,7 @@ final class PodFiles {
   }
 
   private Path directory(ObjectNode pod) {
-    return settings.pods().resolve(pod.path("metadata").path("uid").asText());
+    return settings.pods().resolve(Metadata.uid(pod));
   }
 
   private Path message(ObjectNode pod, String container, int attempt) {

@@ -12,6 +12,7 @@ import dev.keelson.agent.runtime.cri.proto.PodSandboxConfig;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxState;
 import dev.keelson.agent.volume.VolumeFailure;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.Metadata;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +75,7 @@ public final class SandboxWork {
       requireNetwork(pod);
       podDependencies.volumes().prepare(pod);
       if (attempt > 0) {
-        removeFormer(pod.path("metadata").path("uid").asText());
+        removeFormer(Metadata.uid(pod));
       }
       var config = config(pod, attempt, podDependencies.cgroups().prepare(pod));
       Files.createDirectories(Path.of(config.getLogDirectory()));
@@ -178,7 +179,7 @@ public final class SandboxWork {
       podDependencies.cri().sandboxes().remove(id);
       return;
     } catch (CriFailure refused) {
-      LOG.atDebug().addKeyValue("sandbox", id).log("Failed to remove the sandbox; stopping it first: {}", refused.text());
+      LOG.atDebug().addKeyValue("sandbox", id).log("Failed to remove sandbox; stopping it first: {}", refused.text());
     }
     retries.until("stop pod sandbox " + id, () -> podDependencies.cri().sandboxes().stop(id));
     retries.until("remove pod sandbox " + id, () -> podDependencies.cri().sandboxes().remove(id));

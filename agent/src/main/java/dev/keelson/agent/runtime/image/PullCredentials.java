@@ -7,6 +7,7 @@ import dev.keelson.agent.pod.ImageName;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.runtime.cri.proto.AuthConfig;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,7 @@ public final class PullCredentials {
 
   /** The credentials for the image, the most specific first. As in kubelet, missing or invalid secrets are ignored. */
   public List<AuthConfig> of(ObjectNode pod, String image) throws InterruptedException {
-    var namespace = pod.path("metadata").path("namespace").asText();
+    var namespace = Metadata.namespace(pod);
     var found = new TreeMap<CredentialKey, List<AuthConfig>>(CredentialKey.MOST_SPECIFIC_FIRST);
     for (var reference : pod.path("spec").path("imagePullSecrets")) {
       for (var entry : entries(namespace, reference.path("name").asText()).properties()) {
