@@ -49,14 +49,15 @@ public final class EtherSocket {
   public static void send(int device, byte[] frame) throws IOException {
     int file = Library.SOCKETS.socket(AF_PACKET, SOCK_RAW | SOCK_CLOEXEC, 0);
     if (file < 0) {
-      throw new LinuxFailure("cannot send frames", LastError.getLastError(Library.RUNTIME));
+      throw new LinuxFailure("cannot open a raw Ethernet socket", LastError.getLastError(Library.RUNTIME));
     }
     try {
       var address = Library.RUNTIME.getMemoryManager().allocateDirect(ADDRESS_BYTES, true);
       address.putShort(0, (short) AF_PACKET);
       address.putInt(ADDRESS_DEVICE, device);
       if (Library.SOCKETS.sendto(file, frame, frame.length, 0, address, ADDRESS_BYTES) < 0) {
-        throw new LinuxFailure("cannot send a frame to device " + device, LastError.getLastError(Library.RUNTIME));
+        throw new LinuxFailure("cannot send an Ethernet frame on the interface with index " + device,
+            LastError.getLastError(Library.RUNTIME));
       }
     } finally {
       int _ = Library.SOCKETS.close(file);

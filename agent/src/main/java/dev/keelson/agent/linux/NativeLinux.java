@@ -11,7 +11,7 @@ public final class NativeLinux implements Linux {
   private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
   private static final Path FILES = Path.of("/proc/self/fd");
 
-  // Numbers of the kernel's that are the same on all machines with 64 bits that Java runs on.
+  // Kernel constants that are the same on all 64-bit architectures that Java runs on.
   private static final long MS_BIND = 4096;
   private static final long MS_REC = 1 << 14;
   private static final long MS_PRIVATE = 1 << 18;
@@ -48,7 +48,7 @@ public final class NativeLinux implements Linux {
   @Override
   public void mountMemory(Path directory, String options) throws IOException {
     Calls.check(Calls.LIBC.mount(RawPath.of("tmpfs").terminated(), bytes(directory), "tmpfs", 0, options),
-        "mount a file system of memory at", directory);
+        "mount a tmpfs at", directory);
   }
 
   @Override
@@ -81,7 +81,7 @@ public final class NativeLinux implements Linux {
   @Override
   public Space space(Path path) throws IOException {
     var answer = Memory.allocateDirect(Calls.RUNTIME, Statfs.BYTES);
-    Calls.check(Calls.LIBC.statfs(bytes(path), answer), "look at the file system of", path);
+    Calls.check(Calls.LIBC.statfs(bytes(path), answer), "read the file system statistics of", path);
     long block = answer.getLongLong(Statfs.BLOCK_BYTES);
     return new Space(block * answer.getLongLong(Statfs.BLOCKS), block * answer.getLongLong(Statfs.BLOCKS_FREE),
         answer.getLongLong(Statfs.FILES), answer.getLongLong(Statfs.FILES_FREE));

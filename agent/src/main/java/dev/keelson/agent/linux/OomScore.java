@@ -25,7 +25,7 @@ public final class OomScore {
     try {
       Files.writeString(process.resolve("oom_score_adj"), LAST_TO_GO);
     } catch (IOException refused) {
-      LOG.info("{} keeps its oom_score_adj, because {} needs CAP_SYS_RESOURCE: {}", name, LAST_TO_GO,
+      LOG.info("Failed to set the oom_score_adj of {} to {}, which needs CAP_SYS_RESOURCE: {}", name, LAST_TO_GO,
           refused.getMessage());
     }
   }

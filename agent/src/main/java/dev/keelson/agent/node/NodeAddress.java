@@ -100,7 +100,7 @@ public final class NodeAddress implements AutoCloseable {
         : usual.equals(Optional.of(address)) || routing.has(address) ? Optional.<String>empty()
         : choose(routing, Duration.ZERO).map(NodeAddress::address).or(this::sameFamily);
     return next.filter(found -> !found.equals(address)).map(found -> "the machine's address has changed from "
-        + address + " to " + found + "; the agent exits and uses the new one at its next start, while pods keep"
+        + address + " to " + found + "; the agent exits and will use the new address when it restarts; pods keep"
         + " running (--node-ip sets a fixed address)");
   }
 

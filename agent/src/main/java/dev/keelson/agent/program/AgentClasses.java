@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 
 /**
- * What an agent runs besides what hollow nodes do. In the training run of a build Java learns which classes to keep
- * ready for later starts, but a build has neither root nor containers, which an agent needs.
+ * Loads the agent's classes during the training run for the AOT cache. The build cannot run a real agent, because it
+ * has neither root nor containers.
  */
 public final class AgentClasses {
   private static final Pattern JAR = Pattern.compile(".*/keelson-agent-[^/]*\\.jar");
@@ -35,11 +35,11 @@ public final class AgentClasses {
     try {
       Class.forName(name, false, AgentClasses.class.getClassLoader());
     } catch (ClassNotFoundException missing) {
-      throw new IllegalStateException("the jar has it", missing);
+      throw new IllegalStateException("cannot load " + name + ", although the agent's jar lists it", missing);
     }
   }
 
-  /** For what it takes to speak to a container runtime. */
+  /** Loads the classes of the CRI client. */
   private static void askNobody() {
     try (var cri = Cri.open(Path.of("no-such-socket"))) {
       cri.version();

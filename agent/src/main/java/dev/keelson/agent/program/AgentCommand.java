@@ -44,11 +44,11 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-        "Makes this machine a node of a cluster and runs its pods in containers.",
-        "Containers go on when the agent is stopped or killed; started again, it looks after them as before."
+        "Runs the node agent, which registers this machine as a node and runs its pods.",
+        "Containers keep running when the agent stops or is killed; it resumes managing them when it restarts."
     },
     footer = {"", "Example: keelson agent --join=abcdef.0123456789abcdef@https://10.0.0.1:6443",
-        "\"keelson token\" on a server prints what to join with."})
+        "Run \"keelson token\" on a server to get the value for --join."})
 public final class AgentCommand implements Callable<Integer> {
   /**
    * May read everything about the pod network: all nodes, services, policies, and the addresses of pods. The node's
@@ -58,51 +58,54 @@ public final class AgentCommand implements Callable<Integer> {
       new Account(new ObjectKey(Names.NODE_AGENTS.namespace(), Names.NODE_AGENTS.name()), "kubelet", false);
 
   @Option(names = "--join", paramLabel = "TOKEN@SERVER", defaultValue = "${env:KEELSON_JOIN}",
-      description = "Token and URL of the cluster to join; further URLs may follow after commas. Needed once: the"
-          + " agent learns all servers from the cluster. Also read from KEELSON_JOIN, which process lists do not show.")
+      description = "Join token and API server URL; more URLs may follow, separated by commas. Needed only for the"
+          + " first start: the agent discovers all servers from the cluster (default: the environment variable"
+          + " KEELSON_JOIN, which keeps the token out of process lists).")
   private @Nullable String join;
 
   @Option(names = "--kubeconfig", paramLabel = "FILE", split = ",",
-      description = "Credentials that somebody made for this node, instead of joining.")
+      description = "Path to a kubeconfig file with this node's credentials, as an alternative to --join. For failover,"
+          + " give one file per API server, separated by commas.")
   private List<Path> kubeconfigs = List.of();
 
   @Option(names = "--data-dir", paramLabel = "DIRECTORY", defaultValue = "/var/lib/keelson-agent",
-      description = "Where images, volumes and this node's credentials are (default: ${DEFAULT-VALUE}).")
+      description = "Directory for images, volumes and this node's credentials (default: ${DEFAULT-VALUE}).")
   private Path data = Path.of("/var/lib/keelson-agent");
 
-  @Option(names = "--node-name", paramLabel = "NAME", description = "Instead of the machine's host name.")
+  @Option(names = "--node-name", paramLabel = "NAME", description = "Name of this node (default: the host name).")
   private @Nullable String name;
 
   @Option(names = "--node-ip", paramLabel = "ADDRESS", split = ",",
-      description = "By which other nodes reach this one, instead of that of the way to the default gateway; with IPv4"
-          + " and IPv6, one of each.")
+      description = "IP address of this node; for dual-stack, one IPv4 and one IPv6 address, separated by a comma"
+          + " (default: the address of the interface with the default route).")
   private List<String> addresses = List.of();
 
   @Option(names = "--port", paramLabel = "PORT", defaultValue = "10250",
-      description = "For logs and commands (default: ${DEFAULT-VALUE}).")
+      description = "HTTPS port of the kubelet API, which serves logs, exec, port forwarding and metrics"
+          + " (default: ${DEFAULT-VALUE}).")
   private int port;
 
   @Option(names = "--runtime-endpoint", paramLabel = "SOCKET",
-      description = "A container runtime that runs already (CRI v1), such as unix:///run/containerd/containerd.sock;"
-          + " without it, the agent runs a containerd of its own.")
+      description = "Socket of an existing container runtime (CRI v1), for example"
+          + " unix:///run/containerd/containerd.sock (default: the agent starts its own containerd).")
   private @Nullable String runtime;
 
   @Option(names = "--pause-image", paramLabel = "IMAGE", defaultValue = "registry.k8s.io/pause:3.10",
-      description = "Of the process that holds a pod's namespaces (default: ${DEFAULT-VALUE}).")
+      description = "Image of the pause container, which holds a pod's namespaces (default: ${DEFAULT-VALUE}).")
   private String pauseImage = "";
 
   @Option(names = "--oci-runtime", paramLabel = "PROGRAM", defaultValue = "runc",
-      description = "What makes containers for the agent's own containerd (default: ${DEFAULT-VALUE}); crun takes a"
-          + " fraction of the time.")
+      description = "OCI runtime of the agent's own containerd; crun starts containers faster than runc"
+          + " (default: ${DEFAULT-VALUE}).")
   private String ociRuntime = "";
 
   @Option(names = "--registry-mirror", paramLabel = "URL",
-      description = "A registry that is asked first for every image.")
+      description = "URL of a registry mirror to try first for every image (default: none).")
   private @Nullable String mirror;
 
   @Option(names = "--registries", paramLabel = "FILE",
-      description = "Mirrors, logins and certificate authorities of image registries, in the format of k3s (default:"
-          + " /etc/keelson/registries.yaml, if it exists).")
+      description = "File with mirrors, credentials and CA certificates for image registries, in the format of k3s's"
+          + " registries.yaml (default: /etc/keelson/registries.yaml, if it exists).")
   private @Nullable Path registriesFile;
 
   @Option(names = "--image-dir", paramLabel = "DIRECTORY",
@@ -111,12 +114,12 @@ public final class AgentCommand implements Callable<Integer> {
   private @Nullable Path imageDirectory;
 
   @Option(names = "--cluster-dns", paramLabel = "ADDRESS", defaultValue = "10.96.0.10",
-      description = "Whom pods ask for names; this node answers there, unless it is empty (default:"
-          + " ${DEFAULT-VALUE}).")
+      description = "IP address of the cluster DNS server, which the agent runs on this node; empty disables cluster"
+          + " DNS (default: ${DEFAULT-VALUE}).")
   private String dns = "";
 
   @Option(names = "--cluster-domain", paramLabel = "DOMAIN", defaultValue = "cluster.local",
-      description = "Of the names of services (default: ${DEFAULT-VALUE}).")
+      description = "DNS domain of the cluster (default: ${DEFAULT-VALUE}).")
   private String domain = "";
 
   @Mixin
@@ -126,35 +129,37 @@ public final class AgentCommand implements Callable<Integer> {
   private final DnsOptions dnsOptions = new DnsOptions();
 
   @Option(names = "--proxy-mode", paramLabel = "MODE", defaultValue = "nftables",
-      description = "How the kernel is told of services: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).",
+      description = "Service proxy backend: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).",
       converter = ProxyModeConverter.class, completionCandidates = ProxyModeConverter.Names.class)
   private ProxySettings.Mode proxyMode = ProxySettings.Mode.NFTABLES;
 
   @Option(names = "--classic-names",
-      description = "With --proxy-mode=iptables: chains as Kubernetes wrote them until 1.16, which tutorials print.")
+      description = "With --proxy-mode=iptables: use the chain names and layout of Kubernetes 1.16 and earlier, which"
+          + " many tutorials show (default: false).")
   private boolean classicNames;
 
   @Option(names = "--pod-manifest-path", paramLabel = "DIRECTORY",
-      description = "Pods of this node's own, one a file, in YAML or JSON; they run whether or not the cluster"
-          + " answers.")
+      description = "Directory of static pod manifests, one YAML or JSON file per pod. Static pods run even when the"
+          + " API server is unreachable (default: none).")
   private @Nullable Path manifests;
 
-  @Option(names = "--node-labels", paramLabel = "KEY=VALUE", split = ",", description = "Beside those every node has.")
+  @Option(names = "--node-labels", paramLabel = "KEY=VALUE", split = ",",
+      description = "Additional labels of this node, separated by commas.")
   private Map<String, String> labels = Map.of();
 
   @Mixin
   private TaintFlag taints = new TaintFlag();
 
   @Option(names = "--max-pods", paramLabel = "COUNT", defaultValue = "110",
-      description = "How many pods may be here (default: ${DEFAULT-VALUE}).")
+      description = "Maximum number of pods on this node (default: ${DEFAULT-VALUE}).")
   private int podsMax;
 
   @Option(names = "--pod-max-pids", paramLabel = "COUNT", defaultValue = "-1",
-      description = "How many processes and threads each pod may have (default: ${DEFAULT-VALUE}, no limit).")
+      description = "Maximum number of processes and threads per pod (default: ${DEFAULT-VALUE}, no limit).")
   private long podPidsMax;
 
   @Option(names = "--system-reserved", paramLabel = "RESOURCE=QUANTITY", split = ",",
-      description = "What pods may not have, such as cpu=500m,memory=1Gi.")
+      description = "Resources reserved for the operating system, for example cpu=500m,memory=1Gi.")
   private Map<String, String> reserved = Map.of();
 
   @Mixin
@@ -164,8 +169,8 @@ public final class AgentCommand implements Callable<Integer> {
   private EvictionFlags eviction = new EvictionFlags();
 
   @Option(names = "--allowed-unsafe-sysctls", paramLabel = "NAME", split = ",",
-      description = "Kernel parameters that pods may set beside the safe ones, such as net.core.somaxconn or"
-          + " kernel.msg*.")
+      description = "Unsafe sysctls or sysctl patterns that pods may set, separated by commas, for example"
+          + " net.core.somaxconn or kernel.msg*.")
   private List<String> sysctls = List.of();
 
   @Mixin
@@ -176,15 +181,15 @@ public final class AgentCommand implements Callable<Integer> {
     return AgentLife.run(lifeFlags, this::start);
   }
 
-  /** Returns only when the agent cannot go on. */
+  /** Returns only after a fatal error. */
   private void start(Closer parts, AgentLife life) throws Exception {
     for (var address : addresses) {
       if (IpSyntax.parse(address).isEmpty()) {
-        throw new IOException("--node-ip: \"" + address + "\" is no IP address such as 10.0.0.7");
+        throw new IOException("--node-ip: \"" + address + "\" is not an IP address such as 10.0.0.7");
       }
     }
     if (addresses.size() > addresses.stream().map(IpSyntax::isV6).distinct().count()) {
-      throw new IOException("--node-ip: give one address, or one of IPv4 and one of IPv6");
+      throw new IOException("--node-ip: give one address, or one IPv4 and one IPv6 address");
     }
     var images = (imageDirectory == null ? data.resolve("images") : imageDirectory).toAbsolutePath().normalize();
     // A mistyped path is not created; the default one is.
@@ -216,7 +221,7 @@ public final class AgentCommand implements Callable<Integer> {
         new AgentSettings.Cluster(credentials, servers, dns, domain, dnsOptions.resolvers(), proxyMode, chains()),
         Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels, taints.parse(), limits(), cgroups);
     var broken = new NodeAgent(settings, new RestClient(transport), new RestClient(everywhere), parts, life).run();
-    throw new IOException("the agent cannot go on: " + broken, broken);
+    throw new IOException("the agent cannot continue: " + broken, broken);
   }
 
   /** Checks the values that need no file and no cluster. Each error begins with its flag. */
@@ -246,18 +251,18 @@ public final class AgentCommand implements Callable<Integer> {
 
   private Layout chains() throws IOException {
     if (classicNames && proxyMode != ProxySettings.Mode.IPTABLES) {
-      throw new IOException("--classic-names is for the chains of iptables: add --proxy-mode=iptables");
+      throw new IOException("--classic-names applies only to iptables chains: add --proxy-mode=iptables");
     }
     return classicNames ? Layout.CLASSIC : Layout.USUAL;
   }
 
-  /** Two agents would each end what the other has started. */
+  /** Two agents on one data directory would stop each other's containers. */
   private static FileChannel lock(Path data) throws IOException {
     var file = FileChannel.open(data.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     if (file.tryLock() == null) {
       file.close();
-      throw new IOException("another agent runs with " + data
-          + ": end it first, or give this one another --data-dir, --node-name and network namespace");
+      throw new IOException("another agent is using " + data
+          + ": stop it first, or give this one another --data-dir, --node-name and network namespace");
     }
     return file;
   }
@@ -267,7 +272,7 @@ public final class AgentCommand implements Callable<Integer> {
       return Optional.empty();
     }
     if (!kubeconfigs.isEmpty()) {
-      LoggerFactory.getLogger(AgentCommand.class).warn("--join and KEELSON_JOIN are not used with --kubeconfig");
+      LoggerFactory.getLogger(AgentCommand.class).warn("--join and KEELSON_JOIN are ignored with --kubeconfig");
       return Optional.empty();
     }
     try {

@@ -25,8 +25,8 @@ final class CgroupFlags {
   private Map<String, String> kubeReserved = Map.of();
 
   @Option(names = "--cgroup-driver", paramLabel = "DRIVER", converter = Driver.class,
-      description = "Cgroup driver: cgroupfs or systemd (default: systemd where it is the init; with"
-          + " --runtime-endpoint, the driver of that runtime).")
+      description = "Cgroup driver: cgroupfs or systemd (default: systemd if it is the init system, otherwise cgroupfs;"
+          + " with --runtime-endpoint, the driver of that runtime).")
   private @Nullable CgroupDriver driver;
 
   Optional<CgroupDriver> driver() {

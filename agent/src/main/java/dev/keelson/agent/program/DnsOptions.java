@@ -11,7 +11,7 @@ import picocli.CommandLine.TypeConversionException;
 final class DnsOptions {
   @Option(names = "--resolv-conf", paramLabel = "FILE", defaultValue = NodeResolvers.DEFAULT_FILE,
       converter = Checked.class,
-      description = "Resolver configuration that pods inherit and to whose name servers cluster DNS forwards; empty"
+      description = "Resolver configuration file. Pods inherit it, and cluster DNS forwards to its name servers; empty"
           + " for none (default: ${DEFAULT-VALUE}).")
   private String resolvConf = NodeResolvers.DEFAULT_FILE;
 

@@ -10,6 +10,6 @@ public final class DurationConverter implements ITypeConverter<Duration> {
   @Override
   public Duration convert(String text) {
     return DurationText.parse(text).orElseThrow(
-        () -> new TypeConversionException("\"" + text + "\" is no time such as 500ms, 2s or 1m"));
+        () -> new TypeConversionException("\"" + text + "\" is not a duration such as 500ms, 2s or 1m"));
   }
 }

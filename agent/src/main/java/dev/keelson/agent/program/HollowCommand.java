@@ -28,72 +28,76 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-        "Registers nodes that run pods in name only, and keeps them alive.",
-        "A container does what its command says: \"sleep 5\" and the like end, servers run on; images of shells, jobs"
-            + " and init containers end at once. An image of a registry whose name ends in .invalid cannot be pulled.",
-        "Annotations of a pod win: hollow.keelson.dev/run-time, exit-code, ready-after, ready, stop-time."
+        "Registers simulated nodes, whose pods run without real containers.",
+        "A container's command determines its simulated behaviour: \"sleep 5\" exits after five seconds, and a server"
+            + " keeps running. Init containers, containers of Jobs, and shell images without a command exit at once."
+            + " Pulls from a registry whose name ends in .invalid fail.",
+        "These pod annotations, each with the prefix hollow.keelson.dev/, override the behaviour: run-time, exit-code,"
+            + " ready-after, ready, stop-time."
     },
     footer = {"", "Example: keelson hollow --nodes=100 --kubeconfig=/var/lib/keelson/pki/admin.conf"})
 public final class HollowCommand implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(HollowCommand.class);
 
   @Option(names = "--nodes", paramLabel = "COUNT", defaultValue = "1",
-      description = "How many (default: ${DEFAULT-VALUE}).")
+      description = "Number of nodes (default: ${DEFAULT-VALUE}).")
   private int nodes = 1;
 
   @Option(names = "--kubeconfig", paramLabel = "FILE", split = ",", required = true,
-      description = "Where the API is; of several servers of a cluster, the next is asked when one does not answer.")
+      description = "Path to a kubeconfig file. For failover, give one file per API server, separated by commas.")
   private List<Path> kubeconfigs = List.of();
 
   @Option(names = "--name-prefix", paramLabel = "TEXT", defaultValue = "hollow-",
-      description = "Of the nodes' names; a number from 1 follows (default: ${DEFAULT-VALUE}).")
+      description = "Prefix of the node names, which are numbered from 1 (default: ${DEFAULT-VALUE}).")
   private String prefix = "hollow-";
 
   @Option(names = "--cpu", paramLabel = "QUANTITY", defaultValue = "4",
-      description = "What each node has of it (default: ${DEFAULT-VALUE}).")
+      description = "CPU capacity of each node (default: ${DEFAULT-VALUE}).")
   private String cpu = "4";
 
   @Option(names = "--memory", paramLabel = "QUANTITY", defaultValue = "16Gi",
-      description = "Likewise (default: ${DEFAULT-VALUE}).")
+      description = "Memory capacity of each node (default: ${DEFAULT-VALUE}).")
   private String memory = "16Gi";
 
   @Option(names = "--pods", paramLabel = "COUNT", defaultValue = "110",
-      description = "Likewise (default: ${DEFAULT-VALUE}).")
+      description = "Maximum number of pods on each node (default: ${DEFAULT-VALUE}).")
   private String pods = "110";
 
   @Option(names = "--pull-delay", paramLabel = "TIME", defaultValue = "0s", converter = DurationConverter.class,
-      description = "What an image takes that the node has not got (default: ${DEFAULT-VALUE}).")
+      description = "Simulated time to pull an image that is not on the node yet (default: ${DEFAULT-VALUE}).")
   private Duration pullDelay = Duration.ZERO;
 
   @Option(names = "--start-delay", paramLabel = "TIME", defaultValue = "0s", converter = DurationConverter.class,
-      description = "What the start of a container takes (default: ${DEFAULT-VALUE}).")
+      description = "Simulated time to start a container (default: ${DEFAULT-VALUE}).")
   private Duration startDelay = Duration.ZERO;
 
   @Option(names = "--stop-delay", paramLabel = "TIME", defaultValue = "0s", converter = DurationConverter.class,
-      description = "What a container takes to end when it is told (default: ${DEFAULT-VALUE}).")
+      description = "Simulated time to stop a container (default: ${DEFAULT-VALUE}).")
   private Duration stopDelay = Duration.ZERO;
 
   @Option(names = "--run-time", paramLabel = "TIME", defaultValue = "0s", converter = DurationConverter.class,
-      description = "What a command takes that ends and does not say when (default: ${DEFAULT-VALUE}).")
+      description = "Simulated run time of commands that exit by themselves, such as echo (default: ${DEFAULT-VALUE}).")
   private Duration runTime = Duration.ZERO;
 
-  @Option(names = "--failure-rate", paramLabel = "SHARE", defaultValue = "0",
-      description = "How many pulls and starts fail, from 0 to 1 (default: ${DEFAULT-VALUE}).")
+  @Option(names = "--failure-rate", paramLabel = "FRACTION", defaultValue = "0",
+      description = "Fraction of image pulls and container starts that fail, from 0 to 1 (default: ${DEFAULT-VALUE}).")
   private double failureRate;
 
-  @Option(names = "--seed", paramLabel = "NUMBER", description = "Of chance; else it is another each time.")
+  @Option(names = "--seed", paramLabel = "NUMBER",
+      description = "Random seed for simulated failures (default: different for each run).")
   private @Nullable Long seed;
 
   @Option(names = "--events", paramLabel = "BOOL", arity = "0..1", defaultValue = "true", fallbackValue = "true",
-      description = "Whether nodes tell what they do (default: ${DEFAULT-VALUE}).")
+      description = "Record events for nodes and pods (default: ${DEFAULT-VALUE}).")
   private boolean events = true;
 
   @Option(names = "--volumes", paramLabel = "BOOL", arity = "0..1", defaultValue = "true", fallbackValue = "true",
-      description = "Make volumes in name only too, for claims of the class \"hollow\" (default: ${DEFAULT-VALUE}).")
+      description = "Provision simulated volumes for claims of the storage class"
+          + " \"hollow\" (default: ${DEFAULT-VALUE}).")
   private boolean volumes = true;
 
   @Option(names = "--requests-in-flight", paramLabel = "COUNT", defaultValue = "32",
-      description = "How many requests may be under way at a time (default: ${DEFAULT-VALUE}).")
+      description = "Maximum number of concurrent API requests (default: ${DEFAULT-VALUE}).")
   private int inFlightMax = 32;
 
   @Override
@@ -101,7 +105,7 @@ public final class HollowCommand implements Callable<Integer> {
     return ClientProgram.run(this::start);
   }
 
-  /** Returns only when the simulation has broken. */
+  /** Returns only after a fatal error. */
   private void start(Closer parts) throws Exception {
     var fault = new CompletableFuture<Throwable>();
     var latency = new Latency(pullDelay, startDelay, stopDelay, runTime, failureRate);
@@ -117,6 +121,6 @@ public final class HollowCommand implements Callable<Integer> {
     }
     LOG.atInfo().addKeyValue("nodes", nodes).addKeyValue("seed", chance).log("ready: all nodes are registered");
     var broken = fault.join();
-    throw new IOException("the simulation cannot go on: " + broken, broken);
+    throw new IOException("the simulation cannot continue: " + broken, broken);
   }
 }

@@ -20,7 +20,7 @@ public final class LifeFlags {
   private int healthPort;
 
   @Option(names = "--healthz-bind-address", paramLabel = "ADDRESS", defaultValue = "127.0.0.1",
-      converter = Address.class, description = "IP address of that endpoint (default: ${DEFAULT-VALUE}).")
+      converter = Address.class, description = "IP address on which /healthz is served (default: ${DEFAULT-VALUE}).")
   private InetAddress healthAddress = InetAddress.getLoopbackAddress();
 
   @Option(names = "--shutdown-grace-period", paramLabel = "DURATION", defaultValue = "60s", converter = Period.class,
@@ -29,12 +29,13 @@ public final class LifeFlags {
   private Duration total = Duration.ZERO;
 
   @Option(names = "--shutdown-grace-period-critical-pods", paramLabel = "DURATION", converter = Period.class,
-      description = "The part of that time that is reserved for critical pods, which stop last (default: a quarter).")
+      description = "Part of --shutdown-grace-period that is reserved for critical pods, which stop last (default: a"
+          + " quarter of it).")
   private @Nullable Duration critical;
 
   @Option(names = "--rotate-server-certificates", paramLabel = "BOOL", arity = "0..1", fallbackValue = "true",
-      description = "Request the certificate of --port from the cluster and renew it, instead of using a self-signed"
-          + " one (default: true, unless --kubeconfig is for another user than this node).")
+      description = "Request the serving certificate for --port from the cluster and renew it, instead of using a"
+          + " self-signed one (default: true, unless the user in --kubeconfig is not this node).")
   private @Nullable Boolean rotates;
 
   /** The longest grace periods of the two groups of pods. */

@@ -41,8 +41,8 @@ record Limits(
       try {
         quantities.put(entry.getKey(), Quantity.parse(entry.getValue()));
       } catch (InvalidValue wrong) {
-        throw new IOException("--system-reserved: \"" + entry.getValue() + "\" is no amount of " + entry.getKey()
-            + ": write it like 500m or 1Gi", wrong);
+        throw new IOException("--system-reserved: \"" + entry.getValue() + "\" is not a valid quantity of "
+            + entry.getKey() + ": write it like 500m or 1Gi", wrong);
       }
     }
     return new Limits(podsMax, podPidsMax, Map.copyOf(quantities), eviction, allowed(sysctls));
@@ -56,7 +56,7 @@ record Limits(
     }
   }
 
-  /** No pod may count on what has to stay free. */
+  /** Hard eviction thresholds are not allocatable either. */
   Reserve reserve(LinuxMachine machine) {
     return new Reserve(reserved, Threshold.least(eviction.hard(), Resource.MEMORY, machine.memoryBytes()),
         Threshold.least(eviction.hard(), Resource.DISK, machine.diskBytes()));

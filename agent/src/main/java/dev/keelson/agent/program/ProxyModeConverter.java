@@ -24,6 +24,6 @@ final class ProxyModeConverter implements ITypeConverter<Mode> {
   @Override
   public Mode convert(String text) {
     return Stream.of(Mode.values()).filter(mode -> name(mode).equals(text)).findFirst().orElseThrow(
-        () -> new TypeConversionException("\"" + text + "\" is none of " + String.join(", ", new Names())));
+        () -> new TypeConversionException("\"" + text + "\" is not one of " + String.join(", ", new Names())));
   }
 }

@@ -25,7 +25,7 @@ public final class RuntimeOptions {
   private Path dropInDirectory = DropIns.DEFAULT_DIRECTORY;
 
   @Option(names = "--seccomp-default",
-      description = "Use the RuntimeDefault seccomp profile for containers that name none (default: false).")
+      description = "Use the RuntimeDefault seccomp profile for containers that do not specify one (default: false).")
   private boolean seccompDefault;
 
   @Option(names = "--image-gc-high-threshold", paramLabel = "PERCENT", converter = Percent.class,

@@ -34,8 +34,8 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-        "Prints a token and the servers' addresses, for \"keelson join\" or the flag --join.",
-        "Whoever has a node token can add nodes until it expires. The server token gives full control of the cluster."
+        "Prints a join token and the server URLs, for \"keelson join\" or --join.",
+        "Anyone with a node token can add nodes until it expires. The server token gives full control of the cluster."
     },
     footer = {"", "Example: keelson token --as=server"})
 public final class TokenCommand implements Callable<Integer> {
@@ -44,20 +44,21 @@ public final class TokenCommand implements Callable<Integer> {
   private static final ObjectKey ROOT_CA = new ObjectKey("kube-system", "kube-root-ca.crt");
 
   @Option(names = "--as", paramLabel = "ROLE", defaultValue = "node",
-      description = "What the machine joins as: node (a new token), or server (the cluster's server token; run this on"
-          + " a server) (default: ${DEFAULT-VALUE}).")
+      description = "Role of the joining machine: node creates a new token; server prints the cluster's server token,"
+          + " and must be run on a server (default: ${DEFAULT-VALUE}).")
   private String role = "node";
 
   @Option(names = "--kubeconfig", paramLabel = "FILE",
-      description = "An administrator's kubeconfig (default: KUBECONFIG, then " + ADMIN_KUBECONFIG + ").")
+      description = "Path to an administrator's kubeconfig file (default: $KUBECONFIG, or else " + ADMIN_KUBECONFIG
+          + ").")
   private @Nullable Path kubeconfig;
 
   @Option(names = "--server", paramLabel = "URL", split = ",",
-      description = "URLs of the API to print (default: the advertised addresses of all servers).")
+      description = "API server URLs to print, separated by commas (default: the advertised addresses of all servers).")
   private List<String> servers = List.of();
 
   @Option(names = "--ttl", paramLabel = "TIME", converter = DurationConverter.class,
-      description = "How long a node token is valid; 0s for no expiry (default: 24h).")
+      description = "Lifetime of a node token; 0s for no expiry (default: 24h).")
   private @Nullable Duration lifetime;
 
   @Option(names = "--rotate", description = "With --as=server: replace the server token, and invalidate the old one.")

@@ -19,7 +19,7 @@ final class LimitsTest {
   void wrong_amounts_are_named_with_their_flag() {
     var reserved =
         assertThrows(IOException.class, () -> Limits.of(110, -1, Map.of("memory", "much"), USUAL, List.of()));
-    assertEquals("--system-reserved: \"much\" is no amount of memory: write it like 500m or 1Gi",
+    assertEquals("--system-reserved: \"much\" is not a valid quantity of memory: write it like 500m or 1Gi",
         reserved.getMessage());
     var threshold = assertThrows(UserError.class,
         CommandLine.populateCommand(new AgentCommand(), "--eviction-hard=memory.available<much")::validate);

@@ -71,7 +71,7 @@ public final class Tools {
     return feed("", command);
   }
 
-  /** The same with {@code input} to read. */
+  /** Like {@link #run}, with {@code input} on the program's standard input. */
   public String feed(String input, String... command) throws ToolFailure, InterruptedException {
     var process = start(command);
     var overdue = new CompletableFuture<Boolean>().completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -86,7 +86,7 @@ public final class Tools {
       var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       int code = process.waitFor();
       if (code != 0) {
-        var end = overdue.isDone() ? " was killed after " + timeout.toSeconds() + " s" : " ended with " + code;
+        var end = overdue.isDone() ? " was killed after " + timeout.toSeconds() + " s" : " exited with code " + code;
         throw new ToolFailure(String.join(" ", command) + end + ": " + shown(output));
       }
       return output;

@@ -83,7 +83,7 @@ public final class BalancerAddresses implements AutoCloseable {
     return start(settings, services, nodes, EtherSocket::send, clock, reporter);
   }
 
-  /** The same with another way to the wire. */
+  /** The same, with another sender of Ethernet frames. */
   public static BalancerAddresses start(BalancerSettings settings, ServiceBook services, Informer nodes,
       Announcement.Wire wire, InstantSource clock, RuleReporter reporter) {
     var started = new BalancerAddresses(settings, services, nodes, wire, clock, reporter);
@@ -98,7 +98,7 @@ public final class BalancerAddresses implements AutoCloseable {
     return started;
   }
 
-  /** Most services have no such address, and change all the time. */
+  /** Ignores services without a load balancer IP, which are the majority and change often. */
   private void note(ObjectKey key) {
     boolean has = services.service(key).filter(service -> !Shares.addresses(service).isEmpty()).isPresent();
     boolean had = has ? !balanced.add(key) : balanced.remove(key);
@@ -150,11 +150,11 @@ public final class BalancerAddresses implements AutoCloseable {
     try {
       var present = device.present();
       if (!wanted.isEmpty() || !present.isEmpty()) {
-        guard(wanted); // before the address leads here
+        guard(wanted); // before traffic for the addresses arrives
         for (var address : present) {
           if (!wanted.contains(address)) {
             device.remove(address);
-            LOG.info("another node announces {}, or nobody", address);
+            LOG.info("Stopped announcing load balancer IP {}", address);
           }
         }
         var announced = new TreeMap<String, ObjectNode>();
@@ -169,7 +169,7 @@ public final class BalancerAddresses implements AutoCloseable {
     } catch (ToolFailure failed) {
       throw failed;
     } catch (IOException failed) {
-      LOG.warn("neighbours have not heard of addresses of load balancers: {}", failed.getMessage());
+      LOG.warn("Failed to announce load balancer IPs on the network: {}", failed.getMessage());
     }
   }
 
@@ -178,7 +178,7 @@ public final class BalancerAddresses implements AutoCloseable {
     try {
       device.add(address);
       refused.remove(address);
-      LOG.info("announcing {}", address);
+      LOG.info("Announcing load balancer IP {}", address);
       REPEATS.forEach(delay -> CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS)
           .execute(this::repeat));
       return true;
@@ -206,7 +206,7 @@ public final class BalancerAddresses implements AutoCloseable {
     }
     var card = device.card(settings.nodeAddress());
     if (card.isEmpty()) {
-      throw new IOException("no network card has the node's address " + settings.nodeAddress());
+      throw new IOException("no network interface has the node's address " + settings.nodeAddress());
     }
     for (var each : addresses.entrySet()) {
       var address = each.getKey();
@@ -220,7 +220,7 @@ public final class BalancerAddresses implements AutoCloseable {
     }
   }
 
-  /** Programs of the node itself that listen everywhere are not to answer at such an address. */
+  /** Keeps the node's own programs that listen on all interfaces from being reached at these addresses. */
   private void guard(Set<String> addresses) throws ToolFailure, InterruptedException {
     for (var family : Family.values()) {
       var own = addresses.stream().filter(address -> Family.of(address) == family).toList();

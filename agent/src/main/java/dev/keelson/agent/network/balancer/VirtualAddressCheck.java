@@ -84,7 +84,7 @@ public final class VirtualAddressCheck {
         () -> error(address, "is not in the network of " + link.path("ifname").asText() + " " + networks
             + ": choose a free address in a network that all servers share"));
     if (network.address().equals(wanted) || isBroadcast(wanted, network)) {
-      throw error(address, "is reserved in the network " + network + ": choose a free address of a host");
+      throw error(address, "is reserved in the network " + network + ": choose a free host address");
     }
     return link.path("ifname").asText();
   }

@@ -32,13 +32,13 @@ public final class ClusterDns implements AutoCloseable {
   /** The number of queries that may wait for other servers. Further ones are dropped, and clients repeat them. */
   private static final int WAITING_MAX = 1_000;
 
-  /** Bounded by themselves: clients that keep theirs open and say nothing are not to keep others from an answer. */
+  /** A separate limit, so that idle TCP connections cannot block the queries of other clients. */
   private static final int CONNECTIONS_MAX = 1_000;
 
   /** RFC 7766 wants connections kept for a few seconds. */
   private static final Duration IDLE = Duration.ofSeconds(10);
 
-  /** However busy they are: clients connect again, and others may wait for the place. */
+  /** Applies to busy connections too: their clients reconnect, and others may be waiting for a slot. */
   private static final Duration CONNECTION_MAX = Duration.ofMinutes(1);
 
   /** How often a server that waits for its records checks that its predecessor still has the port. */
@@ -121,7 +121,7 @@ public final class ClusterDns implements AutoCloseable {
         answer(Arrays.copyOf(packet.getData(), packet.getLength()), packet.getSocketAddress());
       } catch (IOException | RuntimeException broken) {
         // A client that has gone is reported here, too. Any pod can cause this, so it is no warning.
-        LOG.debug("a datagram failed: {}", broken.getMessage());
+        LOG.debug("Failed to handle a DNS query over UDP: {}", broken.getMessage());
       }
     }
   }
@@ -154,7 +154,7 @@ public final class ClusterDns implements AutoCloseable {
       try {
         work.run();
       } catch (IOException | RuntimeException gone) {
-        LOG.debug("a client has gone: {}", gone.getMessage());
+        LOG.debug("Failed to send a DNS response: {}", gone.getMessage());
       } finally {
         freeQuestions.release();
       }

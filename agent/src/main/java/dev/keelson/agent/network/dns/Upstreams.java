@@ -32,7 +32,7 @@ final class Upstreams {
   /** Resolvers of clients give up after 5 s. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  /** Who gave no answer is asked after the others so long, or each question would wait for it. */
+  /** How long a server that did not respond is tried last, so that not every query waits for its timeout. */
   private static final Duration SILENCE = Duration.ofSeconds(10);
 
   private static final int DATAGRAM_MAX = 4_096;
@@ -86,13 +86,13 @@ final class Upstreams {
         return Optional.of(answer);
       } catch (IOException silent) {
         silentUntil.put(server, clock.instant().plus(SILENCE));
-        LOG.debug("{} does not answer for {}: {}", server, question.getName(), silent.getMessage());
+        LOG.debug("DNS query for {} to {} failed: {}", question.getName(), server, silent.getMessage());
       }
     }
     return Optional.empty();
   }
 
-  /** Who was silent comes last. One alone gets a second chance: a datagram may be lost. */
+  /** Servers that recently failed come last. A single server is tried twice, because a datagram may be lost. */
   private List<InetSocketAddress> order(List<InetSocketAddress> current) {
     var now = clock.instant();
     var order = current.stream().sorted(Comparator.comparing(server ->
@@ -131,13 +131,13 @@ final class Upstreams {
       socket.setSoTimeout((int) PATIENCE.toMillis());
       Framing.write(socket.getOutputStream(), query.toWire());
       return checked(query, new Message(Framing.read(socket.getInputStream())
-          .orElseThrow(() -> new IOException("the connection ended"))));
+          .orElseThrow(() -> new IOException("the server closed the connection without a response"))));
     }
   }
 
   private static Message checked(Message query, Message answer) throws IOException {
     if (answer.getHeader().getID() != query.getHeader().getID() || !query.getQuestion().equals(answer.getQuestion())) {
-      throw new IOException("an answer to another question");
+      throw new IOException("the response does not match the query");
     }
     return answer;
   }

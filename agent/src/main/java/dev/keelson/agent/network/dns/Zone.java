@@ -27,10 +27,10 @@ import org.xbill.DNS.Type;
 
 /** Answers queries for names of the cluster from the current {@link ServiceRecords}. */
 final class Zone {
-  /** As CoreDNS: endpoints change, and clients that keep old ones longer meet nobody. */
+  /** As in CoreDNS. It is short because endpoints change often. */
   private static final long TTL_SECONDS = 5;
 
-  /** Which ports of equal rank share. */
+  /** The total weight, which is divided among the SRV records of a response. */
   private static final int WEIGHTS = 100;
 
   private static final String VERSION = "1.1.0";
@@ -57,7 +57,7 @@ final class Zone {
     try {
       return Name.fromString(text);
     } catch (TextParseException wrong) {
-      throw new IllegalArgumentException("\"" + text + "\" is no domain name: " + wrong.getMessage(), wrong);
+      throw new IllegalArgumentException("\"" + text + "\" is not a valid domain name: " + wrong.getMessage(), wrong);
     }
   }
 

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What packets have added to a table. It outlives whoever wrote the rules: by it, clients stay where they were led. */
+/** Reads the set elements that packets have added, which preserves session affinity when the rules are rewritten. */
 final class Remembered {
   private Remembered() {}
 

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class RuleSync implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RuleSync.class);
 
-  /** What refuses now, refuses again at once. */
+  /** Before a retry, because an immediate one would fail again. */
   private static final Duration PAUSE = Duration.ofSeconds(2);
   /** So many rounds in a row make the node NotReady. A single one also fails when another program flushes the rules. */
   private static final int FAILURES_MAX = 3;
@@ -163,8 +163,8 @@ public final class RuleSync implements AutoCloseable {
   private void report(Exception failed) {
     var cause = failed instanceof ToolFailure ? String.valueOf(failed.getMessage()) : failed.toString();
     if (failures.getAndIncrement() == 0) {
-      LOG.warn("Failed to write the rules of {}, will retry: {}", name, cause);
-      LOG.debug("The failure in detail", failed);
+      LOG.warn("Failed to write the rules for {}; will retry: {}", name, cause);
+      LOG.debug("Stack trace of the failure to write rules", failed);
     }
     if (failures.get() >= FAILURES_MAX) {
       reporter.health().failing(cause);

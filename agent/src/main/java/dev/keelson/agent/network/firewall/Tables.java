@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A table in each family of addresses, kept as desired: each change is one transaction of {@code nft}. One thread. */
+/** Maintains one nftables table for each IP family. Each change is one {@code nft} transaction. One thread. */
 public final class Tables {
   private static final Logger LOG = LoggerFactory.getLogger(Tables.class);
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -36,7 +36,7 @@ public final class Tables {
     apply(desired.family(), () -> desired);
   }
 
-  /** The same for rules that change, and say so by {@link #change}: they are asked again when all are needed. */
+  /** The same for rules that are updated with {@link #change}. The supplier is called again for a full rewrite. */
   public void apply(Family family, Supplier<RuleSet> rules) throws ToolFailure, InterruptedException {
     var desired = rules.get();
     var before = applied.remove(family);
@@ -47,7 +47,7 @@ public final class Tables {
 
   /** Writes how such rules have changed. */
   public void change(Family family, String transaction) throws ToolFailure, InterruptedException {
-    var rules = Objects.requireNonNull(applied.remove(family), "nothing was applied, or that has failed");
+    var rules = Objects.requireNonNull(applied.remove(family), "no rules have been applied successfully yet");
     write(transaction);
     applied.put(family, rules);
   }
@@ -65,7 +65,7 @@ public final class Tables {
       return Remembered.of(
           JSON.readTree(tools.run("nft", "-j", "list", "table", desired.family().ip(), desired.table())));
     } catch (IOException none) {
-      LOG.debug("no rules of an earlier life: {}", none.getMessage());
+      LOG.debug("Found no nftables table from an earlier run: {}", none.getMessage());
       return Map.of();
     }
   }

@@ -142,7 +142,7 @@ public final class PodNetwork implements AutoCloseable {
     }
     var node = found.get();
     if (ClusterNetwork.unknownMode(node).isPresent()) {
-      throw new ToolFailure("this version does not have the cluster's --pod-network="
+      throw new ToolFailure("this version does not support the cluster's --pod-network="
           + ClusterNetwork.unknownMode(node).get() + "; upgrade the node");
     }
     var ranges = PodRanges.of(all, settings.nodeName());

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers whatever is asked by HTTP from what it is told, and ends the connection. If another program has the port, it
- * waits until that program ends.
+ * A minimal HTTP server for health checks, which closes the connection after each response. If the port is in use, it
+ * retries until the port is free.
  */
 public final class HealthPort implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HealthPort.class);
@@ -28,7 +28,7 @@ public final class HealthPort implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final int CLIENTS_MAX = 100;
 
-  /** Until a port that was taken is tried again. */
+  /** Between attempts to bind a port that is in use. */
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
   private final InetSocketAddress address;
@@ -75,7 +75,8 @@ public final class HealthPort implements AutoCloseable {
     try {
       port.listen();
     } catch (IOException taken) {
-      LOG.warn("no health checks at {} until it is free: {}", address, taken.getMessage());
+      LOG.warn("Failed to listen for health checks on {}; will retry until the port is free: {}", address,
+          taken.getMessage());
       port.opener.start();
     }
     return port;
@@ -98,7 +99,7 @@ public final class HealthPort implements AutoCloseable {
         listen();
         taken = false;
       } catch (IOException still) {
-        LOG.debug("{} is still taken: {}", address, still.getMessage());
+        LOG.debug("Still cannot listen on {}: {}", address, still.getMessage());
       } catch (InterruptedException ending) {
         Thread.currentThread().interrupt();
         return;

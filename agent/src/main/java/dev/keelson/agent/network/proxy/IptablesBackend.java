@@ -84,7 +84,7 @@ public final class IptablesBackend implements Backend {
     return ServiceChains.of(plans, place, family, layout);
   }
 
-  /** Removes chains of services and endpoints that an earlier life has left: nothing leads there any more. */
+  /** Removes the unused chains of services and endpoints that an earlier run has left. */
   private void sweep(Family family, Chains desired) throws InterruptedException {
     try {
       var left = new TreeMap<String, List<String>>();
@@ -95,7 +95,7 @@ public final class IptablesBackend implements Backend {
       restore(family, RestoreScript.between(
           new Chains(left, new TreeMap<>()), new Chains(new TreeMap<>(), new TreeMap<>())));
     } catch (ToolFailure used) {
-      LOG.debug("chains of former services stay: {}", used.getMessage());
+      LOG.debug("Failed to delete the iptables chains of removed services: {}", used.getMessage());
     }
   }
 

@@ -109,7 +109,7 @@ public final class ServiceProxy implements AutoCloseable {
     rounds.news();
   }
 
-  /** Nodes change every few seconds, and hardly ever where they are. */
+  /** A Node changes every few seconds, but its location rarely does. */
   private void follow(ObjectNode node) {
     boolean on = ClusterNetwork.of(node).serviceProxy();
     boolean switched = enabled.getAndSet(on) != on;
@@ -218,7 +218,8 @@ public final class ServiceProxy implements AutoCloseable {
           var name = family == Family.IPV4 ? "ipv4" : "ipv6";
           stale.addAll(LeftFlows.between(tools.run("conntrack", "-L", "-f", name, "-p", "udp"), wanted, own()));
         } catch (IOException failed) {
-          LOG.warn("datagrams may still go to endpoints that are gone: {}", failed.getMessage());
+          LOG.warn("Failed to list conntrack entries; UDP traffic may still go to removed endpoints: {}",
+              failed.getMessage());
         }
       }
     }
@@ -236,9 +237,10 @@ public final class ServiceProxy implements AutoCloseable {
     try {
       tools.run(Stream.concat(Stream.of("conntrack"), flow.stream()).toArray(String[]::new));
     } catch (ToolFailure failed) {
-      // That there was none is a failure to the program.
+      // conntrack also fails when no entry matches.
       if (!failed.toString().contains(" 0 flow entries")) {
-        LOG.warn("datagrams may still go to endpoints that are gone: {}", failed.getMessage());
+        LOG.warn("Failed to delete conntrack entries; UDP traffic may still go to removed endpoints: {}",
+            failed.getMessage());
       }
     }
   }

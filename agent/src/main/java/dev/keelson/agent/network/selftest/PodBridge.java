@@ -21,7 +21,7 @@ record PodBridge(String network, String device, int mtu, List<Network> subnets) 
     var bridge = list.path("plugins").path(0);
     var subnets = bridge.findValuesAsText("subnet").stream().flatMap(text -> Network.parse(text).stream()).toList();
     if (!bridge.has("bridge") || subnets.isEmpty()) {
-      throw new IOException(configuration + " names no bridge with a subnet");
+      throw new IOException(configuration + " does not configure a bridge with a subnet");
     }
     return new PodBridge(
         list.path("name").asText(), bridge.path("bridge").asText(), bridge.path("mtu").asInt(DEFAULT_MTU), subnets);

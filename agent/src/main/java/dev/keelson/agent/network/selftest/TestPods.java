@@ -134,7 +134,8 @@ final class TestPods implements AutoCloseable {
     try {
       tools.feed(script, "ip", "-force", "-batch", "-");
     } catch (ToolFailure expected) {
-      LOG.debug("Some devices were as wanted already: {}", expected.getMessage());
+      LOG.debug("Ignoring errors for self-test devices that already exist or are already gone: {}",
+          expected.getMessage());
     }
   }
 

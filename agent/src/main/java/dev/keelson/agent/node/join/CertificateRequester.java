@@ -36,14 +36,14 @@ final class CertificateRequester {
     this.clock = clock;
   }
 
-  /** To be the client that this node is. */
+  /** Requests the node's client certificate. */
   Identity identity(String nodeName) throws IOException, InterruptedException {
     var application = NodeCredentials.apply(nodeName);
     var key = create("node-csr-", application.pem(), "kubernetes.io/kube-apiserver-client-kubelet", "client auth");
     return await(key, application, PAUSES, WAIT_MAX);
   }
 
-  /** To be this node's server, at these names. */
+  /** Requests the node's serving certificate for these names. */
   Identity serving(String nodeName, ServingNames names, Duration limit) throws IOException, InterruptedException {
     var application = NodeCredentials.apply(nodeName, names);
     var key = create("csr-", application.pem(), "kubernetes.io/kubelet-serving", "server auth");
@@ -63,8 +63,8 @@ final class CertificateRequester {
       }
       refuse(key, status);
     }
-    throw new IOException("nobody has approved the certificate request " + key.name() + " within "
-        + limit.toMinutes() + " minutes: kubectl certificate approve " + key.name());
+    throw new IOException("the certificate request " + key.name() + " was not approved within "
+        + limit.toMinutes() + " minutes; to approve it, run: kubectl certificate approve " + key.name());
   }
 
   private static void refuse(ObjectKey key, JsonNode status) throws IOException {

@@ -27,7 +27,7 @@ public final class Joining {
   private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
 
   static final String REMEDY =
-      ": start the agent with --join=TOKEN@SERVER (\"keelson token\" on a server prints that)";
+      ": start the agent with --join=TOKEN@SERVER (\"keelson token\" on a server prints the value)";
   /** After that, a wrong address is more likely than a slow start. A supervisor starts the agent again anyway. */
   private static final Duration SERVER_START_MAX = Duration.ofSeconds(45);
 
@@ -70,7 +70,7 @@ public final class Joining {
     ServerWait.await(given.servers(), SERVER_START_MAX, clock);
     var cluster = ClusterDiscovery.verify(given, clock, SIGNING_MAX);
     if (!membership.kubeconfigs().isEmpty() && isAnother(cluster)) {
-      LOG.warn("{} is another cluster than the one that this node belonged to; joining it", cluster.server());
+      LOG.warn("{} is not the cluster that this node belonged to before; joining it", cluster.server());
     }
     join(given, cluster);
     return List.of();
@@ -112,7 +112,7 @@ public final class Joining {
     }
     var refusing = responses.stream().filter(each -> each.verdict() != Verdict.SILENT).map(Response::server).toList();
     if (refusing.isEmpty()) {
-      LOG.warn("No server of --join answers ({}); trying them and all known servers with this node's credentials",
+      LOG.warn("No server in --join responds ({}); will try these and all known servers with the node's credentials",
           String.join(", ", ticket.servers()));
       return added;
     }
@@ -126,7 +126,7 @@ public final class Joining {
       cluster = ClusterDiscovery.verify(new JoinTicket(ticket.token(), refusing), clock, Duration.ZERO);
     } catch (UserError unusable) {
       // The machine that the node once joined may serve another cluster by now, while its own cluster lives on.
-      LOG.warn("Keeping this node's cluster and credentials; they do not work at {}, and neither does --join: {}",
+      LOG.warn("Keeping this node's cluster and credentials; {} accepts neither them nor the token in --join: {}",
           String.join(", ", refusing), unusable.getMessage());
       return false;
     }

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberTransport implements Transport, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MemberTransport.class);
 
-  /** The longest sleep: clocks are set, and machines sleep too. */
+  /** The longest single sleep, because the clock may be changed or the machine suspended. */
   private static final Duration LOOK_PERIOD = Duration.ofMinutes(1);
   /** How often the files are read, and a refused renewal is tried again. */
   private static final Duration RETRY_PERIOD = Duration.ofHours(1);
@@ -45,7 +45,7 @@ public final class MemberTransport implements Transport, AutoCloseable {
     this.clock = clock;
     this.expired = expired;
     this.servers = ServerRing.read(membership.kubeconfigs(), learned, "kubelet");
-    this.keeper = Thread.ofVirtual().name("papers").unstarted(this::keep);
+    this.keeper = Thread.ofVirtual().name("certificate renewal").unstarted(this::keep);
   }
 
   /**
@@ -100,10 +100,10 @@ public final class MemberTransport implements Transport, AutoCloseable {
       var old = servers;
       servers = ServerRing.read(membership.kubeconfigs(), learned, "kubelet");
       old.close();
-      LOG.info("this node has new credentials");
+      LOG.info("Renewed this node's client certificate");
       return until(membership.renewalDue());
     } catch (IOException | Refusal | Unreachable failed) {
-      LOG.warn("this node's credentials are not renewed yet: {}", failed.getMessage());
+      LOG.warn("Failed to renew this node's client certificate; will retry: {}", failed.getMessage());
       boolean outage = failed instanceof Unreachable || (failed instanceof Refusal refusal && refusal.code() >= 500);
       return outage ? OUTAGE_PAUSE : RETRY_PERIOD;
     }

@@ -36,7 +36,7 @@ public final class Membership {
     this.clock = clock;
   }
 
-  /** What the node knows its cluster's servers by; none before it has joined. */
+  /** The node's kubeconfig files; none before it has joined. */
   public List<Path> kubeconfigs() throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
@@ -140,7 +140,7 @@ public final class Membership {
 
   private static Kubeconfig readKubeconfig(Path file) throws IOException {
     try {
-      return Kubeconfig.read(file).orElseThrow(() -> new IOException(file + " is no kubeconfig"));
+      return Kubeconfig.read(file).orElseThrow(() -> new IOException(file + " is not a kubeconfig file"));
     } catch (IOException unreadable) {
       throw new IOException(unreadable.getMessage() + ": remove " + file + ", and join again with --join=TOKEN@SERVER",
           unreadable);

@@ -139,7 +139,7 @@ public final class ServingCertificate implements AutoCloseable {
           .serving(settings.nodeName(), settings.names(), untilExpiry(APPROVAL_MAX));
       server.present(identity);
       signed = Optional.of(identity);
-      LOG.info("Using a serving certificate of the cluster, valid until {}", expiry(identity));
+      LOG.info("Using a serving certificate signed by the cluster, valid until {}", expiry(identity));
       Files.createDirectories(settings.file().getParent(),
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
       NodeCredentials.store(identity, settings.file());

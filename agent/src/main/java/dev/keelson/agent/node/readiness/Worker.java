@@ -18,7 +18,7 @@ public final class Worker {
     private static final long serialVersionUID = 1;
 
     Died(String name, Throwable cause) {
-      super("the worker \"" + name + "\" has died of " + cause, cause);
+      super("the worker \"" + name + "\" has died: " + cause, cause);
     }
   }
 

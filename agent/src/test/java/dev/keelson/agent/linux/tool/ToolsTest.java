@@ -19,6 +19,6 @@ final class ToolsTest {
   void a_program_that_finishes_gives_its_output_or_its_exit_code() throws Exception {
     assertEquals("text", Tools.HERE.feed("text", "cat"));
     var failure = assertThrows(ToolFailure.class, () -> Tools.HERE.run("sh", "-c", "echo no; exit 3"));
-    assertEquals("sh -c echo no; exit 3 ended with 3: no", failure.getMessage());
+    assertEquals("sh -c echo no; exit 3 exited with code 3: no", failure.getMessage());
   }
 }

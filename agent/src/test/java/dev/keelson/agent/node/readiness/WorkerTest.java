@@ -34,7 +34,7 @@ final class WorkerTest {
   void the_death_of_a_worker_is_a_fault_and_that_of_another_thread_is_not() throws InterruptedException {
     run(Thread.ofVirtual().unstarted(WorkerTest::fail));
     run(Worker.thread("w", WorkerTest::fail));
-    assertEquals(List.of("the worker \"w\" has died of java.lang.IllegalStateException: broken"),
+    assertEquals(List.of("the worker \"w\" has died: java.lang.IllegalStateException: broken"),
         faults.stream().map(Throwable::getMessage).toList());
   }
 }
