@@ -43,7 +43,7 @@ public record Findings(List<Finding> all) {
     var message = errors.stream().map(Finding::text).collect(Collectors.joining("\n" + command + ": "));
     var checks = errors.stream().map(Finding::check).distinct().toList();
     throw new UserError(message + (!checks.stream().allMatch(Check::canBeIgnored) ? ""
-        : "\nNothing was changed. To go on anyway, add --ignore-checks="
+        : "\nNothing was changed. To continue anyway, add --ignore-checks="
             + checks.stream().map(Check::id).collect(Collectors.joining(","))));
   }
 

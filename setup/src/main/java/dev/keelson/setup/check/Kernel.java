@@ -37,7 +37,7 @@ final class Kernel {
   }
 
   List<Finding> version() throws IOException {
-    var version = Version.in(release).orElseThrow(() -> new IOException("the kernel does not name its release"));
+    var version = Version.in(release).orElseThrow(() -> new IOException("cannot determine the kernel version"));
     // kube-proxy asks for the same for its nftables rules.
     return List.of(version.isBefore(5, 13)
         ? Check.KERNEL.warning("Linux " + release + " is older than 5.13, and may refuse the rules of Services and"
@@ -149,7 +149,7 @@ final class Kernel {
           : Check.MODULES.problem(module.required(), subject + "is not loaded, and there is no /lib/modules/" + release
               + " (reboot after a kernel upgrade; in a container, load it on the host)", load);
       case UNKNOWN, AVAILABLE -> Check.MODULES.skipped(
-          subject + "is not loaded or is built in, and there is no /lib/modules/" + release + " to tell", load);
+          subject + "may be missing or built in; it cannot be checked without /lib/modules/" + release, load);
     };
   }
 

@@ -97,7 +97,7 @@ public class LinuxProbe implements Probe {
       throw new IOException("cannot call adjtimex: " + failed, failed);
     }
     if (state < 0) {
-      throw new IOException("the kernel refuses adjtimex");
+      throw new IOException("cannot read the clock's state: adjtimex failed");
     }
     return state != TIME_ERROR;
   }

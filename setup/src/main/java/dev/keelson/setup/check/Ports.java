@@ -65,8 +65,8 @@ record Ports(Path root, Probe probe, Systemd systemd, Needs needs) {
     int port = listener.address().getPort();
     var cause = "port " + port + " is in use by " + owner;
     if (!probe.isRoot() && !owner.contains("(pid ") && needs.configured().contains(program)) {
-      return Check.PORTS.skipped("ports of the " + program.command() + " are in use, and only root can see whether by"
-          + " Keelson", MachineChecks.AS_ROOT);
+      return Check.PORTS.skipped("ports of the " + program.command() + " are in use, and only root can check whether"
+          + " Keelson is using them", MachineChecks.AS_ROOT);
     }
     if (listener.flag().isEmpty()) {
       return Check.PORTS.warning(cause + ", so the agent cannot serve health checks there", stop(owner, port));

@@ -66,7 +66,7 @@ final class Servers {
       case UNKNOWN_HOST -> Check.SERVERS.problem(fatal, "the name " + host(url) + " does not resolve",
           "correct the URL, or run: echo 'ADDRESS " + host(url) + "' >>/etc/hosts");
       case REFUSED -> Check.SERVERS.problem(fatal, subject + "refuses connections: check the address and port, and"
-          + " that the server runs", "on " + host(url) + ": systemctl start keelson-server");
+          + " that the server is running", "on " + host(url) + ": systemctl start keelson-server");
       case BLOCKED -> Check.SERVERS.problem(fatal, subject + "is unreachable: the machine is down, or a firewall"
           + " blocks the port", open(host(url), port(url)));
     };
@@ -116,7 +116,7 @@ final class Servers {
     return ahead.abs().compareTo(SKEW_ADVISED) <= 0 ? Check.CLOCK.ok("agrees with the clock of " + url)
         : Check.CLOCK.problem(ahead.abs().compareTo(SKEW_MAX) > 0, "this machine's clock is "
             + HumanDuration.of(ahead.abs()) + (ahead.isNegative() ? " behind" : " ahead of") + " the clock of " + url
-            + "; beyond five minutes, new certificates are not valid", synchronize());
+            + "; new certificates are rejected if clocks differ by more than five minutes", synchronize());
   }
 
   List<Finding> synchronization() throws IOException {

@@ -47,7 +47,7 @@ record Storage(MachineLayout layout, Probe probe, Needs needs, Distribution dist
     }
     return !root || Files.isWritable(existing) ? Optional.empty() : Optional.of(Check.DIRECTORIES.error(
         "cannot write to " + existing + ": mount its file system read-write"
-            + (directory.equals(layout.configDirectory()) ? "" : ", or choose another place with --data-dir"),
+            + (directory.equals(layout.configDirectory()) ? "" : ", or choose another directory with --data-dir"),
         "mount -o remount,rw \"$(findmnt -no TARGET -T " + existing + ")\""));
   }
 
@@ -70,7 +70,7 @@ record Storage(MachineLayout layout, Probe probe, Needs needs, Distribution dist
   private Finding disk(Program program, Path directory, Probe.Disk disk) {
     var state = directory + " has " + size(disk.available()) + " of " + size(disk.size()) + " free (" + disk.type()
         + ")";
-    var elsewhere = "; or choose another place with --data-dir";
+    var elsewhere = "; or choose another directory with --data-dir";
     var free = "journalctl --vacuum-size=100M && " + distribution.cleanCache();
     if (disk.available() < BYTES_MIN) {
       return Check.DISK.problem(!needs.configured().contains(program),

@@ -37,8 +37,8 @@ public final class ConfigOption implements IExecutionStrategy {
       var command = root.getSubcommands().get(program.command());
       if (command != null) {
         command.getCommandSpec().addOption(OptionSpec.builder(NAME).paramLabel("FILE").type(Path.class).description(
-            "YAML file whose keys are flag names, followed by the drop-ins FILE.d/*.yaml. Flags on the command line"
-                + " override it (default: no file is read).").build());
+            "YAML configuration file whose keys are flag names. The drop-ins FILE.d/*.yaml are read after it, and"
+                + " command-line flags override both (default: no file is read).").build());
       }
     }
     return root.setExecutionStrategy(new ConfigOption(root.getExecutionStrategy(), environment));

@@ -84,7 +84,7 @@ final class ApiCluster implements Cluster, AutoCloseable {
   public Optional<String> serverPending(MachineFiles files) {
     return pending(files, transport -> {
       int status = transport.send(new Transport.Request("GET", "/readyz", "", new byte[0])).status();
-      return status == 200 ? Optional.empty() : Optional.of("/readyz answers with status " + status);
+      return status == 200 ? Optional.empty() : Optional.of("/readyz returns status " + status);
     });
   }
 

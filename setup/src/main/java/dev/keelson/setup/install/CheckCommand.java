@@ -29,27 +29,28 @@ import picocli.CommandLine.Spec;
     abbreviateSynopsis = true,
     preprocessor = SetupFlags.AllKeys.class,
     description = {
-        "Checks whether this machine can be a node or server, and prints the fixes.",
-        "Covers kernel, modules, cgroups, programs and versions, disk, swap, clock, ports, firewall, and the way to"
-            + " the servers. It changes nothing. Without root, it says what it could not check."
+        "Checks whether this machine can be a node or server, and prints a fix for each problem.",
+        "Covers kernel, modules, cgroups, programs and versions, disk, swap, clock, ports, firewall, and connectivity"
+            + " to the servers. It changes nothing. Without root, it skips some checks and lists them."
     },
-    footer = {"", "The flags of \"keelson server\" and \"keelson agent\" are accepted as by init and join, and"
-        + " /etc/keelson/config.yaml is read if it exists.", "", "Exit code: 0 no errors, 1 errors.", "",
+    footer = {"", "The flags of \"keelson server\" and \"keelson agent\" are accepted too, and /etc/keelson/config.yaml"
+        + " is read if it exists.", "", "Exit code: 0 no errors, 1 errors.", "",
         "Example: sudo keelson check --as=server https://10.0.0.1:6443"})
 public final class CheckCommand implements Callable<Integer> {
   @Spec
   private @Nullable CommandSpec spec;
 
   @Parameters(paramLabel = "[TOKEN@]URL", arity = "0..1",
-      description = "Cluster to join. With a token, the token and all servers are checked too (default: the variable"
-          + " KEELSON_JOIN, else the cluster of this machine).")
+      description = "API server URL of the cluster to join. With a token, the token and all servers are checked too"
+          + " (default: $KEELSON_JOIN, or else the cluster of this machine).")
   private @Nullable String target;
 
   @Option(names = "--as", paramLabel = "ROLE",
-      description = "Role of this machine: node or server (default: its present role, else node).")
+      description = "Role of this machine: node or server (default: its current role, or else node).")
   private @Nullable String as;
 
-  @Option(names = {"-o", "--output"}, paramLabel = "FORMAT", description = "text or json (default: text).")
+  @Option(names = {"-o", "--output"}, paramLabel = "FORMAT",
+      description = "Output format: text or json (default: text).")
   private String format = "text";
 
   @Option(names = {"--ignore-checks", "--ignore-preflight-errors"}, paramLabel = "NAME", split = ",",

@@ -74,7 +74,7 @@ final class Checks {
     for (var pods : plan.config().server("cluster-cidr").orElse(Needs.DEFAULT_POD_RANGE).split(",", -1)) {
       for (var services : plan.config().server(ConfigPlan.SERVICE_RANGE).orElse(DEFAULT_SERVICE_RANGE).split(",", -1)) {
         if (pods.equals(services) || IpSyntax.contains(pods, services) || IpSyntax.contains(services, pods)) {
-          throw new UserError("the range of pods, " + pods + ", overlaps that of services, " + services
+          throw new UserError("the pod range " + pods + " overlaps the service range " + services
               + ": give another --cluster-cidr or --" + ConfigPlan.SERVICE_RANGE);
         }
       }
@@ -96,7 +96,7 @@ final class Checks {
   private void checkAbsolute(Path directory) {
     if (!directory.isAbsolute()) {
       throw new UserError("the directory \"" + directory + "\" in " + layout.config()
-          + " would depend on where a program is started: write an absolute path");
+          + " is relative: write an absolute path");
     }
   }
 

@@ -60,7 +60,7 @@ final class ConfigPlan {
       }
       var programs = request.role().programs().stream().filter(each -> Keys.find(each, name).isPresent()).toList();
       if (programs.isEmpty()) {
-        throw new UserError("--" + name + " is a setting of servers: remove it, or add --as=server");
+        throw new UserError("--" + name + " applies only to servers: remove it, or add --as=server");
       }
       programs.forEach(program -> flag(program, name, values, false).ifPresent(settings::add));
     });
@@ -160,8 +160,8 @@ final class ConfigPlan {
     var network = IpNumber.of(range.replaceFirst("/.*", "")).network(Integer.parseInt(range.replaceFirst(".*/", "")));
     var address = network.plus(DNS_OFFSET).toString();
     if (!IpSyntax.contains(range, address + "/" + network.bits())) {
-      throw new UserError("the service range " + range + " has no room for the address of the cluster's DNS:"
-          + " give a range of at least 16 addresses with --" + SERVICE_RANGE);
+      throw new UserError("the service range " + range + " is too small for the cluster DNS address: give a range of at"
+          + " least 16 addresses with --" + SERVICE_RANGE);
     }
     return address;
   }

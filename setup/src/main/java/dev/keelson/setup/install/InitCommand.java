@@ -36,24 +36,26 @@ public final class InitCommand implements Callable<Integer> {
   SetupFlags flags = new SetupFlags();
 
   @Option(names = "--" + Plan.VIRTUAL_ADDRESS, paramLabel = "ADDRESS",
-      description = "Free address in the servers' network at which one of them always serves the API (default: none).")
+      description = "Virtual IP address of the API, which fails over between the servers. It must be unused and in"
+          + " their subnet (default: none).")
   @Nullable String virtualAddress;
 
   @Option(names = "--cluster-cidr", paramLabel = "CIDR",
-      description = "Address range of pods (default: " + Needs.DEFAULT_POD_RANGE + ").")
+      description = "IP address range for pods (default: " + Needs.DEFAULT_POD_RANGE + ").")
   List<String> podRanges = List.of();
 
   @Option(names = "--" + ConfigPlan.SERVICE_RANGE, paramLabel = "CIDR",
-      description = "Address range of services; DNS gets the tenth address (default: " + Checks.DEFAULT_SERVICE_RANGE
-          + ").")
+      description = "IP address range for services; cluster DNS gets the tenth address (default: "
+          + Checks.DEFAULT_SERVICE_RANGE + ").")
   List<String> serviceRanges = List.of();
 
   @Option(names = "--pod-network", paramLabel = "MODE",
-      description = "Path of pod traffic between nodes: " + ClusterNetwork.Mode.CHOICES + " (default: auto).")
+      description = "Backend for pod traffic between nodes: " + ClusterNetwork.Mode.CHOICES + " (default: auto).")
   @Nullable String podNetwork;
 
   @Option(names = "--load-balancer-pool", paramLabel = "RANGE",
-      description = "Free addresses for services of type LoadBalancer, such as 10.0.0.200-10.0.0.250 (default: none).")
+      description = "Unused IP addresses for services of type LoadBalancer, for example 10.0.0.200-10.0.0.250"
+          + " (default: none).")
   List<String> balancers = List.of();
 
   @Override

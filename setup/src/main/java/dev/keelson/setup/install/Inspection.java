@@ -173,9 +173,9 @@ final class Inspection {
       return check.skipped(message.replace("; run the command as root", ""), MachineChecks.AS_ROOT);
     }
     return check.error(message, switch (check) {
-      case ADDRESS -> "give --node-name=NAME or --node-ip=ADDRESS to check, init and join";
+      case ADDRESS -> "add --node-name=NAME or --node-ip=ADDRESS to the check, init or join command";
       case TOKEN -> "on a server: keelson token  # for a server token, add --as=server";
-      default -> "correct the flag or file that is named; the settings are in " + layout.config();
+      default -> "correct the flag or file named above; the settings are in " + layout.config();
     });
   }
 }

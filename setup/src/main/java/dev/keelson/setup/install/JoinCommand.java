@@ -25,7 +25,8 @@ import picocli.CommandLine.Spec;
     description = {
         "Adds this machine to a cluster, as a node or as a server and node.",
         "Checks the machine and the token, writes /etc/keelson/config.yaml, starts the systemd units, and waits until"
-            + " the node is Ready. It is safe to run it again, also with a new token or to make a node a server."
+            + " the node is Ready. It is safe to run it again, for example with a new token or to promote a node to a"
+            + " server."
     },
     footer = {"", SetupFlags.FOOTER, "", "Example: sudo keelson join abcdef.0123456789abcdef@https://10.0.0.1:6443"})
 public final class JoinCommand implements Callable<Integer> {
@@ -33,8 +34,8 @@ public final class JoinCommand implements Callable<Integer> {
   private @Nullable CommandSpec spec;
 
   @Parameters(paramLabel = "TOKEN@URL", arity = "0..1",
-      description = "What \"keelson init\" or \"keelson token\" has printed (default: the variable KEELSON_JOIN, else"
-          + " the key \"join\" of the configuration file).")
+      description = "Join token and API server URL, as printed by \"keelson init\" or \"keelson"
+          + " token\" (default: $KEELSON_JOIN, or else the key \"join\" in the configuration file).")
   private @Nullable String ticket;
 
   @Option(names = "--as", paramLabel = "ROLE", defaultValue = "node",

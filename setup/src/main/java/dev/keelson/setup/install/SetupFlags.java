@@ -28,19 +28,20 @@ import picocli.CommandLine.Option;
 final class SetupFlags {
   static final String FOOTER = "Every other flag of \"keelson server\" and \"keelson agent\" is accepted too, and"
       + " written to /etc/keelson/config.yaml. Settings that are already in that file or in config.yaml.d/ are kept.";
-  static final String IGNORE_HELP = "Checks whose errors are only warnings, as \"keelson check\" names them, or all.";
+  static final String IGNORE_HELP = "Checks whose errors are treated as warnings: names as printed by \"keelson"
+      + " check\", separated by commas, or all.";
 
   @Option(names = "--node-name", paramLabel = "NAME",
       description = "Name of this node, and of its server (default: the host name).")
   @Nullable String nodeName;
 
   @Option(names = "--node-ip", paramLabel = "ADDRESS",
-      description = "IP address of this machine in the cluster (default: the address of the route to the cluster, else"
-          + " of the default route, else its only one).")
+      description = "IP address of this machine in the cluster (default: the source address of the route to the"
+          + " cluster, or else of the default route, or else the machine's only address).")
   List<String> nodeIps = List.of();
 
   @Option(names = "--advertise-address", paramLabel = "ADDRESS",
-      description = "IP address at which others reach this server (default: --node-ip).")
+      description = "IP address at which other machines reach this server (default: --node-ip).")
   @Nullable String advertiseAddress;
 
   @Option(names = "--tls-san", paramLabel = "NAME",
@@ -98,7 +99,7 @@ final class SetupFlags {
 
   Request request(CommandSpec command, Role role, Optional<String> ticket) {
     return new Request(role, ticket, keys(command), GoDuration.find(timeout).filter(Duration::isPositive).orElseThrow(
-        () -> new UserError("invalid value " + GoQuote.quote(timeout) + " for --timeout: give a time such as 90s or"
+        () -> new UserError("invalid value " + GoQuote.quote(timeout) + " for --timeout: give a duration such as 90s or"
             + " 20m")), Check.ignored(ignored));
   }
 

@@ -48,7 +48,7 @@ record MemberRemoval(Servers servers, ClusterMember member) {
       }
       Thread.sleep(PAUSE);
     }
-    throw new UserError("the cluster does not remove the member " + member.name() + " (" + failure
+    throw new UserError("failed to remove the member " + member.name() + " (" + failure
         + "); see \"keelson status\", and run the command again");
   }
 

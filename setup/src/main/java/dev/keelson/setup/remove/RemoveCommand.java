@@ -23,12 +23,13 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-        "Takes a live or dead machine out of the cluster.",
-        "Evicts its pods, deletes its node and, for a server, removes its member. Can be repeated."
+        "Removes a machine from the cluster, whether it is running or not.",
+        "Evicts its pods, deletes its Node object and, for a server, removes its member from the store. It is safe to"
+            + " run it again."
     },
     footer = {"", "Example: sudo keelson remove worker-3"})
 public final class RemoveCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "NAME", description = "Name of the node or member, or the member's id.")
+  @Parameters(paramLabel = "NAME", description = "Name of the node or member, or the member ID.")
   private String name = "";
 
   @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "2m", converter = DurationConverter.class,
@@ -36,11 +37,12 @@ public final class RemoveCommand implements Callable<Integer> {
   private Duration timeout = Duration.ZERO;
 
   @Option(names = "--force",
-      description = "Ignore disruption budgets, and go on after the timeout. Never risks the quorum.")
+      description = "Ignore PodDisruptionBudgets, and continue after the timeout. A removal that would break the quorum"
+          + " is still refused.")
   private boolean force;
 
   @Option(names = "--kubeconfig", paramLabel = "FILE",
-      description = "Path to an administrator's kubeconfig file (default: that of this server, or else KUBECONFIG).")
+      description = "Path to an administrator's kubeconfig file (default: that of this server, or else $KUBECONFIG).")
   private @Nullable Path kubeconfig;
 
   @Override

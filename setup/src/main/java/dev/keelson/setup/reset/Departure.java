@@ -36,7 +36,8 @@ record Departure(Installation installation, Consumer<String> progress) {
                 + "\" on a server."));
       }
     } catch (IOException | DirectoryException damaged) {
-      progress.accept("If this machine is part of a cluster that goes on, run \"keelson remove NAME\" on a server.");
+      progress.accept("If this machine belongs to a cluster that keeps running, run \"keelson remove NAME\" on a"
+          + " server.");
     }
   }
 
@@ -53,7 +54,7 @@ record Departure(Installation installation, Consumer<String> progress) {
     } catch (IOException | UserError | Refusal | Unreachable failed) {
       progress.accept("Could not leave the cluster: " + String.valueOf(failed.getMessage()).replaceFirst(";[^;]*$", "")
           + ".");
-      progress.accept("If other servers go on, run \"keelson remove " + memberId + "\" on one of them.");
+      progress.accept("If other servers keep running, run \"keelson remove " + memberId + "\" on one of them.");
     }
   }
 }

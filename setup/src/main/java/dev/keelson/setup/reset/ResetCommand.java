@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description = {
         "Stops Keelson on this machine and deletes its pods, data and configuration.",
-        "A server first leaves its cluster. Local volumes are deleted; hostPath directories, the package and the"
-            + " cluster of \"keelson up\" stay."
+        "A server first leaves its cluster. Local volumes are deleted. hostPath directories, the installed package and"
+            + " a local cluster created by \"keelson up\" are kept."
     })
 public final class ResetCommand implements Callable<Integer> {
   @Option(names = {"-y", "--yes", "-f", "--force"},
@@ -61,7 +61,7 @@ public final class ResetCommand implements Callable<Integer> {
     try {
       return Installation.read(layout);
     } catch (UserError broken) {
-      System.out.println("Ignoring a mistake in the configuration: " + broken.getMessage());
+      System.out.println("Ignoring an error in the configuration: " + broken.getMessage());
       return Installation.salvage(layout);
     }
   }

@@ -45,7 +45,7 @@ final class NodeCheck {
     if (Files.exists(installation.agentData().resolve(StoredRegistration.REMOVED_FILE))) {
       report.problem(Health.DOWN, REMOVED);
     } else if (answers.isEmpty()) {
-      report.problem(Health.DOWN, "No server serves this node; run \"keelson status\" on a server.");
+      report.problem(Health.DOWN, "No server responds to this node; run \"keelson status\" on a server.");
     } else {
       answers.getFirst().ifPresentOrElse(node -> report.nodes(List.of(node)), () -> report.problem(Health.DOWN,
           "The cluster has no node " + name + "; \"systemctl restart keelson-agent\" registers it again."));
@@ -61,7 +61,7 @@ final class NodeCheck {
     report.certificate(name, "node", credentials.identity().certificate().getNotAfter().toInstant());
     if (!installation.isAgentRunning()) {
       report.problem(Health.DEGRADED,
-          "The agent of this machine does not run; see \"systemctl status keelson-agent\".");
+          "The agent on this machine is not running; see \"systemctl status keelson-agent\".");
     }
     return name;
   }

@@ -56,7 +56,7 @@ final class Report {
     if (left.compareTo(EXPIRY_MARGIN) < 0) {
       problem(Health.DEGRADED, "Certificate " + name + " of " + owner
           + (left.isNegative() ? " has expired" : " expires in " + left.toDays() + " days")
-          + "; replace it, or see in the log why it is not renewed.");
+          + "; replace it, or check the log for why renewal fails.");
     }
   }
 

@@ -24,7 +24,8 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
         "Shows the health of the cluster: members, nodes, certificates and alarms.",
-        "Without flags: the cluster of this machine, or else that of \"keelson up\", or else that of KUBECONFIG."
+        "By default, it checks the cluster that this machine belongs to, or else the local cluster created by \"keelson"
+            + " up\", or else the cluster in $KUBECONFIG."
     },
     footer = {"", "Exit code: 0 healthy, 3 degraded, 4 down or unreachable, 1 could not check."})
 public abstract class StatusCommand implements Callable<Integer> {
@@ -34,7 +35,8 @@ public abstract class StatusCommand implements Callable<Integer> {
   @Option(names = "--kubeconfig", paramLabel = "FILE", description = "Path to an administrator's kubeconfig file.")
   private @Nullable Path kubeconfig;
 
-  @Option(names = {"-o", "--output"}, paramLabel = "FORMAT", description = "text or json (default: text).")
+  @Option(names = {"-o", "--output"}, paramLabel = "FORMAT",
+      description = "Output format: text or json (default: text).")
   private String format = "text";
 
   /** A server itself waits up to three seconds for the other members. */

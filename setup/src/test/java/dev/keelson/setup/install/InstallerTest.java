@@ -332,7 +332,7 @@ final class InstallerTest {
     refused("overlaps", "init", "--cluster-cidr=10.96.0.0/16");
     refused("at least 16 addresses", "init", "--service-cluster-ip-range=10.43.0.0/29");
     refused("for --timeout", "init", "--timeout=soon");
-    refused("--secure-port is a setting of servers", "join", nodeTicket, "--secure-port=1");
+    refused("--secure-port applies only to servers", "join", nodeTicket, "--secure-port=1");
     refused("--as takes node or server", "join", "--as", serverTicket);
     refused("give the cluster to join", "join");
     refused("malformed", "join", serverTicket.substring(1));
