@@ -72,8 +72,8 @@ final class EtcdImage {
     root.copyInPlace(Stream.of("/usr/lib/locale/C.utf8", "/usr/lib/locale/C.UTF-8").map(Path::of)
         .filter(Files::isDirectory).toList());
     if (!Licences.add(root, root.sources())) {
-      System.err.println("warning: the etcd image has no licence notices for busybox and the system libraries, which "
-          + "dpkg does not know");
+      System.err.println("warning: the etcd image has no licence notices for busybox and the system libraries, because"
+          + " dpkg finds no package for them");
     }
     return root.toLayer(scratch);
   }

@@ -23,7 +23,8 @@ public final class PauseImage {
     var root = new RootDirectory().copy("/pause", compile(source, scratch.file("pause")));
     var cLibrary = Path.of(Machine.run(List.of("cc", "-print-file-name=libc.a")).output().strip());
     if (!cLibrary.isAbsolute() || !Licences.add(root, List.of(cLibrary))) {
-      System.err.println("warning: the pause image has no licence notice for the C library, which dpkg does not know");
+      System.err.println("warning: the pause image has no licence notice for the C library, because dpkg finds no"
+          + " package for it");
     }
     return new ImageSettings().user("65535:65535").entrypoint("/pause").workdir("/")
         .build(List.of(root.toLayer(scratch)), scratch);

@@ -111,8 +111,8 @@ public final class SampleImages {
     for (var sample : new Catalogue(programs, hasIpv6).samples()) {
       if (sample.names().contains(name)) {
         if (!missingPackages(sample).isEmpty()) {
-          throw new UserError("the sample image " + name.familiar() + " is made of programs that this machine lacks: "
-              + "run \"sudo apt-get install " + String.join(" ", missingPackages(sample)) + "\"");
+          throw new UserError("the sample image " + name.familiar() + " needs programs that are not installed: run"
+              + " \"sudo apt-get install " + String.join(" ", missingPackages(sample)) + "\"");
         }
         return Optional.of(image(sample, new HashMap<>(), scratch));
       }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
     name = "down",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Stops the local cluster. Its data stays, and \"keelson up\" starts it again.")
+    description = "Stops the local cluster. Its data is kept, and \"keelson up\" starts it again.")
 public final class DownCommand implements Callable<Integer> {
   @Spec
   private @Nullable CommandSpec spec;

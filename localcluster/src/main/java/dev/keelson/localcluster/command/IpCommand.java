@@ -32,7 +32,7 @@ public final class IpCommand implements Callable<Integer> {
   public Integer call() {
     var node = NodeChoice.of(directory.require(), name, "");
     if (!node.isRunning()) {
-      throw new UserError(node.name() + " does not run: start it with \"sudo keelson up\"");
+      throw new UserError(node.name() + " is not running: start it with \"sudo keelson up\"");
     }
     requireNonNull(spec).commandLine().getOut().println(node.address());
     return 0;

@@ -68,8 +68,8 @@ final class Readiness implements AutoCloseable {
     for (int i : layout.indexes()) {
       var member = Layout.member(i);
       await(member, layout.hasContainers() ? serviceLog(i, "member") : layout.log(member), () -> isServing(i));
-      executor.say("  " + member + " serves etcd's API on 127.0.0.1:" + layout.clientPort(i)
-          + ", Kubernetes' on 127.0.0.1:" + layout.apiPort(i));
+      executor.say("  " + member + " serves the etcd API on 127.0.0.1:" + layout.clientPort(i)
+          + " and the Kubernetes API on 127.0.0.1:" + layout.apiPort(i));
     }
   }
 
@@ -213,7 +213,7 @@ final class Readiness implements AutoCloseable {
   }
 
   private HttpsTransport server(int index) {
-    return requireNonNull(servers.get(index), "members come first");
+    return requireNonNull(servers.get(index), "members() must be called first");
   }
 
   @Override

@@ -48,7 +48,7 @@ public final class SshCommand implements Callable<Integer> {
     var cluster = directory.require();
     var node = NodeChoice.of(cluster, before.isEmpty() ? "node1" : before.getFirst(), ", and put a command after --");
     if (!node.isRunning()) {
-      throw new UserError(node.name() + " does not run: start it with \"sudo keelson up\"");
+      throw new UserError(node.name() + " is not running: start it with \"sudo keelson up\"");
     }
     if (!Account.isRoot()) {
       throw new UserError("only root can enter a node: run this command with sudo");

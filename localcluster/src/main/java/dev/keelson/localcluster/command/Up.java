@@ -55,8 +55,8 @@ record Up(Path directory, Caller caller, Executor executor, boolean acceptsHollo
     if (!isAllowed) {
       throw failure;
     }
-    executor.say("no nodes with containers: " + failure.getMessage()
-        + ". Hollow ones, which run pods in name only, take their place.");
+    executor.say("cannot start nodes with containers: " + failure.getMessage()
+        + ". Starting hollow nodes instead, which only simulate pods.");
     var hollow = new Layout(directory, layout.settings().with(HOLLOW));
     var host = observe(hollow);
     Obstacles.checkPorts(hollow, saved(), Observer.running(hollow), host, caller);

@@ -28,8 +28,9 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-        "Starts a cluster of three nodes on this machine, or the nodes of it that are missing.",
-        "The cluster remembers its flags. A changed flag restarts it, or is refused if its data depends on the flag."
+        "Starts a local three-node cluster on this machine, or restarts its stopped nodes.",
+        "The cluster remembers its flags. Changing a flag restarts the cluster; a change that conflicts with its"
+            + " existing data is refused."
     },
     footer = {"", "Example: sudo keelson up", "then:    kubectl get nodes"})
 public final class UpCommand implements Callable<Integer> {
@@ -44,11 +45,13 @@ public final class UpCommand implements Callable<Integer> {
   private @Nullable String proxyMode;
 
   @Option(names = "--classic-names", arity = "0..1", paramLabel = "true|false",
-      description = "With --proxy-mode=iptables: name the chains as Kubernetes did until 1.16, as tutorials show them.")
+      description = "With --proxy-mode=iptables: use the chain names and layout of Kubernetes 1.16 and earlier, which"
+          + " many tutorials show (default: false).")
   private @Nullable Boolean classicNames;
 
   @Option(names = "--egress", arity = "0..1", paramLabel = "true|false",
-      description = "Let pods reach the networks that this machine reaches, by IPv4 forwarding and masquerading.")
+      description = "Give pods access to external networks, by enabling IPv4 forwarding and masquerading on this"
+          + " machine (default: false).")
   private @Nullable Boolean egress;
 
   @Option(names = "--dns", paramLabel = "ADDRESS,...",
@@ -56,33 +59,34 @@ public final class UpCommand implements Callable<Integer> {
   private @Nullable String dns;
 
   @Option(names = "--hollow", paramLabel = "COUNT",
-      description = "Start servers without nodes around them, and this many nodes that only simulate pods; needs no"
-          + " root. If real nodes run, the hollow ones join them. 0 returns to real nodes.")
+      description = "Number of hollow nodes, which only simulate pods. They are started instead of real nodes, which"
+          + " needs no root, or in addition if real nodes are already running. 0 switches back to real nodes"
+          + " (default: 0).")
   private @Nullable String hollow;
 
   @Option(names = "--network", paramLabel = "A.B",
-      description = "Put nodes, pods and services into A.B.0.0/16 (default: $KEELSON_NETWORK, or 10.89.0.0/24,"
-          + " 10.244.0.0/16 and 10.96.0.0/12).")
+      description = "Allocate the addresses of nodes, pods and services from A.B.0.0/16 (default: $KEELSON_NETWORK, or"
+          + " 10.89.0.0/24, 10.244.0.0/16 and 10.96.0.0/12).")
   private @Nullable String network;
 
   @Option(names = "--port-base", paramLabel = "PORT",
-      description = "First of 23 ports on this machine (default: $KEELSON_PORT_BASE, or 2379 and 6443 for the first"
-          + " server, 22379 and 16443 for the second, 32379 and 26443 for the third).")
+      description = "First of 23 consecutive ports to use on this machine (default: $KEELSON_PORT_BASE, or 2379 and"
+          + " 6443 for the first server, 22379 and 16443 for the second, 32379 and 26443 for the third).")
   private @Nullable String portBase;
 
   @Option(names = "--registries", paramLabel = "WHICH",
-      description = "Registries that nodes may pull from: all, none, or a HOST:PORT that stands in for all of them"
-          + " (default: $KEELSON_REGISTRIES, or all).")
+      description = "Registries that nodes may pull from: all, none, or a HOST:PORT to connect to instead of any"
+          + " registry (default: $KEELSON_REGISTRIES, or all).")
   private @Nullable String registries;
 
   @Option(names = "--oci-runtime", paramLabel = "PROGRAM",
-      description = "OCI runtime of all nodes, or of each, as in crun,runc,crun (default: $KEELSON_OCI_RUNTIME, or crun"
-          + " if it is installed, or runc).")
+      description = "OCI runtime for all nodes, or one per node, for example crun,runc,crun"
+          + " (default: $KEELSON_OCI_RUNTIME, or crun if it is installed, or runc).")
   private @Nullable String ociRuntime;
 
   @Option(names = "--kubeconfig", arity = "0..1", paramLabel = "FILE",
-      description = "Add the context \"keelson\" to this file, and make it current (default: the first file in"
-          + " $KUBECONFIG, or ~/.kube/config of the user who ran sudo).")
+      description = "Add the context \"keelson\" to this kubeconfig file, and make it the current context (default: the"
+          + " first file in $KUBECONFIG, or ~/.kube/config of the user who ran sudo).")
   private @Nullable String kubeconfig;
 
   @Option(names = "--no-kubeconfig", description = "Do not add a context to any kubeconfig.")

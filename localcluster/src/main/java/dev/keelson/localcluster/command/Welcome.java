@@ -41,7 +41,7 @@ final class Welcome {
           etcdctl endpoint status --write-out=table
           curl -s %s/health
 
-        Logs and data: %s   End everything: %s
+        Logs and data: %s   Stop the cluster: %s
         """.formatted(layout.indexes().stream().map(i -> "127.0.0.1:" + layout.clientPort(i))
         .collect(Collectors.joining(",")), layout.clientUrl(0), layout.directory(), sudo + caller.command("down")));
     return "\n" + String.join("\n", lines);

@@ -62,7 +62,7 @@ public record NodeImages(String name, Path data, Path directory, String log, Boo
       }
       if (waited.compareTo(limit) >= 0) {
         throw new UserError(name + " has not imported " + image.familiar() + " after " + limit.toSeconds()
-            + " s, and will do so when its agent works: see " + log);
+            + " s, and will import it once its agent is working: see " + log);
       }
       Thread.sleep(POLL_PERIOD);
     }

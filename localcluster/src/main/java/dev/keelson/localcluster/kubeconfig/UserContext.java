@@ -67,7 +67,7 @@ public record UserContext(Layout layout, Executor executor) {
           executor.say("removed the context from " + file.path());
         }
       } catch (IOException failed) {
-        executor.say("warning: the context stays in " + file.path() + " (" + failed.getMessage()
+        executor.say("warning: failed to remove the context from " + file.path() + " (" + failed.getMessage()
             + "): remove it with \"kubectl config delete-context\"");
       }
     }

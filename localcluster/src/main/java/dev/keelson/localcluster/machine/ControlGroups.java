@@ -53,7 +53,8 @@ final class ControlGroups {
       }
     } catch (IOException refused) {
       throw new UserError("cannot create the cgroup " + group + " (" + refused.getMessage()
-          + "): nodes need a writable " + ROOT + "; with cgroup v2 in a container, its top group must be empty",
+          + "): nodes need a writable " + ROOT + "; with cgroup v2 in a container, the container's root cgroup must"
+          + " have no processes",
           refused);
     }
   }

@@ -166,7 +166,7 @@ public final class Executor {
 
   private void buildImages(Path storage) throws IOException {
     if (!SampleImages.isMade(storage)) {
-      say("making images of this machine's programs ...");
+      say("building sample images from this machine's programs ...");
       SampleImages.make(storage);
     }
   }

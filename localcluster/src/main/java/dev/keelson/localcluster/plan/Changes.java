@@ -27,7 +27,7 @@ public final class Changes {
   public static Settings apply(Optional<Settings> saved, Map<Setting, String> given, Running running, Caller caller) {
     var foreign = running.files().stream().filter(TELLING_FILES::contains).sorted().findFirst();
     if (saved.isEmpty() && foreign.isPresent()) {
-      throw new UserError("the directory is not that of a local cluster, and \"" + foreign.get()
+      throw new UserError("the directory does not contain a local cluster, and \"" + foreign.get()
           + "\" in it would be overwritten: choose an empty directory with --dir");
     }
     var before = saved.orElse(Settings.DEFAULT);
@@ -35,7 +35,7 @@ public final class Changes {
     wanted = wanted.with(implied(wanted, given, running));
     for (var setting : FIXED) {
       if (saved.isPresent() && wanted.differs(before, setting) && isFixed(setting, running, caller)) {
-        throw new UserError("the cluster's data belongs to " + caller.setting(setting, before.get(setting))
+        throw new UserError("the cluster was created with " + caller.setting(setting, before.get(setting))
             + ": use that, or delete the cluster with \"" + caller.command("down") + " --wipe\"");
       }
     }
@@ -81,13 +81,13 @@ public final class Changes {
       }
     }
     if (wanted.is(Setting.CLASSIC_NAMES) && !wanted.get(Setting.PROXY_MODE).equals("iptables")) {
-      throw new UserError("--classic-names applies to the chains of iptables: add --proxy-mode=iptables");
+      throw new UserError("--classic-names applies only to iptables chains: add --proxy-mode=iptables");
     }
     if (given.find(Setting.DNS).isPresent() && !wanted.is(Setting.EGRESS)) {
       throw new UserError("--dns names servers outside the cluster, which pods cannot reach: add --egress");
     }
     if (given.get(Setting.OCI_RUNTIME).contains(",") && wanted.number(Setting.NODES) == 1) {
-      throw new UserError("three OCI runtimes are named for one node: name one");
+      throw new UserError("three OCI runtimes are given, but the cluster has one node: give one");
     }
   }
 

@@ -23,10 +23,10 @@ public final class DownPlan {
       steps.add(mark(layout, STOPPING));
     }
     if (running.processes().contains(Layout.HOLLOW)) {
-      steps.addAll(List.of(new Stop(List.of(Layout.HOLLOW)), new Say("ended the hollow nodes")));
+      steps.addAll(List.of(new Stop(List.of(Layout.HOLLOW)), new Say("stopped the hollow nodes")));
     }
     if (!running.members().isEmpty()) {
-      steps.addAll(List.of(new Stop(running.members()), ended(running.members(), "member")));
+      steps.addAll(List.of(new Stop(running.members()), stopped(running.members(), "member")));
     }
     if (!running.nodes().isEmpty()) {
       steps.add(new Stop(running.nodes()));
@@ -41,7 +41,7 @@ public final class DownPlan {
       steps.add(new Delete(Stream.concat(processes().map(layout::pidFile), Stream.of(layout.file(STOPPING))).toList()));
     }
     if (!running.nodes().isEmpty()) {
-      steps.add(ended(running.nodes(), "node"));
+      steps.add(stopped(running.nodes(), "node"));
     }
     return steps;
   }
@@ -51,8 +51,8 @@ public final class DownPlan {
     return Run.of("touch", layout.file(file).toString()).optional();
   }
 
-  private static Say ended(List<String> names, String noun) {
-    return new Say("ended " + names.size() + " " + noun + (names.size() == 1 ? "" : "s"));
+  private static Say stopped(List<String> names, String noun) {
+    return new Say("stopped " + names.size() + " " + noun + (names.size() == 1 ? "" : "s"));
   }
 
   /** Only files that {@code up} creates. The settings go last: they mark the directory as that of a cluster. */
@@ -62,7 +62,8 @@ public final class DownPlan {
         processes().map(process -> process + ".log"),
         Stream.of("pki", "images", "join", "join.new", "node.sh", "registry.key", "registry.yml", "forwarder.conf",
             "contexts", ".draft", "network", "port-base", "up.conf", WIPING)).flatMap(names -> names);
-    return List.of(mark(layout, WIPING), new Delete(data.map(layout::file).toList()), new Say("removed their data"));
+    return List.of(mark(layout, WIPING), new Delete(data.map(layout::file).toList()),
+        new Say("deleted the cluster's data"));
   }
 
   /** Whether a {@link #wipe} was killed, and has left a part of the data. */

@@ -40,7 +40,7 @@ public record UpPlan(Layout layout, Host host) {
       return steps;
     }
     if (running.hasMembers()) {
-      steps.add(new Say(changed.isEmpty() ? "restarting the cluster, which was stopped in part ..."
+      steps.add(new Say(changed.isEmpty() ? "restarting the cluster, which was partly stopped ..."
           : "restarting the cluster to change " + Services.list(changed, Setting::key).replace(",", ", ") + " ..."));
     }
     steps.addAll(DownPlan.stop(layout, running, host.isRoot(), host.firewall()));
@@ -102,7 +102,7 @@ public record UpPlan(Layout layout, Host host) {
     if (layout.settings().is(Setting.EGRESS)) {
       steps.addAll(EgressPlan.add(layout, host.firewall()));
       if (EgressPlan.nameServers(layout, host.network()).isEmpty()) {
-        steps.add(new Say("warning: pods cannot resolve outside names, because this machine has no DNS server with an"
+        steps.add(new Say("warning: pods cannot resolve external names, because this machine has no DNS server with an"
             + " IPv4 address other than loopback: name one with --dns"));
       }
     }

@@ -12,7 +12,7 @@ init='' pid=''
   done <"/proc/$pid/cgroup"
 } 2>/dev/null
 if [ -z "$init" ]; then
-  echo "$node does not run: ${KEELSON_UP:-keelson up} starts it" >&2
+  echo "$node is not running: ${KEELSON_UP:-keelson up} starts it" >&2
   exit 1
 fi
 

@@ -65,9 +65,9 @@ if grep -q '^[1-9]' /proc/self/cgroup; then
 else
   mount -t cgroup2 cgroup2 /sys/fs/cgroup
 fi
-mount --make-rshared / # pods may ask that mounts spread
+mount --make-rshared / # for pods that use mount propagation
 
-# Runs a program again whenever it ends, until told to stop.
+# Restarts a program whenever it exits, until SIGTERM.
 keep() {
   local child='' stopping=''
   trap 'stopping=yes; kill "$child" 2>/dev/null || true' TERM
@@ -76,7 +76,7 @@ keep() {
     child=$!
     while kill -0 "$child" 2>/dev/null; do wait "$child" || true; done
     [[ -n $stopping ]] || {
-      echo "$(date -Is) $(basename "$1") has ended, see $own/log; it starts again"
+      echo "$(date -Is) $(basename "$1") has ended, see $own/log; restarting it"
       sleep 1
     }
   done

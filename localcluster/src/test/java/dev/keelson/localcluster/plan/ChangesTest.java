@@ -42,7 +42,7 @@ final class ChangesTest {
   @Test
   void what_the_data_depends_on_cannot_change() {
     assertEquals(
-        "the cluster's data belongs to --nodes=3: use that, or delete the cluster with \"keelson down --wipe\"",
+        "the cluster was created with --nodes=3: use that, or delete the cluster with \"keelson down --wipe\"",
         refusal(Map.of(Setting.NODES, "1"), STOPPED));
     assertTrue(refusal(Map.of(Setting.NETWORK, ""), STOPPED).contains("--network=172.29"));
     var withBareMembers = new Running(Set.of(), Set.of(), false, Set.of("up.conf", "m1.etcd"));
