@@ -45,6 +45,8 @@ public final class SelfTest implements AutoCloseable {
   private Optional<PodBridge> attached = Optional.empty();
   private int failedRounds;
   private boolean hasPassed;
+  /** True at first, because an earlier agent may have left its rules. */
+  private boolean mayHaveRules = true;
   private String obstacle = "";
 
   /**
@@ -90,8 +92,10 @@ public final class SelfTest implements AutoCloseable {
       var scope = settings.scope().get();
       if (scope.checks().isEmpty()) {
         release();
+        removeRules();
         return pass();
       }
+      mayHaveRules = true;
       if (pods.isEmpty()) {
         pods = Optional.of(TestPods.create(settings.tools()));
       }
@@ -193,6 +197,14 @@ public final class SelfTest implements AutoCloseable {
       }
     } catch (IOException failed) {
       LOG.debug("Failed to record the result of the self-test for the next agent: {}", failed.toString());
+    }
+  }
+
+  /** The rules drop packets for a test address, which another network plugin may give to a real pod. */
+  private void removeRules() throws IOException, InterruptedException {
+    if (mayHaveRules) {
+      TestRules.remove(settings.tools());
+      mayHaveRules = false;
     }
   }
 

@@ -1,5 +1,8 @@
 package dev.keelson.agent.network.selftest;
 
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.agent.network.firewall.SelfTestMark;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.UnknownHostException;
@@ -16,6 +19,16 @@ final class TestRules {
   static final int DENIED_PORT = 10_262;
 
   private TestRules() {}
+
+  /** Deletes the table in each IP family that has it. */
+  static void remove(Tools tools) throws ToolFailure, InterruptedException {
+    var tables = tools.run("nft", "list", "tables").lines().toList();
+    for (var family : Family.values()) {
+      if (tables.contains("table " + family.ip() + " " + TABLE)) {
+        tools.run("nft", "delete", "table", family.ip(), TABLE);
+      }
+    }
+  }
 
   /** For {@code nft -f -}: replaces the table in one step. */
   static String of(TestAddresses addresses) throws UnknownHostException {

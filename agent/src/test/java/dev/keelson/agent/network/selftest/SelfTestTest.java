@@ -193,6 +193,15 @@ class SelfTestTest {
   }
 
   @Test
+  void a_start_without_checks_removes_the_tables_of_the_previous_agent() throws Exception {
+    tools().feed("add table ip keelson-self-test\nadd table ip6 keelson-self-test\n", "nft", "-f", "-");
+    checks = EnumSet.noneOf(Check.class);
+    start(HASTY, "10.244.1.0/24");
+    awaitFailures();
+    assertEquals("table ip keelson-reserved", tools().run("nft", "list", "tables").strip());
+  }
+
+  @Test
   void damage_to_the_test_itself_is_repaired_and_not_reported() throws Exception {
     var announced = new CopyOnWriteArrayList<String>();
     readiness.onFailure(announced::add);
