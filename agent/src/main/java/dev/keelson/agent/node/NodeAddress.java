@@ -1,6 +1,9 @@
 package dev.keelson.agent.node;
 
 import dev.keelson.agent.node.readiness.Worker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -9,6 +12,9 @@ import org.slf4j.LoggerFactory;
 
 /** Chooses the address of a node without {@code --node-ip}, and notices when it has to change. */
 public final class NodeAddress implements AutoCloseable {
+  /** An empty file in the data directory, which exists if the last start had to use a fallback address. */
+  public static final String FALLBACK_FILE = "fallback-address";
+
   private static final Logger LOG = LoggerFactory.getLogger(NodeAddress.class);
   private static final Duration POLL = Duration.ofMillis(250);
   private static final Duration PERIOD = Duration.ofSeconds(5);
@@ -36,24 +42,51 @@ public final class NodeAddress implements AutoCloseable {
     boolean has(String address);
   }
 
+  /** Sleeps between two looks at the routes. */
+  interface Pause {
+    void sleep(Duration time) throws InterruptedException;
+  }
+
   private NodeAddress(Routing routing, String address, boolean provisional) {
     this.routing = routing;
     this.address = address;
     this.provisional = provisional;
   }
 
-  /** Blocks until the machine has an address. */
-  public static NodeAddress await(Routing routing) throws InterruptedException {
-    for (var waited = Duration.ZERO; ; waited = waited.plus(POLL)) {
+  /**
+   * Blocks until the machine has an address. A machine that had no IPv4 route at its last start does not wait for one
+   * again. One that had a route still waits, or it would take a fallback address at each boot while DHCP is pending.
+   */
+  public static NodeAddress await(Routing routing, Path data) throws InterruptedException {
+    return await(routing, data, Thread::sleep);
+  }
+
+  static NodeAddress await(Routing routing, Path data, Pause pause) throws InterruptedException {
+    var marker = data.resolve(FALLBACK_FILE);
+    for (var waited = Files.exists(marker) ? PATIENCE : Duration.ZERO; ; waited = waited.plus(POLL)) {
       var found = choose(routing, waited);
       if (found.isPresent()) {
+        record(marker, found.get().provisional && routing.towardsServer().isEmpty());
         return found.get();
       }
       if (waited.toMillis() % PATIENCE.toMillis() == 0) {
         LOG.warn("Waiting for an IP address: this machine has no IPv4 default route and no network route to its API"
             + " server; bring up the network, or set --node-ip");
       }
-      Thread.sleep(POLL);
+      pause.sleep(POLL);
+    }
+  }
+
+  /** The agent must also start on a full disk. */
+  private static void record(Path marker, boolean isFallback) {
+    try {
+      if (isFallback) {
+        Files.write(marker, new byte[0]);
+      } else {
+        Files.deleteIfExists(marker);
+      }
+    } catch (IOException failed) {
+      LOG.warn("Failed to update {}: {}", marker, failed.toString());
     }
   }
 

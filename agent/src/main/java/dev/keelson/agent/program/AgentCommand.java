@@ -215,7 +215,7 @@ public final class AgentCommand implements Callable<Integer> {
         ? parts.add(new AccountTransport(credentials, servers.learned(), transport, NETWORK_READER, SystemTime.CLOCK))
         : transport;
     var settings = new AgentSettings(data.toAbsolutePath(), nodeName,
-        addresses.isEmpty() ? List.of(MachineRouting.nodeAddress(credentials, parts, life)) : addresses, port,
+        addresses.isEmpty() ? List.of(MachineRouting.nodeAddress(credentials, data, parts, life)) : addresses, port,
         Optional.ofNullable(runtime).map(socket -> Path.of(socket.replaceFirst("^unix://", ""))),
         new AgentSettings.Containers(pauseImage, ociRuntime, registries, dropIns, runtimeOptions), images,
         new AgentSettings.Cluster(credentials, servers, dns, domain, dnsOptions.resolvers(), proxyMode, chains()),

@@ -25,13 +25,13 @@ import java.util.stream.Stream;
  */
 record MachineRouting(List<String> servers) implements NodeAddress.Routing {
   /** Waits for the node's address, and makes the agent exit when it changes. */
-  static String nodeAddress(List<Path> kubeconfigs, Closer parts, AgentLife life)
+  static String nodeAddress(List<Path> kubeconfigs, Path data, Closer parts, AgentLife life)
       throws IOException, InterruptedException {
     var hosts = new ArrayList<String>();
     for (var file : kubeconfigs) {
       Optional.ofNullable(URI.create(Kubeconfig.read(file).server()).getHost()).ifPresent(hosts::add);
     }
-    var address = parts.add(NodeAddress.await(new MachineRouting(hosts)));
+    var address = parts.add(NodeAddress.await(new MachineRouting(hosts), data));
     address.watch(life::exit);
     return address.address();
   }

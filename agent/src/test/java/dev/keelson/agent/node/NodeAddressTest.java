@@ -3,11 +3,14 @@ package dev.keelson.agent.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class NodeAddressTest {
   private static final Duration LONG = Duration.ofHours(1);
@@ -70,6 +73,23 @@ final class NodeAddressTest {
     assertEquals(Optional.empty(), address.change());
     machine.ipv4 = Optional.of("10.0.0.7");
     assertTrue(address.change().orElseThrow().contains("from 127.0.0.1 to 10.0.0.7"));
+  }
+
+  @Test
+  void a_machine_waits_for_ipv4_unless_it_had_none_at_its_last_start(@TempDir Path data) throws Exception {
+    machine.serverOnLoopback = true;
+    assertEquals("127.0.0.1 after 30 s", start(data));
+    assertEquals("127.0.0.1 after 0 s", start(data));
+    machine.ipv4 = Optional.of("10.0.0.7");
+    assertEquals("10.0.0.7 after 0 s", start(data));
+    machine.ipv4 = Optional.empty();
+    assertEquals("127.0.0.1 after 30 s", start(data), "DHCP may only be late");
+  }
+
+  private String start(Path data) throws InterruptedException {
+    var pauses = new ArrayList<Duration>();
+    var address = NodeAddress.await(machine, data, pauses::add).address();
+    return address + " after " + pauses.stream().reduce(Duration.ZERO, Duration::plus).toSeconds() + " s";
   }
 
   @Test
