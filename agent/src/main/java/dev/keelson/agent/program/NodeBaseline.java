@@ -33,7 +33,7 @@ record NodeBaseline(Baseline stored) {
   static final Path DATA_LINK = RUN.resolve("agent-data");
   static final List<Path> LOG_DIRECTORIES = List.of(NodeAgent.LOGS, LogLinks.of(NodeAgent.LOGS).directory());
   /** Paths that a node creates unless another program has, children first. */
-  static final List<Path> SHARED = Stream.of(LOG_DIRECTORIES, NetworkRemoval.SHARED_DIRECTORIES,
+  private static final List<Path> SHARED = Stream.of(LOG_DIRECTORIES, NetworkRemoval.SHARED_DIRECTORIES,
       ContainerdRemoval.SHARED_DIRECTORIES, List.of(Connections.NETWORKS, Path.of("/etc/cni"), IptablesRemoval.LOCK))
       .flatMap(List::stream).toList();
   private static final Logger LOG = LoggerFactory.getLogger(NodeBaseline.class);
@@ -107,8 +107,9 @@ record NodeBaseline(Baseline stored) {
     return stored.has(Scope.DISK);
   }
 
-  boolean isRecorded(Path path) {
-    return stored.has(scope(path));
+  /** The shared paths that are known not to have existed before the node, children first. */
+  List<Path> newPaths() {
+    return SHARED.stream().filter(path -> stored.has(scope(path)) && !had(path)).toList();
   }
 
   /** Whether the path existed before the node. */

@@ -166,13 +166,11 @@ public final class NodeReset {
     }
     NetworkRemoval.removeFiles(files, Connections.NETWORKS, containerd.resources());
     ToolPaths.HERE.remove(files);
-    for (var path : NodeBaseline.SHARED) {
-      if (baseline.isRecorded(path) && !baseline.had(path)) {
-        try {
-          Files.deleteIfExists(path);
-        } catch (FileSystemException used) {
-          // Another program has put files into the directory, or has mounted it.
-        }
+    for (var path : baseline.newPaths()) {
+      try {
+        Files.deleteIfExists(path);
+      } catch (FileSystemException used) {
+        // Another program has put files into the directory, or has mounted it.
       }
     }
     files.delete(NodeAgent.CONTAINERD_STATE);

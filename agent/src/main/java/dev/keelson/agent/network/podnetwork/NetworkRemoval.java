@@ -18,9 +18,9 @@ public final class NetworkRemoval {
   private static final Path RESULTS = Path.of("/var/lib/cni/results");
   /** The cached result of a CNI call: network, sandbox, device. */
   private static final Pattern RESULT = Pattern.compile("(.+)-([0-9a-f]{64})-[^-]+");
-  /** What the CNI plugins create and share with other networks, children first. */
+  /** What the CNI plugins and wireguard-go create and share with other networks, children first. */
   public static final List<Path> SHARED_DIRECTORIES =
-      List.of(ADDRESSES, RESULTS, Path.of("/var/lib/cni"), Path.of("/run/cni"));
+      List.of(ADDRESSES, RESULTS, Path.of("/var/lib/cni"), Path.of("/run/cni"), WireGuard.SOCKETS);
 
   private NetworkRemoval() {}
 
@@ -69,6 +69,8 @@ public final class NetworkRemoval {
         Files.deleteIfExists(RESULTS.resolve(name.group()));
       }
     }
+    // wireguard-go removes its socket too, but may not have noticed yet that its device is gone.
+    files.delete(WireGuard.SOCKETS.resolve(WireGuard.DEVICE + ".sock"));
     files.delete(NetworkSettings.STATE);
     files.delete(ADDRESSES.resolve(CniConfiguration.NETWORK));
     files.delete(configurations.resolve(CniConfiguration.FILE + ".new"));

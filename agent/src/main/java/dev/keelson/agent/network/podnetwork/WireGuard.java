@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import java.security.interfaces.XECPrivateKey;
@@ -32,6 +33,8 @@ final class WireGuard {
   static final String DEVICE = "keelson-wg";
   /** Not WireGuard's usual port, which a VPN of the machine may have. */
   static final int PORT = 8473;
+  /** Where wireguard-go creates its control socket. It leaves the directory behind when it exits. */
+  static final Path SOCKETS = Path.of("/run/wireguard");
   static final String PUBLIC_KEY = "keelson.dev/wireguard-public-key";
 
   private static final Logger LOG = LoggerFactory.getLogger(WireGuard.class);
