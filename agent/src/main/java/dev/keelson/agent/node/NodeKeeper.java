@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Times;
@@ -102,7 +103,7 @@ final class NodeKeeper {
       }
       node = takeOver(nodeReading.conditions());
     }
-    uid = node.path("metadata").path("uid").asText();
+    uid = Metadata.uid(node);
     registration.registered(uid);
   }
 
@@ -148,7 +149,7 @@ final class NodeKeeper {
   private Optional<ObjectNode> find() {
     var name = live.info().name();
     var node = client.find(ResourceTypes.NODES, ObjectKey.of(name));
-    var found = node.map(object -> object.path("metadata").path("uid").asText());
+    var found = node.map(Metadata::uid);
     if (!found.equals(Optional.of(uid)) && registration.isRemoved()) {
       node.ifPresent(_ -> registration.replaced());
       return Optional.empty();

@@ -19,6 +19,7 @@ import dev.keelson.agent.stats.DiskUsage;
 import dev.keelson.agent.stats.NodeStatsProvider;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.serving.lifecycle.Closer;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -75,8 +76,7 @@ final class NodeMaintenance {
   }
 
   private Set<String> podUids() {
-    return runtimePods.pods().stream().map(pod -> pod.path("metadata").path("uid").asText())
-        .collect(Collectors.toSet());
+    return runtimePods.pods().stream().map(Metadata::uid).collect(Collectors.toSet());
   }
 
   private Collection<ObjectNode> running() {

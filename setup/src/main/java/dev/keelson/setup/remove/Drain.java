@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import java.time.Duration;
@@ -60,7 +61,7 @@ final class Drain {
         progress.accept("Node " + node + " does not respond; not waiting for its pods to stop");
         return;
       }
-      pods.stream().filter(pod -> !pod.path("metadata").has("deletionTimestamp")).forEach(pod -> evict(pod, force));
+      pods.stream().filter(pod -> !Metadata.isDeleting(pod)).forEach(pod -> evict(pod, force));
       if (!clock.instant().isBefore(end)) {
         if (force) {
           return;
@@ -103,7 +104,7 @@ final class Drain {
     var eviction = JsonNodeFactory.instance.objectNode().put("apiVersion", "policy/v1").put("kind", "Eviction");
     eviction.putObject("metadata").put("name", key.name()).put("namespace", key.namespace());
     // A StatefulSet may have created a pod of this name on another node meanwhile.
-    eviction.putObject("deleteOptions").putObject("preconditions").put("uid", Machine.uid(pod));
+    eviction.putObject("deleteOptions").putObject("preconditions").put("uid", Metadata.uid(pod));
     try {
       client.post(ResourceTypes.PODS, key, "eviction", eviction);
       refused.remove(key);
@@ -115,7 +116,7 @@ final class Drain {
       }
       var reason = refusal.text().replaceFirst("\\.$", "");
       if (force) {
-        client.deleteIfThere(ResourceTypes.PODS, key, Deletion.usual().ifUid(Machine.uid(pod)));
+        client.deleteIfThere(ResourceTypes.PODS, key, Deletion.usual().ifUid(Metadata.uid(pod)));
         progress.accept("Deleted pod " + key + " because of --force: " + reason);
       } else if (refused.put(key, reason) == null) {
         progress.accept("Waiting to evict pod " + key + ": " + reason);

@@ -1,9 +1,8 @@
 package dev.keelson.setup.remove;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.gotext.UserError;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.setup.status.ClusterMember;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +18,7 @@ record Machine(Optional<ObjectNode> node, Optional<ClusterMember> member) {
           + named.stream().map(each -> each.id() + " (" + each.address() + ")").collect(Collectors.joining(", ")));
     }
     var member = only(named);
-    var node = nodes.stream().filter(each -> name(each).equals(name)).findFirst();
+    var node = nodes.stream().filter(each -> Metadata.name(each).equals(name)).findFirst();
     if (node.isPresent() && member.isEmpty()) {
       return new Machine(node, only(members.stream().filter(each -> isOn(each, node.get(), nodes, members)).toList()));
     }
@@ -35,20 +34,13 @@ record Machine(Optional<ObjectNode> node, Optional<ClusterMember> member) {
       return false;
     }
     // One that has a namesake belongs to that.
-    return member.name().equals(name(node)) || (nodes.stream().noneMatch(each -> name(each).equals(member.name()))
-        && members.stream().noneMatch(each -> each.name().equals(name(node))));
+    return member.name().equals(Metadata.name(node))
+        || (nodes.stream().noneMatch(each -> Metadata.name(each).equals(member.name()))
+            && members.stream().noneMatch(each -> each.name().equals(Metadata.name(node))));
   }
 
   private static <T> Optional<T> only(List<T> candidates) {
     return candidates.size() == 1 ? Optional.of(candidates.getFirst()) : Optional.empty();
-  }
-
-  static String name(ObjectNode node) {
-    return ObjectKey.of(node).name();
-  }
-
-  static String uid(JsonNode object) {
-    return object.at("/metadata/uid").asText();
   }
 
   /** Throws if the other members could not go on without this one. */

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.object.Metadata;
 import java.util.function.Consumer;
 
 /** Deletes a Node and the objects that belong to it. */
@@ -13,8 +14,8 @@ final class NodeRemoval {
   private NodeRemoval() {}
 
   static void delete(ApiClient client, ObjectNode node, Consumer<String> progress) {
-    var name = Machine.name(node);
-    client.deleteIfThere(ResourceTypes.NODES, ObjectKey.of(name), Deletion.usual().ifUid(Machine.uid(node)));
+    var name = Metadata.name(node);
+    client.deleteIfThere(ResourceTypes.NODES, ObjectKey.of(name), Deletion.usual().ifUid(Metadata.uid(node)));
     deleteRemains(client, name);
     progress.accept("Deleted node " + name);
     // Only their owners know whether the data is still needed, or will be copied off the disk.
@@ -31,7 +32,7 @@ final class NodeRemoval {
   static void deleteRemains(ApiClient client, String name) {
     for (var pod : Drain.podsOn(client, name)) {
       client.deleteIfThere(
-          ResourceTypes.PODS, ObjectKey.of(pod), Deletion.usual().graceSeconds(0).ifUid(Machine.uid(pod)));
+          ResourceTypes.PODS, ObjectKey.of(pod), Deletion.usual().graceSeconds(0).ifUid(Metadata.uid(pod)));
     }
     client.deleteIfThere(ResourceTypes.LEASES, new ObjectKey(Drain.LEASES, name), Deletion.usual());
   }

@@ -7,6 +7,7 @@ import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.setup.status.ClusterMember;
 import dev.keelson.setup.status.ServerView;
 import dev.keelson.setup.status.Servers;
@@ -37,7 +38,7 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
     }
     machine.checkQuorum(view.members());
     if (machine.node().isPresent()) {
-      new Drain(client, Machine.name(machine.node().get()), clock, progress)
+      new Drain(client, Metadata.name(machine.node().get()), clock, progress)
           .run(timeout, force, machine.member().filter(member -> !member.responds()).isPresent());
     }
     delete(client, machine, name);
@@ -58,7 +59,7 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
     servers.learn(view);
     var client = servers.client(view.url());
     var machine = new Machine(
-        nodes(client).stream().filter(node -> Machine.uid(node).equals(nodeUid)).findFirst(), member);
+        nodes(client).stream().filter(node -> Metadata.uid(node).equals(nodeUid)).findFirst(), member);
     machine.checkQuorum(view.members());
     delete(client, machine, member.get().name());
   }
@@ -67,7 +68,7 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
     var removed = new RemovedNodes(client);
     machine.member().ifPresent(member -> removed.add(member.id(), name, clock.instant()));
     machine.node().ifPresent(node -> {
-      removed.add(Machine.uid(node), Machine.name(node), clock.instant());
+      removed.add(Metadata.uid(node), Metadata.name(node), clock.instant());
       NodeRemoval.delete(client, node, progress);
     });
     if (machine.member().isPresent()) {
@@ -99,7 +100,7 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
   }
 
   private static UserError unknown(String name, List<ObjectNode> nodes, List<ClusterMember> members) {
-    var names = Stream.concat(nodes.stream().map(Machine::name), members.stream().map(ClusterMember::name)).toList();
+    var names = Stream.concat(nodes.stream().map(Metadata::name), members.stream().map(ClusterMember::name)).toList();
     return new UserError("the cluster has no node or member \"" + name + "\""
         + Spelling.nearest(name, names).map(meant -> " (did you mean " + meant + "?)").orElse("")
         + "; \"keelson status\" lists them");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ final class Report {
     var notReady = new ArrayList<String>();
     var strained = new ArrayList<String>();
     for (var node : nodes) {
-      var name = node.at("/metadata/name").asText();
+      var name = Metadata.name(node);
       var conditions = node.at("/status/conditions").valueStream()
           .filter(condition -> condition.path("status").asText().equals("True"))
           .map(condition -> condition.path("type").asText()).toList();

@@ -1,6 +1,7 @@
 package dev.keelson.agent.network.address;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -36,10 +37,9 @@ public final class PodRanges {
   public record Claim(String node, String created, List<Network> networks, List<Network> cluster,
       List<InetAddress> addresses) {
     public static Claim of(JsonNode node) {
-      var metadata = node.path("metadata");
-      return new Claim(metadata.path("name").asText(), metadata.path("creationTimestamp").asText(""),
+      return new Claim(Metadata.name(node), Metadata.text(node, "creationTimestamp"),
           Network.parseAll(node.path("spec").path("podCIDRs")),
-          Stream.of(metadata.path("annotations").path(CLUSTER_CIDR).asText("").split(","))
+          Stream.of(node.path("metadata").path("annotations").path(CLUSTER_CIDR).asText("").split(","))
               .flatMap(text -> Network.parse(text).stream()).toList(),
           node.path("status").path("addresses").valueStream()
               .flatMap(address -> IpSyntax.parse(address.path("address").asText()).stream()).toList());

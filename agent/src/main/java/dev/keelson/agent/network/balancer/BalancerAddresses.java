@@ -13,6 +13,7 @@ import dev.keelson.agent.network.firewall.Tables;
 import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.object.Metadata;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -110,7 +111,7 @@ public final class BalancerAddresses implements AutoCloseable {
   /** The addresses that this node announces, each with its service. */
   private Map<String, ObjectNode> wanted() {
     var alive = nodes.indexer().all().stream().filter(Shares::isReady)
-        .map(node -> node.path("metadata").path("name").asText()).collect(Collectors.toSet());
+        .map(Metadata::name).collect(Collectors.toSet());
     var wanted = new TreeMap<String, ObjectNode>();
     for (var key : balanced) {
       services.service(key).ifPresent(service -> Shares.addresses(service).stream()

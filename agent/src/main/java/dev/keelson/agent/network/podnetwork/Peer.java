@@ -3,6 +3,7 @@ package dev.keelson.agent.network.podnetwork;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.address.PodRanges;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ record Peer(String name, List<String> addresses, List<String> podNetworks) {
 
   /** Nodes write their addresses themselves, and they are not validated, so invalid ones are ignored. */
   static Peer of(JsonNode node, PodRanges ranges) {
-    var name = node.path("metadata").path("name").asText();
+    var name = Metadata.name(node);
     return new Peer(name,
         node.path("status").path("addresses").valueStream()
             .filter(address -> address.path("type").asText().equals("InternalIP"))

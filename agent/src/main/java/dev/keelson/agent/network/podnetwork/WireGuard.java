@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.object.Metadata;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
@@ -116,7 +117,7 @@ final class WireGuard {
     var keys = new HashSet<String>();
     var text = new StringBuilder();
     for (var node : nodes.stream().sorted(Comparator.comparing(
-        (ObjectNode each) -> each.path("metadata").path("creationTimestamp").asText(""))).toList()) {
+        (ObjectNode each) -> Metadata.text(each, "creationTimestamp"))).toList()) {
       var key = publicKey(node);
       boolean unique = keys.add(key);
       var peer = others.get(ObjectKey.of(node).name());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,9 +32,8 @@ record PolicyPod(ObjectKey key, String born, String node, JsonNode labels, List<
         || status.path("phase").asText("").matches("Succeeded|Failed")) {
       return Optional.empty();
     }
-    var metadata = pod.path("metadata");
-    return Optional.of(new PolicyPod(ObjectKey.of(pod), metadata.path("creationTimestamp").asText(""),
-        spec.path("nodeName").asText(""), metadata.path("labels"), addresses, ports(spec)));
+    return Optional.of(new PolicyPod(ObjectKey.of(pod), Metadata.text(pod, "creationTimestamp"),
+        spec.path("nodeName").asText(""), pod.path("metadata").path("labels"), addresses, ports(spec)));
   }
 
   private static List<Port> ports(JsonNode spec) {

@@ -3,6 +3,7 @@ package dev.keelson.agent.network.policy;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.orchestrator.object.Metadata;
 import java.util.List;
 
 /**
@@ -16,7 +17,7 @@ record ProtectedNode(String node, List<String> podNetworks) {
   }
 
   static ProtectedNode of(JsonNode node) {
-    return new ProtectedNode(node.path("metadata").path("name").asText(),
+    return new ProtectedNode(Metadata.name(node),
         Network.parseAll(node.path("spec").path("podCIDRs")).stream().map(Network::toString).toList());
   }
 

@@ -6,6 +6,7 @@ import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.network.firewall.Culprits;
 import dev.keelson.agent.network.firewall.RuleReporter;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import java.util.Collection;
 import java.util.Comparator;
@@ -40,7 +41,7 @@ final class RefusedPolicies {
   void find(Collection<ObjectNode> policies, Culprits.Trial<ObjectNode> trial)
       throws ToolFailure, InterruptedException {
     var open = policies.stream().filter(policy -> !specs.containsKey(ObjectKey.of(policy)))
-        .sorted(Comparator.comparing(policy -> policy.at("/metadata/creationTimestamp").asText(""))).toList();
+        .sorted(Comparator.comparing(policy -> Metadata.text(policy, "creationTimestamp"))).toList();
     Culprits.find(open, trial).forEach((policy, cause) -> {
       specs.put(ObjectKey.of(policy), policy.path("spec"));
       reporter.warn("networking.k8s.io/v1", "NetworkPolicy", policy, "FailedToWriteRules",

@@ -1,6 +1,7 @@
 package dev.keelson.agent.network.proxy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.object.Metadata;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
@@ -74,7 +75,7 @@ public final class ProxyPorts implements AutoCloseable {
   }
 
   private static boolean stays(JsonNode node) {
-    return !node.path("metadata").has("deletionTimestamp")
+    return !Metadata.isDeleting(node)
         && node.path("spec").path("taints").valueStream()
             .noneMatch(taint -> taint.path("key").asText().equals(LEAVING));
   }

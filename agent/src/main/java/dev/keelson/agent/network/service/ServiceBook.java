@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.object.Metadata;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,8 +85,8 @@ public final class ServiceBook implements AutoCloseable {
   }
 
   private static ObjectKey serviceOf(ObjectNode slice) {
-    var metadata = slice.path("metadata");
-    return new ObjectKey(metadata.path("namespace").asText(), metadata.path("labels").path(SERVICE_NAME).asText(""));
+    return new ObjectKey(
+        Metadata.namespace(slice), slice.path("metadata").path("labels").path(SERVICE_NAME).asText(""));
   }
 
   @Override

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.client.https.LearnedServers;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.WholeFile;
 import dev.keelson.orchestrator.value.IpSyntax;
@@ -98,7 +99,7 @@ public final class KnownServers {
 
   /** Takes the endpoint slices of the service {@code kubernetes}. Without any endpoint, nothing is forgotten. */
   public synchronized void update(Collection<ObjectNode> slices) {
-    var now = slices.stream().filter(slice -> slice.at("/metadata/name").asText().equals("kubernetes"))
+    var now = slices.stream().filter(slice -> Metadata.name(slice).equals("kubernetes"))
         .flatMap(KnownServers::endpoints).distinct().sorted().limit(SERVERS_MAX).toList();
     if (cluster.isEmpty() || now.isEmpty() || now.equals(present)) {
       return;

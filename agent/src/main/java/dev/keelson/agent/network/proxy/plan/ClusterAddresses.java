@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.address.PodRanges;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -79,7 +80,7 @@ public final class ClusterAddresses {
         parsed(Stream.concat(Stream.of(spec.path("clusterIP")), spec.path("clusterIPs").valueStream()))));
     changed.addAll(balancerIps.put(key,
         parsed(service.at("/status/loadBalancer/ingress").valueStream().map(ingress -> ingress.path("ip")))));
-    changed.addAll(claim(key, service.at("/metadata/creationTimestamp").asText(""), plans));
+    changed.addAll(claim(key, Metadata.text(service, "creationTimestamp"), plans));
     var affected = new HashSet<ObjectKey>();
     changed.forEach(address -> affected.addAll(claimedAddresses.of(address)));
     nodePorts.put(key, nodePorts(spec)).forEach(port -> affected.addAll(claimedPorts.of(port)));

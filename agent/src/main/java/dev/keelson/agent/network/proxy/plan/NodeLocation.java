@@ -3,6 +3,7 @@ package dev.keelson.agent.network.proxy.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.orchestrator.object.Metadata;
 import java.util.List;
 
 /**
@@ -18,9 +19,8 @@ public record NodeLocation(String node, String zone, List<String> podNetworks) {
 
   /** As the API has the node. */
   public static NodeLocation of(JsonNode node) {
-    var metadata = node.path("metadata");
-    return new NodeLocation(metadata.path("name").asText(),
-        metadata.path("labels").path("topology.kubernetes.io/zone").asText(""),
+    return new NodeLocation(Metadata.name(node),
+        node.path("metadata").path("labels").path("topology.kubernetes.io/zone").asText(""),
         Network.parseAll(node.path("spec").path("podCIDRs")).stream().map(Network::toString).toList());
   }
 

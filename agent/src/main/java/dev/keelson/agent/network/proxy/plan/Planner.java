@@ -3,6 +3,7 @@ package dev.keelson.agent.network.proxy.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -79,8 +80,7 @@ public final class Planner {
   }
 
   private static PortName name(JsonNode service, JsonNode port) {
-    var metadata = service.path("metadata");
-    return new PortName(metadata.path("namespace").asText(), metadata.path("name").asText(),
+    return new PortName(Metadata.namespace(service), Metadata.name(service),
         port.path("name").asText(""), port.path("protocol").asText("TCP").toLowerCase(Locale.ROOT));
   }
 
