@@ -29,6 +29,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +67,20 @@ class ServerRingTest {
         assertThrows(Unreachable.class, () -> {
           while (changes.next().isPresent()) { }
         });
+      }
+    }
+  }
+
+  @Test
+  void a_request_that_the_client_aborts_says_so() throws Exception {
+    try (var api = LiveApi.start(directory); var mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      var transport = new HttpsTransport(Kubeconfig.read(kubeconfig(api, "mute", mute.getLocalPort())), "tester");
+      var failure = CompletableFuture.supplyAsync(() ->
+          assertThrows(Unreachable.class, () -> new RestClient(transport).get(ResourceTypes.NAMESPACES, DEFAULT)));
+      try (var _ = mute.accept()) {
+        transport.close();
+        assertEquals("https://127.0.0.1:" + mute.getLocalPort()
+            + ": request cancelled because the client closed the connection", failure.get().getMessage());
       }
     }
   }

@@ -105,7 +105,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
     }
   }
 
-  /** Whatever it answers. */
+  /** Any response counts, whatever its status. */
   private boolean isAlive() throws InterruptedException {
     var trial = HttpRequest.newBuilder(URI.create(config.server() + "/version")).timeout(TRIAL_MAX).build();
     try {
@@ -165,13 +165,19 @@ public final class HttpsTransport implements Transport, AutoCloseable {
       responded = true;
       return response;
     } catch (IOException broken) {
-      throw new Unreachable(config.server() + ": " + Causes.ofConnection(broken), broken);
+      throw new Unreachable(config.server() + ": " + cause(broken), broken);
     } finally {
       pending.decrementAndGet();
     }
   }
 
-  /** Notes that something has come. */
+  /** The JDK's message for a request that {@link HttpClient#shutdownNow} aborts is just the name of that method. */
+  private static String cause(IOException broken) {
+    var cause = Causes.ofConnection(broken);
+    return cause.equals("shutdownNow") ? "request cancelled because the client closed the connection" : cause;
+  }
+
+  /** Records that data was received. */
   private final class ObservedStream extends FilterInputStream {
     private final AtomicBoolean open = new AtomicBoolean(true);
 
