@@ -23,7 +23,7 @@ record MachineState(Shell machine, Set<String> lines) {
       system='^/(run|var/lib|var/log|tmp|var/tmp)/(systemd|journal|log|udev|user|mount|dpkg|apt|sshd)'
       system+='|^/run/(credentials|netns$)|/(session|user|init|system|ssh)[-.@a-z0-9]*(/|$)'
       others() { grep -vE "$system" || true; }
-      processes() { ps -N --ppid 2 -o comm= | grep -vxE 'ps|grep|sed|bash|sshd.*|[(]?(systemd|sd-).*' || true; }
+      processes() { ps -N --ppid 2 -o comm= | grep -vxE 'ps|grep|sed|bash|sshd.*|[(]?(systemd|sd-|udev-).*' || true; }
       mounts() { cut -d' ' -f5 /proc/1/mountinfo | grep -E '^/(dev|etc|run|sys|var)' | grep -v ^/run/netns/ | others; }
       addresses() { ip -brief address | sed -E 's/@if[0-9]+//; s/ +/ /g'; }
       devices() { addresses; ip route; ip -6 route; ip rule; ip neighbour show proxy; ip netns; }
