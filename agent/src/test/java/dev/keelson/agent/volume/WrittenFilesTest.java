@@ -136,7 +136,7 @@ final class WrittenFilesTest {
           .putObject("fieldRef").put("fieldPath", "metadata.annotations['large']");
     }
     var refusal = stage.refusal(pod);
-    assertTrue(refusal.contains("larger than 32 MiB"), refusal);
+    assertTrue(refusal.contains("exceed 32 MiB"), refusal);
   }
 
   @Test

@@ -120,7 +120,8 @@ class LinkTest {
     server.on(Method.ASK, _ -> CompletableFuture.failedFuture(new IllegalStateException("not today")));
     server.open(List.of(address));
     assertEquals("not today", failure(ask("?")).getMessage());
-    assertEquals("no READ_INDEX here", failure(links.call(CALLED, Method.READ_INDEX, new byte[0])).getMessage());
+    assertEquals("no handler for READ_INDEX",
+        failure(links.call(CALLED, Method.READ_INDEX, new byte[0])).getMessage());
   }
 
   @Test

@@ -71,7 +71,7 @@ final class LocalVolume {
       return Optional.of("a new volume has no labels that the claim's selector could match; remove the selector");
     }
     if (spec.hasNonNull("dataSource") || spec.hasNonNull("dataSourceRef")) {
-      return Optional.of("storage class \"" + name + "\" does not support dataSource; its volumes start empty");
+      return Optional.of("storage class \"" + name + "\" creates only empty volumes; remove the dataSource");
     }
     return Optional.empty();
   }

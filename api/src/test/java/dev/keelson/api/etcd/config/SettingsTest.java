@@ -163,7 +163,7 @@ class SettingsTest {
 
   @Test
   void a_certificate_needs_its_key_and_a_secure_url_needs_both() {
-    assertEquals("KeyFile and CertFile must both be present[key: , cert: x.pem]: give --cert-file and --key-file",
+    assertEquals("KeyFile and CertFile must both be present[key: , cert: x.pem]: set both --cert-file and --key-file",
         assertThrows(ConfigException.class, () -> start("--cert-file=x.pem")).getMessage());
     assertEquals("TLS key/cert (--peer-cert-file/--peer-key-file) must be provided for peer url https://127.0.0.1:2380"
         + " with HTTPS scheme", assertThrows(ConfigException.class,
