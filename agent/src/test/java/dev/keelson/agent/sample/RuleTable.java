@@ -28,7 +28,7 @@ public record RuleTable(Path file, List<Case> cases) {
 
   /** Of the module's test resources. */
   public static RuleTable read(String name) {
-    return read(Path.of("src/test/resources/dev/keelson/agent").resolve(name));
+    return read(Path.of("src/test/resources/dev/keelson/agent/network").resolve(name));
   }
 
   private static RuleTable read(Path file) {
