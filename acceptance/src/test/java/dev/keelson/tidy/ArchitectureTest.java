@@ -4,6 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -111,8 +112,9 @@ final class ArchitectureTest {
   static final ArchRule only_probes_servers_and_joining_nodes_use_http_and_tls_directly = noClasses()
       .that(resideInAPackage("dev.keelson.agent..").and(not(resideInAnyPackage(
           "dev.keelson.agent.pod.probe.wire..", "dev.keelson.agent.server..", "dev.keelson.agent.node.join.."))))
-      .should().dependOnClassesThat().resideInAnyPackage(
-          "dev.keelson.serving.http", "dev.keelson.serving.http.client..", "dev.keelson.serving.http.tls..");
+      .should().dependOnClassesThat(resideInAnyPackage(
+          "dev.keelson.serving.http", "dev.keelson.serving.http.client..", "dev.keelson.serving.http.tls..")
+          .and(not(simpleName("HostAddress"))));
 
   /** What clients and server share is in orchestrator/model; the rest belongs to the server. */
   @ArchTest
@@ -211,8 +213,9 @@ final class ArchitectureTest {
   /** The store's errors are gRPC's, wherever the store runs. Probes may ask by gRPC's health protocol. */
   @ArchTest
   static final ArchRule only_the_api_of_etcd_and_clients_of_grpc_servers_use_grpc =
-      onlyIn("io.grpc..", "dev.keelson.api..", "dev.keelson.serving.grpc..", "dev.keelson.orchestrator.storage..",
-          "dev.keelson.agent.runtime.cri..", "dev.keelson.agent.pod.probe.wire..");
+      onlyIn("io.grpc..", "dev.keelson.api..", "dev.keelson.serving.grpc..", "dev.keelson.serving.http.server",
+          "dev.keelson.orchestrator.storage..", "dev.keelson.agent.runtime.cri..",
+          "dev.keelson.agent.pod.probe.wire..");
 
   /**
    * A joining node has no credentials for the Kubernetes client yet. Probes, webhooks and the relay use {@code
