@@ -1,10 +1,9 @@
 /**
- * Times for the service proxy and DNS of a node, in a network namespace that the program makes and removes.
+ * Measures the service proxy and DNS of a node, in a network namespace that the benchmark creates and removes.
  *
- * <p>Enter at {@link dev.keelson.bench.proxy.ProxyBench}. It runs from its source with the product's own jars, so that
- * the module of the other benchmarks need not know the nodes' agent.
+ * <p>Enter at {@link dev.keelson.bench.proxy.ProxyBench}.
  *
- * <p>Must never know: the API server; services are made here.
+ * <p>Must not know: the API server; the Services are generated here.
  */
 @NullMarked
 package dev.keelson.bench.proxy;
