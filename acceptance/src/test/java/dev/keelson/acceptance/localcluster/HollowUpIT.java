@@ -55,7 +55,7 @@ final class HollowUpIT {
     assertEquals("2\n", succeeds("kubectl create configmap kept >&2 && kubectl get nodes -o name | wc -l"));
 
     var refused = run(KEELSON + "up --nodes=3");
-    assertTrue(refused.exit() == 1 && refused.err().contains("belongs to --nodes=1"), refused::toString);
+    assertTrue(refused.exit() == 1 && refused.err().contains("was created with --nodes=1"), refused::toString);
 
     succeeds(KEELSON + "down && " + KEELSON + "down && ! pgrep -f \"$KEELSON_RUN/\" && " + KEELSON + "up");
     assertEquals("configmap/kept\n", succeeds("kubectl get configmap kept -o name"));
