@@ -72,6 +72,7 @@ public final class ClusterDns implements AutoCloseable {
     var responder = new Responder(new Zone(domain, address.getAddress(), records),
         new Upstreams(upstreams, clock, random), random);
     Thread.ofPlatform().daemon().name("dns records").start(() -> follow(feed, records));
+    warmUp(responder, domain);
     while (!records.isComplete() && Ports.isTaken(address)) {
       try {
         records.complete().get(PREDECESSOR_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
@@ -86,6 +87,14 @@ public final class ClusterDns implements AutoCloseable {
     new Acceptor(dns.ports.connections(), CONNECTIONS_MAX, Acceptor.within(CONNECTION_MAX, dns::serve))
         .start("dns connections");
     return dns;
+  }
+
+  /** The first answer loads many classes. On a busy node that takes longer than clients wait. */
+  private static void warmUp(Responder responder, String domain) throws IOException {
+    if (responder.read(DnsProbe.question(domain)) instanceof Responder.Read.Asked(var question)
+        && !question.takesTime()) {
+      var _ = responder.answer(question, true);
+    }
   }
 
   private static void follow(InputStream feed, ServiceRecords records) {

@@ -26,10 +26,7 @@ public final class DnsProbe {
    */
   public static void query(DatagramSocket socket, InetSocketAddress server, String domain, Duration timeout)
       throws IOException {
-    var query = new Message(1);
-    query.addRecord(Record.newRecord(Name.fromString("dns-version." + domain, Name.root), Type.TXT, DClass.IN),
-        Section.QUESTION);
-    var wire = query.toWire();
+    var wire = question(domain);
     socket.connect(server);
     socket.setSoTimeout((int) timeout.toMillis());
     socket.send(new DatagramPacket(wire, wire.length));
@@ -39,5 +36,12 @@ public final class DnsProbe {
     if (response.getRcode() != Rcode.NOERROR) {
       throw new IOException("another DNS server has answered " + Rcode.string(response.getRcode()));
     }
+  }
+
+  static byte[] question(String domain) throws IOException {
+    var query = new Message(1);
+    query.addRecord(Record.newRecord(Name.fromString("dns-version." + domain, Name.root), Type.TXT, DClass.IN),
+        Section.QUESTION);
+    return query.toWire();
   }
 }
