@@ -93,8 +93,10 @@ public final class Main implements Callable<Integer> {
 
   public static CommandLine commandLine() {
     var keelson = new CommandLine(new Main()).setParameterExceptionHandler(UsageMistakes::report)
-        .setExecutionExceptionHandler(Failures::report);
-    keelson.getSubcommands().values().forEach(command -> command.getCommandSpec().versionProvider(new Versions()));
+        .setExecutionExceptionHandler(Failures::report).setHelpFactory(WholeWordHelp::new);
+    for (var command : keelson.getSubcommands().values()) {
+      command.getCommandSpec().versionProvider(new Versions()).usageMessage().abbreviateSynopsis(true);
+    }
     keelson.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
     return ConfigOption.addTo(keelson, System.getenv());
   }

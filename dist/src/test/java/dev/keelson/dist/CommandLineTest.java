@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class CommandLineTest {
@@ -33,6 +34,17 @@ final class CommandLineTest {
       assertEquals(run(name, "--help"), run("help", name));
       assertTrue(run("help").out().contains("\n  " + name), name);
     }
+  }
+
+  @Test
+  void help_has_a_short_synopsis_and_splits_no_path_or_address() {
+    assertTrue(run("server", "--help").out().startsWith("Usage: keelson server [OPTIONS]\n"));
+    Main.commandLine().getSubcommands().forEach((name, command) -> {
+      var help = run(name, "--help").out();
+      command.getCommandSpec().options().stream().filter(option -> !option.hidden())
+          .flatMap(option -> Stream.of(String.join(" ", option.description()).split("\\s+")))
+          .filter(word -> word.matches("[\\w/.:-]+")).forEach(word -> assertTrue(help.contains(word), word + help));
+    });
   }
 
   @Test

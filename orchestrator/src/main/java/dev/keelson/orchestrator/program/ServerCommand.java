@@ -52,7 +52,7 @@ import picocli.CommandLine.Unmatched;
         "Also accepts etcd's flags, such as --data-dir, --name and --initial-cluster (see etcd --help). Traffic between"
             + " members uses TLS unless their peer URLs begin with http://. Add more servers with --join."
     },
-    footer = {"", "Example: keelson server --data-dir=/var/lib/keelson --listen-client-urls=http://127.0.0.1:2379"})
+    footer = {"", "Example: keelson server --data-dir=/var/lib/keelson --tls-san=k8s.example.com"})
 public final class ServerCommand implements Callable<Integer> {
   @Option(names = "--join", paramLabel = "TOKEN@URL", defaultValue = "${env:KEELSON_JOIN}",
       description = "Join an existing cluster on the first start, with the value that \"keelson token --as=server\""

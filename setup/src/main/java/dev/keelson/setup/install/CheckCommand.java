@@ -26,7 +26,6 @@ import picocli.CommandLine.Spec;
     name = "check",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    abbreviateSynopsis = true,
     preprocessor = SetupFlags.AllKeys.class,
     description = {
         "Checks whether this machine can be a node or server, and prints a fix for each problem.",

@@ -20,7 +20,6 @@ import picocli.CommandLine.Spec;
     name = "init",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    abbreviateSynopsis = true,
     preprocessor = SetupFlags.AllKeys.class,
     description = {
         "Creates a cluster with this machine as its first server and node.",

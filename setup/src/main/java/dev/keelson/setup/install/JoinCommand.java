@@ -20,7 +20,6 @@ import picocli.CommandLine.Spec;
     name = "join",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    abbreviateSynopsis = true,
     preprocessor = SetupFlags.AllKeys.class,
     description = {
         "Adds this machine to a cluster, as a node or as a server and node.",
