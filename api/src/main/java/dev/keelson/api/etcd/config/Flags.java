@@ -36,7 +36,8 @@ final class Flags {
           "Separate directory for the Raft log. Default: inside the data directory"),
       new Flag("snapshot-count", NUMBER, "10000", MEMBER, HERE, "Number of Raft log entries between snapshots."),
       new Flag("heartbeat-interval", NUMBER, "100", MEMBER, HERE,
-          "Interval between the leader's heartbeats, in milliseconds."),
+          "In milliseconds; at most a fifth of --election-timeout. It has no other effect: the leader sends "
+              + "heartbeats twice per election timeout."),
       new Flag("election-timeout", NUMBER, "1000", MEMBER, HERE,
           "Time without a heartbeat after which a follower starts an election, in milliseconds."),
       new Flag("listen-peer-urls", LIST, "http://localhost:2380", MEMBER, HERE,
