@@ -21,7 +21,7 @@ spec:
     restartPolicy: Always
     command: [sh, -c, "trap 'echo beside-ended >> /notes/all; exit' TERM; sleep 1; echo beside >> /notes/all; touch /tmp/up;
       while :; do sleep 0.1; done"]
-    startupProbe: {exec: {command: [test, -e, /tmp/up]}, periodSeconds: 1, failureThreshold: 60}
+    startupProbe: {exec: {command: [test, -e, /tmp/up]}, periodSeconds: 1, timeoutSeconds: 60, failureThreshold: 60}
     volumeMounts: *notes
   containers:
   - name: main

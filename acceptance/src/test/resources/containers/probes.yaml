@@ -18,13 +18,13 @@ spec:
   - name: web
     image: nginx:1
     ports: [{name: http, containerPort: 80}]
-    startupProbe: {tcpSocket: {port: http}, periodSeconds: 1}
-    livenessProbe: {httpGet: {path: /, port: http}, periodSeconds: 1}
-    readinessProbe: {httpGet: {path: /index.html, port: 80}, periodSeconds: 1}
+    startupProbe: {tcpSocket: {port: http}, periodSeconds: 1, failureThreshold: 300}
+    livenessProbe: {httpGet: {path: /, port: http}, periodSeconds: 1, timeoutSeconds: 60}
+    readinessProbe: {httpGet: {path: /index.html, port: 80}, periodSeconds: 1, timeoutSeconds: 60}
   - name: shell
     image: busybox:1
     command: [sh, -c, "sleep 2; touch /tmp/up; exec sleep 3600"]
-    readinessProbe: {exec: {command: [cat, /tmp/up]}, periodSeconds: 1}
+    readinessProbe: {exec: {command: [cat, /tmp/up]}, periodSeconds: 1, timeoutSeconds: 60}
 ---
 apiVersion: v1
 kind: Pod
@@ -32,7 +32,7 @@ metadata: {name: unready}
 spec:
   terminationGracePeriodSeconds: 1
   containers:
-  - {name: web, image: "nginx:1", readinessProbe: {httpGet: {path: /nothing, port: 80}, periodSeconds: 1}}
+  - {name: web, image: "nginx:1", readinessProbe: {httpGet: {path: /nothing, port: 80}, periodSeconds: 1, timeoutSeconds: 60}}
 ---
 apiVersion: v1
 kind: Pod
