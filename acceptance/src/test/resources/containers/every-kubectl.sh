@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # What every kubectl on this machine has to do with the pods of streams.yaml; all do it at once, because most of it is
 # waiting. Ends with a sentence that says so, or with what some of them answered instead.
+# With ONE_KUBECTL set, only the default kubectl runs: a slow node cannot start the pods of all of them at once.
 set -euo pipefail
 
 tool=$(readlink -f "$(command -v kubectl)")
@@ -30,6 +31,7 @@ resized() {
 # speak KUBECTL NAME: NAME is its own, in the pods too.
 speak() {
   local kubectl=$1 name=$2 at following
+  local once=(--rm --restart=Never --image=busybox:1 --pod-running-timeout=5m)
   local typed='read -r word; test -t 0 && echo "typed $word"'
   must "$(resized)" 'is 40 120'
   must "$("$kubectl" exec page -- sh -c 'exit 7' >/dev/null 2>&1 || echo "$?")" 7
@@ -46,9 +48,9 @@ speak() {
     timeout 60 "$kubectl" attach -i listener >/dev/null 2>&1 || true
   kill "$following" || true
   must "$(<"$work/$name.heard")" "heard $name"
-  must "$("$kubectl" run "$name" --rm -i --restart=Never --image=busybox:1 -- sh -c 'read -r word; echo "read $word"' \
+  must "$("$kubectl" run "$name" -i "${once[@]}" -- sh -c 'read -r word; echo "read $word"' \
     <<<it 2>&1)" 'read it'
-  must "$(in_terminal "$kubectl run $name-t --rm -it --restart=Never --image=busybox:1 -- sh -c '$typed'" <<<it)" 'typed it'
+  must "$(in_terminal "$kubectl run $name-t -it ${once[*]} -- sh -c '$typed'" <<<it)" 'typed it'
   must "$(in_terminal "$kubectl debug page -it --image=busybox:1 -c $name -- sh -c '$typed'" <<<it)" 'typed it'
   must "$("$kubectl" describe pod listener 2>&1)" 'Started container c'
   must "$("$kubectl" rollout status deployment/rolled --timeout=60s 2>&1)" 'successfully rolled out'
@@ -64,6 +66,7 @@ for kubectl in "$tool" "$tool".1.*; do
   [[ -x $kubectl ]] || continue
   speak "$kubectl" "by-$RANDOM-${#speaking[@]}" &
   speaking+=($!)
+  [[ -z ${ONE_KUBECTL:-} ]] || break
 done
 status=0
 for each in "${speaking[@]}"; do wait "$each" || status=1; done

@@ -9,7 +9,7 @@
 # ~ echo tick
 # $ kubectl top pod talker --no-headers | grep -c Mi
 # > 1
-# $ kubectl run once --rm -i --restart=Never --image=busybox:1 -- sh -c 'read word; echo "said $word"' <<<yes
+# $ kubectl run once --rm -i --restart=Never --image=busybox:1 --pod-running-timeout=5m -- sh -c 'read word; echo "said $word"' <<<yes
 # ~ said yes
 # $ acceptance/src/test/resources/containers/every-kubectl.sh
 # > every kubectl speaks to containers

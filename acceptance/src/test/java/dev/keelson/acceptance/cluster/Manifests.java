@@ -3,14 +3,14 @@ package dev.keelson.acceptance.cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
  * What a pod may ask of its node. A manifest begins with commands, each with the {@link Expectation} that it has to
- * meet sooner or later. All manifests are applied first, and a few are checked at a time: many wait for something.
- * {@code -Dcontainers=volumes} takes only the files with that in their name.
+ * meet sooner or later. {@code -Dcontainers=volumes} takes only the files with that in their name.
  *
  * @param run runs a command that must succeed
  * @param await waits until an expectation is met
@@ -18,18 +18,39 @@ import org.junit.jupiter.api.DynamicTest;
 public record Manifests(Path directory, Consumer<String> run, Consumer<Expectation> await) {
   public static final Path FILES = Path.of("src", "test", "resources", "containers").toAbsolutePath();
 
+  /** All manifests are applied first, and a few are checked at a time: many wait for something. */
   public Stream<DynamicTest> tests() throws IOException {
+    var manifests = files();
+    manifests.forEach(this::apply);
+    // The last one takes a node from the others.
+    var withdrawn = manifests.stream().filter(file -> file.endsWith("withdrawn-node.yaml")).toList();
+    var others = manifests.stream().filter(file -> !withdrawn.contains(file)).toList();
+    return Stream.concat(SideBySide.tests(others, this::check), withdrawn.stream().map(
+        file -> DynamicTest.dynamicTest(String.valueOf(file.getFileName()), () -> check(file))));
+  }
+
+  /** For a node that is too slow to run the pods of all manifests at once. */
+  public Stream<DynamicTest> testsOneAtATime() throws IOException {
+    return files().stream().map(file -> DynamicTest.dynamicTest(String.valueOf(file.getFileName()), () -> {
+      try {
+        apply(file);
+        check(file);
+      } finally {
+        run.accept("kubectl delete deployments,pods --all --grace-period=1");
+      }
+    }));
+  }
+
+  private List<Path> files() throws IOException {
     try (var files = Files.list(directory)) {
       var asked = System.getProperty("containers", "");
-      var manifests = files.filter(file -> file.toString().endsWith(".yaml"))
+      return files.filter(file -> file.toString().endsWith(".yaml"))
           .filter(file -> String.valueOf(file.getFileName()).contains(asked)).sorted().toList();
-      manifests.forEach(file -> run.accept("kubectl apply -f " + file));
-      // The last one takes a node from the others.
-      var withdrawn = manifests.stream().filter(file -> file.endsWith("withdrawn-node.yaml")).toList();
-      var others = manifests.stream().filter(file -> !withdrawn.contains(file)).toList();
-      return Stream.concat(SideBySide.tests(others, this::check), withdrawn.stream().map(
-          file -> DynamicTest.dynamicTest(String.valueOf(file.getFileName()), () -> check(file))));
     }
+  }
+
+  private void apply(Path file) {
+    run.accept("kubectl apply -f " + file);
   }
 
   private void check(Path file) throws IOException {

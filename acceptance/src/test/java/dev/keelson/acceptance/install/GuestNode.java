@@ -20,10 +20,11 @@ final class GuestNode implements AutoCloseable {
   private static final String JAVA_HOME = "KEELSON_JAVA_HOME=" + System.getProperty("java.home");
   private static final Path IMAGES = Path.of("..", "dist", "target", "images").toAbsolutePath().normalize();
 
-  /** The guest plays all three nodes of the local cluster, for which the manifests are written. */
+  /** The manifests are written for the three nodes of the local cluster. The guest plays all, and needs more time. */
   private static final String SHARE_MANIFESTS = """
       mkdir -p acceptance/src/test/resources; cp -r '%s' acceptance/src/test/resources
-      sed -Ei 's/\\bnode[123]\\b/m1/g; s/(KEELSON_NETWORK.0.1)[123]/\\1/' acceptance/src/test/resources/containers/*
+      sed -Ei 's/\\bnode[123]\\b/m1/g; s/(KEELSON_NETWORK.0.1)[123]/\\1/; s/\\btimeout [0-9]+/&0/g' \
+        acceptance/src/test/resources/containers/*
       cp /usr/lib/nginx/modules/ngx_stream_module.so .
       """.formatted(Manifests.FILES);
 
@@ -82,7 +83,7 @@ final class GuestNode implements AutoCloseable {
 
   /** Outside the guest, with kubectl as administrator, and with {@code ./dev node N} leading into the guest. */
   Shell kubectl() {
-    return site.outside().after("cd '%s'; export KUBECONFIG=$PWD/admin.conf KEELSON_NETWORK=10.0"
+    return site.outside().after("cd '%s'; export KUBECONFIG=$PWD/admin.conf KEELSON_NETWORK=10.0 ONE_KUBECTL=yes"
         .formatted(site.share()));
   }
 

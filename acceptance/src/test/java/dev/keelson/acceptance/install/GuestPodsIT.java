@@ -41,6 +41,6 @@ final class GuestPodsIT {
   private Stream<DynamicTest> podTests(String version) throws IOException {
     node.join();
     node.kubectl().untilContains("containerd://" + version, "kubectl get nodes -o wide");
-    return node.manifests().tests();
+    return node.manifests().testsOneAtATime();
   }
 }
