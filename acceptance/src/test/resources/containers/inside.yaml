@@ -9,8 +9,8 @@
 # ~ /snapshots/
 # $ ./dev node 1 sh -c 'ctr run --rm --cap-drop CAP_NET_BIND_SERVICE docker.io/library/nginx:1 shut'
 # ! bind() to 0.0.0.0:80 failed (13: Permission denied)
-# $ ./dev node 1 ctr images pull --hosts-dir /var/lib/keelson-agent/containerd/registries docker.io/library/busybox:latest
-# ~ done:
+# $ ./dev node 1 ctr images pull --hosts-dir /var/lib/keelson-agent/containerd/registries docker.io/library/busybox:latest >&2 && ./dev node 1 ctr images ls -q
+# ~ docker.io/library/busybox:latest
 # $ ./dev node 1 ctr run --rm --cni docker.io/library/busybox:latest raw ping -c 1 $KEELSON_NETWORK.0.1 2>&1
 # ~ 1 packets received
 # $ ./dev node 1 ctr run --rm --cni --cap-drop CAP_NET_RAW docker.io/library/busybox:latest raw ping -c 1 $KEELSON_NETWORK.0.1
