@@ -89,8 +89,9 @@ final class GuestNode implements AutoCloseable {
 
   /** The pod tests of {@code PodsIT}. Their commands go on after one that fails, and one probes its node's API. */
   Manifests manifests() {
-    shell().succeeds(
-        "systemd-run --socket-property=ListenStream=6443 /usr/lib/systemd/systemd-socket-proxyd 10.0.0.254:6443");
+    shell().succeeds("""
+        systemd-run --socket-property=ListenStream=6443 /usr/lib/systemd/systemd-socket-proxyd 10.0.0.254:6443
+        mkdir -p /opt/cni; ln -s /usr/lib/cni /opt/cni/bin # the only place where ctr looks""");
     return new Manifests(site.share().resolve("acceptance/src/test/resources/containers"), kubectl()::succeeds,
         expected -> kubectl().await(expected.withCommand("set +e\n" + expected.command())));
   }

@@ -53,7 +53,8 @@ final class GuestNodeIT {
   @Test
   void cgroup_v2_has_slices_a_memory_figure_and_kills_whole_containers() {
     kubectl.succeeds("kubectl top node m1 --no-headers | grep -E ' [1-9][0-9]+Mi '");
-    var web = kubectl.succeeds("kubectl get pods -l app=web -o jsonpath='{..containerID}' | cut -d/ -f3").strip();
+    var web = kubectl.succeeds(
+        "kubectl get pods -l app=web -o jsonpath='{..containerStatuses[0].containerID}' | cut -d/ -f3").strip();
     assertEquals("1\n", guest.succeeds("systemctl daemon-reload\n"
         + "cat /sys/fs/cgroup/kubepods.slice/*/*/cri-containerd-" + web + ".scope/memory.oom.group"));
     assertEquals("", guest.succeeds("systemctl --failed --no-legend"));
