@@ -23,7 +23,7 @@ final class GuestNode implements AutoCloseable {
   /** The manifests are written for the three nodes of the local cluster. The guest plays all, and needs more time. */
   private static final String SHARE_MANIFESTS = """
       mkdir -p acceptance/src/test/resources; cp -r '%s' acceptance/src/test/resources
-      sed -Ei 's/\\bnode[123]\\b/m1/g; s/(KEELSON_NETWORK.0.1)[123]/\\1/; s/\\btimeout [0-9]+/&0/g' \
+      sed -Ei 's/\\bnode[123]/m1/g; s/(KEELSON_NETWORK.0.1)[123]/\\1/; s/\\btimeout [0-9]+/&0/g' \
         acceptance/src/test/resources/containers/*
       cp /usr/lib/nginx/modules/ngx_stream_module.so .
       """.formatted(Manifests.FILES);
