@@ -72,7 +72,7 @@ abstract class NetworkCases {
       // A slow answer is no failure on a busy machine. A closed port is: nslookup reports it on standard error.
       var lookUp = LOOKUP.replace("nslookup", "nslookup -timeout=30");
       pod("restart", "client", "nodeName: node2",
-          "while :; do " + lookUp + " >/answer && echo found || cat /answer; sleep 0.2; done", "");
+          "while :; do " + lookUp + " >/answer && echo found || { echo failed; cat /answer; }; sleep 0.2; done", "");
       nodes.until("found", "kubectl -n restart logs --tail=1 client");
       var server = nodes.succeeds("./dev node 2 pgrep -f 'program[.]DnsMain'").strip();
       nodes.succeeds("./dev node 2 kill -9 $(./dev node 2 pgrep -of 'Main [a]gent')");
