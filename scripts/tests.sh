@@ -5,6 +5,8 @@
 
 # shellcheck source=scripts/reports.sh
 source scripts/reports.sh
+# shellcheck source=scripts/lint.sh
+source scripts/lint.sh
 
 readonly reruns_max=10 # more timeouts than this are not flakiness
 
@@ -29,11 +31,15 @@ run_tests() {
   done
   need_packages etcd:etcd-server etcdctl:etcd-client curl:curl ip:iproute2 ps:procps cc:gcc /usr/include/stdio.h:libc6-dev \
     nft:nftables mkfs.ext4:e2fsprogs iptables:iptables conntrack:conntrack dig:bind9-dnsutils \
-    npm:npm openssl:openssl faketime:faketime shellcheck:shellcheck /usr/lib/postgresql:postgresql patroni:patroni \
+    npm:npm openssl:openssl faketime:faketime /usr/lib/postgresql:postgresql patroni:patroni \
     busybox:busybox-static zstd:zstd wg:wireguard-tools wireguard-go:wireguard-go
+  need_kubectl
+  need_seaweedfs
+  need_glewlwyd
   # Tests that run side by side would otherwise install these at the same time.
-  ((EUID != 0)) || need_packages "${node_packages[@]:?}" crun:crun /lib/systemd/systemd:systemd
-  ((${#names[@]})) || lint_scripts || die "shellcheck found problems: see above"
+  ((EUID != 0)) || need_packages "${node_packages[@]:?}" "${lab_packages[@]:?}" crun:crun /lib/systemd/systemd:systemd \
+    buildah:buildah /usr/lib/nginx/modules/ngx_stream_module.so:libnginx-mod-stream
+  ((${#names[@]})) || lint || die "a linter found problems: see above"
   need_maven
   started=$(mktemp)
   maven_tests -T3 --builder smart "${options[@]}" "${names[@]}" || status=$?
@@ -42,6 +48,31 @@ run_tests() {
   summary "$started" $status || status=1
   rm -f "$started"
   return $status
+}
+
+# The S3 server for BackupIT. Debian has none, so that test is skipped without micromamba.
+need_seaweedfs() {
+  local version=4.18
+  local prefix=${XDG_CACHE_HOME:-$HOME/.cache}/keelson/seaweedfs-$version
+  export KEELSON_TEST_WEED=$prefix/bin/weed
+  [[ ! -x $KEELSON_TEST_WEED ]] && command -v micromamba >/dev/null || return 0
+  say "installing SeaweedFS $version in $prefix"
+  micromamba create --yes --quiet --prefix "$prefix" --channel conda-forge "seaweedfs=$version" ||
+    say "continuing without SeaweedFS"
+}
+
+# SingleSignOnIT's OIDC provider. It is only unpacked, because installing it enables a service with a known password.
+need_glewlwyd() {
+  local root=target/glewlwyd work libraries
+  "$root/usr/bin/glewlwyd" --version &>/dev/null && return
+  work=$(mktemp -d)
+  (cd "$work" && { apt-get download -qq glewlwyd || { apt-get update -qq && apt-get download -qq glewlwyd; }; }) \
+    &>/dev/null || die "apt-get could not download glewlwyd"
+  mapfile -t libraries < <(dpkg-deb -f "$work"/*.deb Depends | grep -oE '\blib[a-z0-9.+-]+' | sed 's,.*,/usr/share/doc/&:&,')
+  need_packages sqlite3:sqlite3 "${libraries[@]}"
+  mkdir -p "$root"
+  dpkg-deb -x "$work"/*.deb "$root"
+  rm -r "$work"
 }
 
 # A failed test does not end the run, so that dependent modules are tested too. A compile error or a crashed test JVM
@@ -62,15 +93,9 @@ try_again() {
     return 0
   fi
   say "timed out, retrying one at a time: ${late[*]}"
-  maven_tests "$@" -Dtests.processes.integration=1 -Dtest=none "-Dit.test=$(IFS=, && echo "${late[*]}")" || status=$?
+  maven_tests "$@" -Dtests.processes.{first,integration}=1 -Dtest=none "-Dit.test=$(IFS=, && echo "${late[*]}")" || status=$?
   for class in "${late[@]}"; do
     grep -qxF "$class" <(failed_classes "$started") || echo "flaky, passed on retry: $class"
   done
   return $status
-}
-
-# All shell scripts, except those that are older than this check and do not pass it.
-lint_scripts() {
-  find dev .ci bench/run ./scripts ./*/scripts ./*/src ./*/*/src -type f \( -name '*.sh' -o -name dev -o -name run \) |
-    grep -vxF -f scripts/not-linted.txt | xargs shellcheck -x
 }
