@@ -65,6 +65,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <jnr-ffi.version>2.3.4</jnr-ffi.version>
     <dnsjava.version>3.7.1</dnsjava.version>
+    <aws-lightweight-client.version>0.1.24</aws-lightweight-client.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.8.0</prometheus.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -99,6 +100,7 @@
          modules whose tests mostly wait have more than one. -->
     <tests.processes>1</tests.processes>
     <tests.processes.integration>4</tests.processes.integration>
+    <tests.processes.first>2</tests.processes.first>
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
     <!-- Tests finish before C2 pays off: without it, a module's tests take a quarter less time. Classes
          are verified where the product runs, in the acceptance tests. -->
@@ -301,6 +303,11 @@
         <groupId>dnsjava</groupId>
         <artifactId>dnsjava</artifactId>
         <version>${dnsjava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.davidmoten</groupId>
+        <artifactId>aws-lightweight-client-java</artifactId>
+        <version>${aws-lightweight-client.version}</version>
       </dependency>
       <dependency>
         <groupId>io.prometheus</groupId>
