@@ -28,6 +28,9 @@ public interface CommitListener {
   /** A member was added, removed, or has new URLs. */
   default void membersChanged() {}
 
+  /** {@link Store#format} is higher now. */
+  default void formatRaised() {}
+
   /** Users or roles have changed. */
   default void authChanged(AuthState now) {}
 

@@ -52,6 +52,11 @@ public final class CommitListeners implements CommitListener {
   }
 
   @Override
+  public void formatRaised() {
+    listeners.forEach(CommitListener::formatRaised);
+  }
+
+  @Override
   public void treeChanged(List<TreeChange> changes, OptionalLong firstExpiration) {
     listeners.forEach(listener -> listener.treeChanged(changes, firstExpiration));
   }

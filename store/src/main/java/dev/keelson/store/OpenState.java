@@ -5,8 +5,8 @@ import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.compaction.Compactor;
 import dev.keelson.store.engine.Batch;
 import dev.keelson.store.engine.Engine;
-import dev.keelson.store.row.Numbers;
-import dev.keelson.store.row.RowKey;
+import dev.keelson.store.model.DataFormat;
+import dev.keelson.store.row.FormatRow;
 import dev.keelson.store.row.StateRow;
 import dev.keelson.store.v2.tree.TreeState;
 import java.io.IOException;
@@ -15,11 +15,6 @@ import java.util.Optional;
 
 /** An opened state with the objects that work on it. Replaced as a whole when a snapshot is installed. */
 record OpenState(Engine engine, CommandApplier applier, Compactor compactor, SortingSpace sorting) {
-  /** Raised whenever rows change so that an older program would misread them. */
-  private static final long FORMAT = 1;
-
-  private static final byte[] FORMAT_KEY = RowKey.meta("format");
-
   static OpenState open(Path directory, StoreSettings settings, LongEntries entries) throws IOException {
     var engine = Engine.open(directory, settings.blockCacheBytes(), settings.memtableBytes());
     try {
@@ -58,16 +53,16 @@ record OpenState(Engine engine, CommandApplier applier, Compactor compactor, Sor
   }
 
   private static StateRow stateOf(Engine engine) throws IOException {
-    var format = Optional.ofNullable(engine.newest().get(FORMAT_KEY)).map(row -> Numbers.decode(row, 1)[0]);
+    var format = Optional.ofNullable(engine.newest().get(FormatRow.rowKey())).map(FormatRow::decode);
     var state = Optional.ofNullable(engine.newest().get(StateRow.rowKey())).map(StateRow::decode);
     if (format.isEmpty() && state.isEmpty()) {
       writeFormat(engine);
       return StateRow.FRESH;
     }
-    if (format.isEmpty() || format.get() != FORMAT) {
+    if (format.isEmpty() || !DataFormat.isReadable(format.get())) {
       throw new IOException(
-          "the store in %s has format %s, but this release reads format %d: run the release that wrote it"
-              .formatted(engine.directory(), format.map(String::valueOf).orElse("unknown"), FORMAT));
+          "the store in %s has format %s, but this release reads formats up to %d: run the release that wrote it"
+              .formatted(engine.directory(), format.map(String::valueOf).orElse("unknown"), DataFormat.NEWEST));
     }
     return state.orElse(StateRow.FRESH);
   }
@@ -79,7 +74,7 @@ record OpenState(Engine engine, CommandApplier applier, Compactor compactor, Sor
 
   private static void writeFormat(Engine engine) {
     try (var batch = new Batch()) {
-      batch.put(FORMAT_KEY, Numbers.encode(FORMAT));
+      batch.put(FormatRow.rowKey(), FormatRow.encode(DataFormat.FIRST));
       engine.write(batch);
     }
   }

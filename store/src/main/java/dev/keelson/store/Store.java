@@ -1,5 +1,7 @@
 package dev.keelson.store;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.keelson.store.apply.EntryEffects;
 import dev.keelson.store.apply.Outcome;
 import dev.keelson.store.command.Applier;
@@ -11,6 +13,7 @@ import dev.keelson.store.engine.Engine;
 import dev.keelson.store.model.Commit;
 import dev.keelson.store.model.KeyRange;
 import dev.keelson.store.model.StoreFailure;
+import dev.keelson.store.row.FormatRow;
 import dev.keelson.store.row.RowKey;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,6 +75,11 @@ public final class Store implements Applier, AutoCloseable {
   /** Without opening a view. */
   public long revision() {
     return published.peek().state().revision();
+  }
+
+  /** The data format in use. */
+  public int format() {
+    return (int) reading(image -> FormatRow.decode(requireNonNull(image.reading().get(FormatRow.rowKey()))));
   }
 
   /** The v2 API's tree. */
@@ -243,6 +251,7 @@ public final class Store implements Applier, AutoCloseable {
         }
         case EntryEffects.LeaseGranted(long id, long ttlSeconds) -> listener.leaseGranted(id, ttlSeconds);
         case EntryEffects.MembersChanged _ -> listener.membersChanged();
+        case EntryEffects.FormatRaised _ -> listener.formatRaised();
         case EntryEffects.LeaseRevoked(long id) -> listener.leaseRevoked(id);
         case EntryEffects.Replaced(long revision) -> {
           live.compactor().compactTo(revision);

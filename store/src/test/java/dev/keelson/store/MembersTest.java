@@ -86,6 +86,19 @@ class MembersTest {
   }
 
   @Test
+  void the_format_rises_only_if_every_member_that_has_started_confirmed_it() throws IOException {
+    driver.run(new Command.AddMember(learner(6, "http://b:1")));
+    driver.run(new Command.AddMember(voter(7, "http://c:1")));
+    driver.entry(new Command.PublishMember(5, "a", List.of()), new Command.PublishMember(6, "b", List.of()),
+        new Command.RaiseFormat(3, List.of(5L)));
+    assertEquals(1, driver.store().format(), "the learner has not confirmed it");
+    driver.run(new Command.RaiseFormat(3, List.of(5L, 6L)));
+    driver.run(new Command.RaiseFormat(2, List.of(5L, 6L)));
+    driver.reopen();
+    assertEquals(3, driver.store().format());
+  }
+
+  @Test
   void one_learner_may_learn_and_be_promoted_once() {
     driver.run(new Command.AddMember(learner(6, "http://b:1")));
     assertEquals(new Refusal.TooManyLearners(),

@@ -98,8 +98,8 @@ final class Model {
       case Command.DisarmAlarm(var alarm) -> disarm(alarm);
       case Command.BootstrapMembers(var all) -> bootstrap(all);
       case Command.PublishMember(long id, var name, var urls) -> publish(id, name, urls);
-      case Command.AddMember _, Command.RemoveMember _, Command.PromoteMember _, Command.ChangeMember _ ->
-          throw new IllegalArgumentException("changes of members are tested by themselves");
+      case Command.AddMember _, Command.RemoveMember _, Command.PromoteMember _, Command.ChangeMember _,
+          Command.RaiseFormat _ -> throw new IllegalArgumentException("changes of members are tested by themselves");
       case Command.Tree _ -> throw new IllegalArgumentException("the tree has a model of its own");
       case Command.Restore _ -> throw new IllegalArgumentException("a state from elsewhere is not modelled");
       case Command.Auth _ -> throw new IllegalArgumentException("users and roles touch no key");

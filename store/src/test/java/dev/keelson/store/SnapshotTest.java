@@ -124,7 +124,7 @@ class SnapshotTest {
     engine.release();
     var refused = assertThrows(IOException.class, () -> new StoreDriver(directory.resolve("store")));
     assertEquals("the store in " + state
-        + " has format 7, but this release reads format 1: run the release that wrote it", refused.getMessage());
+        + " has format 7, but this release reads formats up to 3: run the release that wrote it", refused.getMessage());
     assertThrows(IOException.class, () -> new StoreDriver(directory.resolve("store")));
   }
 

@@ -71,7 +71,7 @@ final class AlarmApplier {
           Command.RevokeLease _ -> true;
       case Command.CheckpointLeases _, Command.RaiseAlarm _, Command.DisarmAlarm _, Command.BootstrapMembers _,
           Command.PublishMember _, Command.AddMember _, Command.RemoveMember _, Command.PromoteMember _,
-          Command.ChangeMember _, Command.Tree _, Command.Auth _, Command.Restore _ -> false;
+          Command.ChangeMember _, Command.Tree _, Command.Auth _, Command.Restore _, Command.RaiseFormat _ -> false;
     };
   }
 
@@ -83,7 +83,7 @@ final class AlarmApplier {
       case Command.DeleteRange _, Command.Compact _, Command.RevokeLease _, Command.CheckpointLeases _,
           Command.RaiseAlarm _, Command.DisarmAlarm _, Command.BootstrapMembers _, Command.PublishMember _,
           Command.AddMember _, Command.RemoveMember _, Command.PromoteMember _, Command.ChangeMember _,
-          Command.Tree _, Command.Auth _, Command.Restore _ -> false;
+          Command.Tree _, Command.Auth _, Command.Restore _, Command.RaiseFormat _ -> false;
     };
   }
 

@@ -16,5 +16,7 @@ public sealed interface EntryEffects {
   /** The state is another one, compacted at its revision. */
   record Replaced(long revision) implements EntryEffects {}
 
+  record FormatRaised() implements EntryEffects {}
+
   record AuthChanged(AuthState now) implements EntryEffects {}
 }

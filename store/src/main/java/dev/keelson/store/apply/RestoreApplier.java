@@ -30,7 +30,8 @@ final class RestoreApplier {
       case Command.Put _, Command.DeleteRange _, Command.Txn _, Command.Compact _, Command.RevokeLease _ -> true;
       case Command.GrantLease _, Command.CheckpointLeases _, Command.RaiseAlarm _, Command.DisarmAlarm _,
           Command.BootstrapMembers _, Command.PublishMember _, Command.AddMember _, Command.RemoveMember _,
-          Command.PromoteMember _, Command.ChangeMember _, Command.Tree _, Command.Auth _, Command.Restore _ -> false;
+          Command.PromoteMember _, Command.ChangeMember _, Command.Tree _, Command.Auth _, Command.Restore _,
+          Command.RaiseFormat _ -> false;
     };
   }
 

@@ -3,6 +3,7 @@ package dev.keelson.store.command;
 import dev.keelson.store.auth.AuthCommand;
 import dev.keelson.store.model.Alarm;
 import dev.keelson.store.model.Bytes;
+import dev.keelson.store.model.DataFormat;
 import dev.keelson.store.model.KeyRange;
 import dev.keelson.store.model.Lease;
 import dev.keelson.store.model.Member;
@@ -69,11 +70,11 @@ public sealed interface Command {
    * A member to come. Refused when its id was ever used, or one of its peer URLs is.
    *
    * @param learnersMax a learner is refused when there are so many. It is in the command, because the flags of members
-   *     may differ
+   *     may differ. Any but the usual number needs {@link DataFormat#THIRD}
    */
   record AddMember(Member member, int learnersMax) implements Command {
     /** Each learner takes the log from the leader without adding to its safety (etcd's default). */
-    static final int USUAL_LEARNERS_MAX = 1;
+    public static final int USUAL_LEARNERS_MAX = 1;
 
     public AddMember(Member member) {
       this(member, USUAL_LEARNERS_MAX);
@@ -97,6 +98,18 @@ public sealed interface Command {
   record PublishMember(long id, String name, List<String> clientUrls) implements Command {
     public PublishMember {
       clientUrls = List.copyOf(clientUrls);
+    }
+  }
+
+  /**
+   * Raises the data format. Ignored if the format is that high already, or if a member that has published itself is not
+   * among {@code readers}: it has joined since they were asked.
+   *
+   * @param readers ids of the members that have confirmed that they read this format
+   */
+  record RaiseFormat(int format, List<Long> readers) implements Command {
+    public RaiseFormat {
+      readers = List.copyOf(readers);
     }
   }
 

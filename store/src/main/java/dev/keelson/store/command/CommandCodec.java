@@ -1,6 +1,7 @@
 package dev.keelson.store.command;
 
 import dev.keelson.store.model.Alarm;
+import dev.keelson.store.model.DataFormat;
 import java.util.List;
 
 /**
@@ -9,6 +10,10 @@ import java.util.List;
  * <p>Format: a version byte, a byte for the kind of command, then its fields in the order of the record: numbers and
  * lengths as varints, flags packed into one byte. The next release must be able to read the log, so the number of a
  * kind never changes its meaning: a changed list of fields needs a new number, a changed frame a new {@link #VERSION}.
+ * A new kind needs a new {@link DataFormat}.
+ *
+ * <p>The command that raises the data format has that format as its version byte. So every release that cannot read the
+ * format stops there, and says that another release wrote the log.
  */
 public final class CommandCodec {
   static final int VERSION = 1;
@@ -32,6 +37,7 @@ public final class CommandCodec {
   static final int AUTH = 17;
   static final int RESTORE = 18;
   static final int ADD_MEMBER_WITH_LIMIT = 19;
+  static final int RAISE_FORMAT = 20;
 
   private static final List<Alarm.Kind> ALARM_KINDS = List.of(Alarm.Kind.values());
 
@@ -39,7 +45,7 @@ public final class CommandCodec {
 
   public static byte[] encode(Command command) {
     var out = new FieldWriter();
-    out.octet(VERSION);
+    out.octet(command instanceof Command.RaiseFormat raise ? raise.format() : VERSION);
     write(out, command);
     return out.toByteArray();
   }
@@ -52,11 +58,11 @@ public final class CommandCodec {
   public static Command decode(byte[] bytes, int from, int to) {
     var in = new FieldReader(bytes, from, to);
     int version = in.octet();
-    if (version != VERSION) {
+    if (!DataFormat.isReadable(version)) {
       throw new IllegalArgumentException("command of version " + version + ", this program reads version " + VERSION
           + ": it was written by another release");
     }
-    Command command = read(in);
+    Command command = read(in, version);
     in.requireEnd();
     return command;
   }
@@ -83,13 +89,14 @@ public final class CommandCodec {
           out.octet(ADD_MEMBER_WITH_LIMIT).member(member).number(learnersMax);
       case Command.RemoveMember(long id) -> out.octet(REMOVE_MEMBER).number(id);
       case Command.PromoteMember(long id) -> out.octet(PROMOTE_MEMBER).number(id);
+      case Command.RaiseFormat(int _, var readers) -> out.octet(RAISE_FORMAT).list(readers, FieldWriter::number);
       case Command.Tree(var tree) -> TreeCommandCodec.write(out.octet(TREE), tree);
       case Command.Restore(var part) -> Restoration.write(out.octet(RESTORE), part);
       case Command.Auth(var auth) -> AuthCommandCodec.write(out.octet(AUTH), auth);
     }
   }
 
-  private static Command read(FieldReader in) {
+  private static Command read(FieldReader in, int version) {
     int kind = in.octet();
     return switch (kind) {
       case PUT -> OperationCodec.readPut(in);
@@ -108,6 +115,7 @@ public final class CommandCodec {
       case ADD_MEMBER_WITH_LIMIT -> new Command.AddMember(in.member(), (int) in.number());
       case REMOVE_MEMBER -> new Command.RemoveMember(in.number());
       case PROMOTE_MEMBER -> new Command.PromoteMember(in.number());
+      case RAISE_FORMAT -> new Command.RaiseFormat(version, in.list(FieldReader::number));
       case TREE -> new Command.Tree(TreeCommandCodec.read(in));
       case RESTORE -> new Command.Restore(Restoration.read(in));
       case AUTH -> new Command.Auth(AuthCommandCodec.read(in));

@@ -41,8 +41,10 @@ final class CommandArbitraries {
         Combinators.combine(members(), Arbitraries.integers().between(0, 3)).as(Command.AddMember::new);
     Arbitrary<Command> removed = Arbitraries.longs().map(Command.RemoveMember::new);
     Arbitrary<Command> promoted = Arbitraries.longs().map(Command.PromoteMember::new);
+    Arbitrary<Command> formats = Arbitraries.longs().list().ofMaxSize(3).map(ids -> new Command.RaiseFormat(3, ids));
     return Arbitraries.oneOf(List.of(puts, deletes, txns, compactions, revocations, grants, checkpoints, raised,
-        disarmed, bootstraps, published, changed, added, removed, promoted, trees().map(Command.Tree::new)));
+        disarmed, bootstraps, published, changed, added, removed, promoted, formats,
+        trees().map(Command.Tree::new)));
   }
 
   private static Arbitrary<TreeCommand> trees() {
