@@ -54,7 +54,10 @@ final class LogReplay {
 
   /** Returns the entry that the state must reach to have everything that this member may have applied before. */
   LogPosition run(ApplierGate gate) throws IOException {
-    boolean soleVoter = SoleVoter.isSole(files.directory(), configuration, selfId);
+    return run(gate, SoleVoter.isSole(files.directory(), configuration, selfId));
+  }
+
+  LogPosition run(ApplierGate gate, boolean soleVoter) throws IOException {
     long from = gate.applied().index() + 1;
     long to = soleVoter ? lastIndex : committedIndex;
     try {

@@ -35,6 +35,17 @@ public record OfflineLog(Path directory, long clusterId) {
     }
   }
 
+  /**
+   * Applies every entry, as a member does that continues without the others: the last ones may have been acknowledged
+   * by a leader that is lost.
+   */
+  public void replayAll(Applier state, long memberId) throws IOException {
+    requireExists();
+    var replay = new LogReplay(files(), new AppliedMark.Content(LogPosition.START, -1), memberId);
+    files().recover(state.applied(), replay::inspect);
+    var _ = replay.run(new ApplierGate(state), true);
+  }
+
   /** Opens the files for a copy. The member may run. */
   public LogCopy openForCopy() throws IOException {
     requireExists();

@@ -11,6 +11,7 @@ import dev.keelson.raft.ReplicationException;
 import dev.keelson.raft.ReplicationException.Kind;
 import dev.keelson.raft.checkpoint.CheckpointSender;
 import dev.keelson.raft.checkpoint.LogKeeper;
+import dev.keelson.raft.disk.SupersededMembers;
 import dev.keelson.raft.proposal.Limits;
 import dev.keelson.raft.wire.Method;
 import dev.keelson.raft.wire.PeerListener;
@@ -92,6 +93,7 @@ public final class RatisReplica implements Replica {
     LogKeeper keeper = new LogKeeper(
         state.gate(), transport.links, state.staging(), settings.snapshotEntries(), dependencies.faults());
     try {
+      transport.listener.supersede(new SupersededMembers(settings.checkpoints().resolveSibling("")).read());
       ReplicaParts parts = new ReplicaParts(settings, dependencies, time, random, state, transport, keeper);
       ReplicaTicker ticker = new ReplicaTicker(settings, dependencies, time, parts, state.contents());
       CheckpointSender sender = new CheckpointSender(dependencies.applier(), state.staging());

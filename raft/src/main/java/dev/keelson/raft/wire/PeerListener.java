@@ -77,6 +77,7 @@ public final class PeerListener {
   private final Map<Method, Handler> handlers = new EnumMap<>(Method.class);
   private final Map<Method, PartsHandler> partsHandlers = new EnumMap<>(Method.class);
   private final AtomicReference<Set<Long>> expelled = new AtomicReference<>(Set.of());
+  private final AtomicReference<Set<Long>> superseded = new AtomicReference<>(Set.of());
   private final AtomicReference<PeerPages> pages = new AtomicReference<>(PeerPages.NONE);
   private final AtomicReference<@Nullable PeerTls> tls = new AtomicReference<>();
   private final TlsMismatchLog trouble = new TlsMismatchLog();
@@ -110,6 +111,11 @@ public final class PeerListener {
   /** Members that were removed, and get that response. Any thread. */
   public void expel(Set<Long> memberIds) {
     expelled.set(Set.copyOf(memberIds));
+  }
+
+  /** Members of the cluster that a restore has replaced: whoever connects to one of them is expelled. Any thread. */
+  public void supersede(Set<Long> memberIds) {
+    superseded.set(Set.copyOf(memberIds));
   }
 
   /** From now on, accepts only connections with TLS. */
@@ -231,7 +237,7 @@ public final class PeerListener {
       if (received.clusterId() != expected.clusterId() || received.to() != expected.to()) {
         String reason = "expected member %x of cluster %x, but reached member %x of cluster %x".formatted(
             received.to(), received.clusterId(), expected.to(), expected.clusterId());
-        refuse(context, received, reason);
+        refuse(context, received, superseded.get().contains(received.to()) ? EXPELLED : reason);
         return;
       }
       hello = received;
