@@ -64,16 +64,24 @@ public interface HttpCall {
    * it had come by {@link #begin}.
    */
   default void respondUncounted(int status, String contentType, byte[] body, List<Header> headers) {
-    var stream = begin(status, contentType, headers);
+    var stream = beginFinite(status, contentType, headers);
     stream.write(body, stream::end);
   }
 
-  /** Answers with a body that follows piece by piece; status and headers leave at once. */
+  /**
+   * Answers with a body that follows piece by piece; status and headers leave at once. A server that shuts down breaks
+   * it off, because it may never end.
+   */
   AnswerStream begin(int status, String contentType, List<Header> headers);
+
+  /** As {@link #begin}, for a body that ends by itself, such as a list. A server that shuts down waits for it. */
+  default AnswerStream beginFinite(int status, String contentType, List<Header> headers) {
+    return begin(status, contentType, headers);
+  }
 
   /**
    * Runs {@code disconnected} on the event loop if the client disconnects before the response; for responses that may
-   * take long. Must be called while the handler runs. Calls without a connection ignore it.
+   * take long. Must be called before the response, on any thread. Calls without a connection ignore it.
    */
   default void onDisconnect(Runnable disconnected) {}
 

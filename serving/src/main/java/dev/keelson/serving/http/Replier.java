@@ -4,10 +4,10 @@ package dev.keelson.serving.http;
 public interface Replier {
   void reply(Answer answer);
 
-  /** The answer's body follows. */
-  AnswerStream begin(Answer head);
+  /** The answer's body follows. A shutdown waits for it if it is {@code finite}. */
+  AnswerStream begin(Answer head, boolean finite);
 
-  /** Runs {@code disconnected} when the client leaves before it is answered. The event loop. */
+  /** Runs {@code disconnected} when the client leaves before it is answered. Any thread, before the answer. */
   void onDisconnect(Runnable disconnected);
 
   /** The client is authenticated. Any thread; may be called repeatedly. */

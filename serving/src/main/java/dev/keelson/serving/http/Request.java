@@ -119,7 +119,13 @@ public final class Request implements HttpCall {
   @Override
   public AnswerStream begin(int status, String contentType, List<Header> headers) {
     claim();
-    return reply.begin(new Answer(status, all(contentType, headers), new byte[0]));
+    return reply.begin(new Answer(status, all(contentType, headers), new byte[0]), false);
+  }
+
+  @Override
+  public AnswerStream beginFinite(int status, String contentType, List<Header> headers) {
+    claim();
+    return reply.begin(new Answer(status, all(contentType, headers), new byte[0]), true);
   }
 
   @Override

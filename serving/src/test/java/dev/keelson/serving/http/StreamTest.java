@@ -9,6 +9,8 @@ import dev.keelson.serving.grpc.GrpcTestServer;
 import dev.keelson.serving.http.server.HttpServerLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -23,6 +25,8 @@ class StreamTest {
   private final HttpHandler handler = call -> {
     if (call.path().equals("/whole")) {
       call.respond(200, "text/plain", bytes("whole"));
+    } else if (call.path().equals("/list")) {
+      streams.add(call.beginFinite(200, "text/plain", List.of()));
     } else {
       streams.add(call.begin(200, "text/plain", Header.all(Map.of("X-A", "b"))));
     }
@@ -91,6 +95,34 @@ class StreamTest {
       server.http().close();
       assertEquals("", wire.readAll());
       gone.await();
+    }
+  }
+
+  @Test
+  void a_server_that_drains_cuts_endless_answers_off_and_waits_for_finite_ones() throws Exception {
+    try (var server = start(); var list = new Wire(server.address()); var watch = new Wire(server.address())) {
+      list.send("GET /list HTTP/1.1\r\nHost: h\r\n\r\n").readUntil("\r\n\r\n");
+      var finite = streams.take();
+      watch.send(request("GET", "1.1")).readUntil("\r\n\r\n");
+      var draining = Thread.startVirtualThread(() -> server.http().drain(Duration.ofMinutes(1)));
+      assertEquals("", watch.readAll());
+      finite.write(bytes("one"), finite::end);
+      assertEquals("3\r\none\r\n0\r\n\r\n", list.readAll());
+      draining.join();
+    }
+  }
+
+  @Test
+  void a_finite_answer_in_http_2_ends_after_goaway() throws Exception {
+    try (var server = start(); var wire = new Wire(server.address())) {
+      wire.send(Wire.PREFACE + Wire.frame(Wire.SETTINGS, 0, 0, "") + Wire.frame(1, 5, 1, Wire.headers(
+          ":method", "GET", ":path", "/list", ":scheme", "http", ":authority", "h"))).readFrame(1);
+      var draining = Thread.startVirtualThread(() -> server.http().drain(Duration.ofMinutes(1)));
+      wire.readFrame(7); // GOAWAY
+      var finite = streams.take();
+      finite.write(bytes("one"), finite::end);
+      assertEquals("one", wire.readFrame(0).payload());
+      draining.join();
     }
   }
 

@@ -45,6 +45,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
   private boolean checkingAccess;
   private boolean accessChecked;
   private boolean closing;
+  private boolean draining;
   private boolean bodyArriving; // one that nobody needs
 
   public Http1Connection(
@@ -106,7 +107,8 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
   public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
     if (event instanceof Drain) {
       closing = true;
-      if (!answering || openAnswer.isStream()) {
+      draining = true;
+      if (!answering || openAnswer.isEndless()) {
         var _ = context.close();
       }
     }
@@ -253,12 +255,13 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
   }
 
   /** The answer's head leaves; its pieces follow. */
-  void streamed(ChannelHandlerContext context, RequestHead request, Answer answer, LoopStream pieces) {
-    if (!context.channel().isActive()) {
+  void streamed(ChannelHandlerContext context, RequestHead request, Answer answer, LoopStream pieces, boolean finite) {
+    if (!context.channel().isActive() || (draining && !finite)) {
+      var _ = context.close();
       pieces.leave();
       return;
     }
-    openAnswer.streamed(pieces);
+    openAnswer.streamed(pieces, finite);
     requestMemory.asked(request, 0);
     var _ = requestMemory.count(null, inbox.size());
     closing |= checkingAccess || !request.keepsAlive() || request.old();

@@ -26,16 +26,26 @@ record Http1Replier(Http1Connection connection, ChannelHandlerContext context, R
   }
 
   @Override
-  public AnswerStream begin(Answer head) {
+  public AnswerStream begin(Answer head, boolean finite) {
     var begun = new LoopStream(
         context.executor(), new Http1Outlet(context, request, () -> connection.ended(context)));
-    later(() -> connection.streamed(context, request, head, begun));
+    later(() -> connection.streamed(context, request, head, begun, finite));
     return begun;
   }
 
   @Override
   public void onDisconnect(Runnable gone) {
-    connection.runOnDisconnect(gone);
+    if (context.executor().inEventLoop()) {
+      connection.runOnDisconnect(gone);
+    } else {
+      later(() -> {
+        if (context.channel().isActive()) {
+          connection.runOnDisconnect(gone);
+        } else {
+          gone.run();
+        }
+      });
+    }
   }
 
   @Override

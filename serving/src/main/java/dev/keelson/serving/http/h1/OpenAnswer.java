@@ -7,19 +7,21 @@ import org.jspecify.annotations.Nullable;
 final class OpenAnswer {
   private @Nullable LoopStream stream;
   private @Nullable Runnable disconnected;
+  private boolean finite;
 
   void onDisconnect(Runnable then) {
     disconnected = then;
   }
 
   /** The answer has begun, and comes in pieces. */
-  void streamed(LoopStream pieces) {
+  void streamed(LoopStream pieces, boolean endsByItself) {
     stream = pieces;
+    finite = endsByItself;
     disconnected = null;
   }
 
-  boolean isStream() {
-    return stream != null;
+  boolean isEndless() {
+    return stream != null && !finite;
   }
 
   void ended() {

@@ -47,6 +47,8 @@ final class Http2Exchange implements StreamReader, Replier {
   private boolean accessChecked;
   private boolean refused;
   private boolean over;
+  private boolean draining;
+  private boolean endless;
   private @Nullable Runnable disconnected;
   private @Nullable LoopStream answer;
 
@@ -158,7 +160,8 @@ final class Http2Exchange implements StreamReader, Replier {
   /** Every request ends by itself, but for answers without end. */
   @Override
   public void drain() {
-    if (answer != null) {
+    draining = true;
+    if (answer != null && endless) {
       stream.reset(Http2Error.CANCEL);
     }
   }
@@ -200,7 +203,7 @@ final class Http2Exchange implements StreamReader, Replier {
   }
 
   @Override
-  public AnswerStream begin(Answer head) {
+  public AnswerStream begin(Answer head, boolean finite) {
     var begun = new LoopStream(stream.loop(), new Outlet());
     later(() -> {
       if (over) {
@@ -210,6 +213,10 @@ final class Http2Exchange implements StreamReader, Replier {
         disconnected = null;
         forget();
         var _ = stream.writeHeaders(Http2ResponseHeaders.ofStream(head), false);
+        endless = !finite;
+        if (draining) {
+          drain();
+        }
       }
     });
     return begun;
@@ -217,7 +224,17 @@ final class Http2Exchange implements StreamReader, Replier {
 
   @Override
   public void onDisconnect(Runnable then) {
-    disconnected = then;
+    if (stream.loop().inEventLoop()) {
+      disconnected = then;
+    } else {
+      later(() -> {
+        if (over) {
+          then.run();
+        } else {
+          disconnected = then;
+        }
+      });
+    }
   }
 
   @Override

@@ -79,13 +79,18 @@ public final class HttpServer implements AutoCloseable {
         .map(InetSocketAddress.class::cast).toList();
   }
 
-  /** Stops accepting, lets unary calls end, ends streams, and closes; not longer than {@code grace}. */
-  public void close(Duration grace) {
-    socketFiles().forEach(SocketFile::remove);
+  /** Stops accepting, ends endless streams, and gives other requests {@code grace} to end. May be repeated. */
+  public void drain(Duration grace) {
     listeners.forEach(listener -> listener.close().awaitUninterruptibly());
     connections.forEach(connection -> connection.pipeline().fireUserEventTriggered(new Drain(grace)));
     connections.newCloseFuture().awaitUninterruptibly(grace.toMillis());
     connections.forEach(ConnectionTracker::hangUp);
+  }
+
+  /** Drains the connections, and ends the server's threads. */
+  public void close(Duration grace) {
+    socketFiles().forEach(SocketFile::remove);
+    drain(grace);
     loops.group().shutdownGracefully(0, LOOPS_END_MAX.toMillis(), TimeUnit.MILLISECONDS)
         .awaitUninterruptibly(LOOPS_END_MAX.toMillis());
   }
