@@ -25,6 +25,12 @@ public final class KnownAuthorities extends X509ExtendedTrustManager {
     return new KnownAuthorities(KeyStores.trusting(authorities));
   }
 
+  /** Trusts these authorities, or those of the system if there are none. */
+  public static KnownAuthorities orSystem(List<X509Certificate> authorities)
+      throws IOException, GeneralSecurityException {
+    return authorities.isEmpty() ? new KnownAuthorities(KeyStores.trustingDefaults()) : of(authorities);
+  }
+
   @Override
   public X509Certificate[] getAcceptedIssuers() {
     return verifier.getAcceptedIssuers();
