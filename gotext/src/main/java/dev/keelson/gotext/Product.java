@@ -5,14 +5,14 @@ import java.util.regex.Pattern;
 /** The version and the architecture of this build of Keelson. */
 public final class Product {
   /** Maven names each jar after the property {@code revision} of the root pom.xml, as the packages are named. */
-  private static final Pattern JAR = Pattern.compile("/keelson-gotext-([^/]+?)(-SNAPSHOT)?\\.jar$");
+  private static final Pattern JAR = Pattern.compile("/keelson-gotext-([^/]+?)(-SNAPSHOT)?\\.jar!/");
 
   private Product() {}
 
   /** Such as {@code 1.2.3}; {@code unknown} for classes that are not packed into jars yet. */
   public static String version() {
-    var source = Product.class.getProtectionDomain().getCodeSource();
-    return versionOf(source == null ? "" : String.valueOf(source.getLocation()));
+    // Not the code source: a class from the servers' AOT cache has no usable one.
+    return versionOf(String.valueOf(Product.class.getResource("Product.class")));
   }
 
   static String versionOf(String location) {

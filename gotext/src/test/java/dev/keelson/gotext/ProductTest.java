@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Test;
 final class ProductTest {
   @Test
   void the_version_is_that_of_the_jar_wherever_it_is() {
-    assertEquals("1.2.3", Product.versionOf("file:/keelson-gotext-9/lib/keelson-gotext-1.2.3-SNAPSHOT.jar"));
-    assertEquals("1.2.3-rc1", Product.versionOf("file:/a%20b/lib/keelson-gotext-1.2.3-rc1.jar"));
-    assertEquals("unknown", Product.versionOf("file:/keelson/gotext/target/classes/"));
+    assertEquals("1.2.3", Product.versionOf("jar:file:/keelson-gotext-9/keelson-gotext-1.2.3-SNAPSHOT.jar!/P.class"));
+    assertEquals("1.2.3-rc1", Product.versionOf("jar:file:/a%20b/lib/keelson-gotext-1.2.3-rc1.jar!/P.class"));
+    assertEquals("unknown", Product.versionOf("file:/keelson/gotext/target/classes/P.class"));
   }
 
   @Test
