@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Date;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -23,15 +25,17 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.openssl.PKCS8Generator;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
-import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** A self-signed certificate ({@code --auto-tls}), stored in the data directory where etcd stores it. */
 final class SelfSigned {
+  private static final int KEY_BITS = 256;
   private static final int SERIAL_BITS = 128;
   private static final Duration YEAR = Duration.ofDays(365);
 
@@ -56,11 +60,19 @@ final class SelfSigned {
       var keys = generator.generateKeyPair();
       Files.deleteIfExists(key);
       Files.createFile(key, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-      Files.writeString(key, pem(new JcaPKCS8Generator(keys.getPrivate(), null)));
+      Files.writeString(key, pem(new PKCS8Generator(withPublicHalf(keys), null)));
       Files.writeString(certificate, pem(sign(keys, hosts, from, to)));
     } catch (GeneralSecurityException | OperatorCreationException broken) {
       throw new IOException("cannot generate a self-signed certificate: " + broken.getMessage(), broken);
     }
+  }
+
+  /** Java omits that, and GnuTLS cannot use such a key. */
+  private static PrivateKeyInfo withPublicHalf(KeyPair keys) throws IOException {
+    var half = SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded());
+    var number = ECPrivateKey.getInstance(PrivateKeyInfo.getInstance(keys.getPrivate().getEncoded()).parsePrivateKey());
+    return new PrivateKeyInfo(half.getAlgorithm(),
+        new ECPrivateKey(KEY_BITS, number.getKey(), half.getPublicKeyData(), half.getAlgorithm().getParameters()));
   }
 
   private static X509CertificateHolder sign(KeyPair keys, Collection<String> hosts, Instant from, Instant to)
