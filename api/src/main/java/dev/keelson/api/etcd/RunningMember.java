@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd;
 
 import dev.keelson.api.etcd.auth.Reservation;
+import dev.keelson.api.etcd.cluster.ClusterFormat;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.TcpAddress;
 import dev.keelson.api.etcd.config.UnixSocket;
@@ -123,6 +124,11 @@ public final class RunningMember implements AutoCloseable {
   /** The state of this member and the others. */
   public MemberReports reports() {
     return server.reports();
+  }
+
+  /** The data format of the cluster. */
+  public ClusterFormat format() {
+    return server.format();
   }
 
   /** Completes when the cluster has a leader and knows this member. */

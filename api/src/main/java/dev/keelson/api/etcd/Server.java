@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd;
 
+import dev.keelson.api.etcd.cluster.ClusterFormat;
 import dev.keelson.api.etcd.local.LocalKv;
 import dev.keelson.api.etcd.local.LocalMembers;
 import dev.keelson.api.etcd.local.MemberReports;
@@ -15,7 +16,8 @@ import java.util.concurrent.CompletableFuture;
  * @param ready completes when it has published itself to the cluster
  */
 record Server(
-    HttpServer server, LocalKv kv, LocalMembers members, MemberReports reports, CompletableFuture<Void> ready) {
+    HttpServer server, LocalKv kv, LocalMembers members, MemberReports reports, ClusterFormat format,
+    CompletableFuture<Void> ready) {
   List<ListenAddress> clientListeners() {
     return server.listenAddresses();
   }

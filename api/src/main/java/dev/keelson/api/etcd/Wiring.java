@@ -13,6 +13,7 @@ import dev.keelson.api.etcd.call.Reads;
 import dev.keelson.api.etcd.call.RecoveryRequired;
 import dev.keelson.api.etcd.call.SlowTasks;
 import dev.keelson.api.etcd.call.TimedApplier;
+import dev.keelson.api.etcd.cluster.ClusterFormat;
 import dev.keelson.api.etcd.cluster.LearnerQueries;
 import dev.keelson.api.etcd.cluster.MemberChanges;
 import dev.keelson.api.etcd.cluster.MembershipUpdates;
@@ -28,6 +29,7 @@ import dev.keelson.api.etcd.lease.LeaseSettings;
 import dev.keelson.api.etcd.local.LocalMembers;
 import dev.keelson.api.etcd.local.MemberReports;
 import dev.keelson.api.etcd.member.DataDirectory;
+import dev.keelson.api.etcd.member.FormatMark;
 import dev.keelson.api.etcd.member.Identity;
 import dev.keelson.api.etcd.member.Publisher;
 import dev.keelson.api.etcd.member.SoleMember;
@@ -143,6 +145,9 @@ final class Wiring {
     var sweeper = new TtlSweeper(expiry, time, time, store.tree(), replica, requestTimeout());
     List.of(all.hub, all.keeper, new TreeListeners(all.treeHub, sweeper), all.members, all.accounts, all.authTree)
         .forEach(commits::add);
+    var formatMark = new FormatMark(store, directory);
+    commits.add(formatMark);
+    formatMark.update();
     List.of(all.keeper, sweeper, all.leader, exitCauses).forEach(leadership::add);
     queries.add(LeaseKeeper.KINDS, all.keeper);
     queries.add(LearnerQueries.KINDS, new LearnerQueries(replica));
@@ -162,8 +167,9 @@ final class Wiring {
 
   private Server serve(Replicated all, Readers readers) throws IOException {
     Backend backend = backend(all.store, all.replica, readers);
+    var format = new ClusterFormat(backend, reports::newestFormat);
     var changes = new MemberChanges(
-        backend, settings.features().strictReconfiguration(), settings.features().learnersMax(), time,
+        backend, format, settings.features().strictReconfiguration(), settings.features().learnersMax(), time,
         requestTimeout());
     Auth auth = parts.add(Auth.open(settings.auth(), reservation, all.accounts, backend, time));
     var callChecks = new CallChecks(auth, all.members::isLearner, new RecoveryRequired(all.replica));
@@ -178,7 +184,7 @@ final class Wiring {
     parts.add(services).start();
     startCompaction(all.store, all.replica);
     CompletableFuture<Void> ready = publish(all.replica);
-    return new Server(server, services.local(), new LocalMembers(backend, changes), reports,
+    return new Server(server, services.local(), new LocalMembers(backend, changes), reports, format,
         v2 instanceof V2Api api ? ready.thenRun(api::warnOfOpenKeys) : ready);
   }
 

@@ -64,8 +64,19 @@ class UpgradeTest {
   /** Its log has two learners that were added with --max-learners=2, and one key after them. */
   @Test
   void data_of_format_2_opens_whole(@TempDir Path path) throws Exception {
-    Archives.unpack("/data-format-2.zip", path);
+    checkTwoLearners("/data-format-2.zip", path, 1);
+  }
+
+  /** The same, with the command that raises the format before the second learner. */
+  @Test
+  void data_of_format_3_opens_whole(@TempDir Path path) throws Exception {
+    checkTwoLearners("/data-format-3.zip", path, 3);
+  }
+
+  private static void checkTwoLearners(String archive, Path path, int recordedFormat) throws Exception {
+    Archives.unpack(archive, path);
     try (var member = JsonMember.start(path)) {
+      assertEquals(recordedFormat, member.running().format().inUse());
       member.expect("", "kv/range", "{'key':'AA==','range_end':'AA=='}", "'revision':'3'", "'count':'2'");
       member.expect("", "cluster/member/list", "{}",
           "'peerURLs':['http://127.0.0.1:1'],'isLearner':true", "'peerURLs':['http://127.0.0.1:2'],'isLearner':true");

@@ -19,6 +19,7 @@ import dev.keelson.store.Store;
 import dev.keelson.store.View;
 import dev.keelson.store.model.Member;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -82,6 +83,8 @@ public final class ClusterService {
       case Outcome.Refused(var refusal) -> throw Errors.of(refusal).exception();
       case Outcome.NotEnoughStarted _ -> throw EtcdError.NOT_ENOUGH_STARTED.exception();
       case Outcome.NotInSync _ -> throw EtcdError.LEARNER_NOT_READY.exception();
+      case Outcome.Unsupported(var sentence) ->
+          throw Status.FAILED_PRECONDITION.withDescription("etcdserver: " + sentence).asRuntimeException();
       case Outcome.Unhealthy _ -> throw EtcdError.UNHEALTHY.exception();
     };
   }

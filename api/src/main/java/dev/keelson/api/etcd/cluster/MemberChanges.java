@@ -4,8 +4,10 @@ import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.member.MemberIds;
 import dev.keelson.store.View;
 import dev.keelson.store.command.Command;
+import dev.keelson.store.command.Refusal;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.loop.WallTime;
+import dev.keelson.store.model.DataFormat;
 import dev.keelson.store.model.Member;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +22,7 @@ public final class MemberChanges {
   private static final Duration VOTE_MAX = Duration.ofSeconds(4);
 
   private final Backend backend;
+  private final ClusterFormat format;
   private final boolean strict;
   private final int learnersMax;
   private final WallTime time;
@@ -32,8 +35,10 @@ public final class MemberChanges {
    * @param strict whether changes are refused that would cost the majority
    * @param timeout of a question to the leader
    */
-  public MemberChanges(Backend backend, boolean strict, int learnersMax, WallTime time, Duration timeout) {
+  public MemberChanges(
+      Backend backend, ClusterFormat format, boolean strict, int learnersMax, WallTime time, Duration timeout) {
     this.backend = backend;
+    this.format = format;
     this.strict = strict;
     this.learnersMax = learnersMax;
     this.time = time;
@@ -55,9 +60,23 @@ public final class MemberChanges {
     long unixSeconds = TimeUnit.NANOSECONDS.toSeconds(time.unixNanos());
     long id = MemberIds.member(peerUrls, Long.toString(unixSeconds));
     var member = new Member(id, "", peerUrls, List.of(), learner);
-    var command = learner ? new Command.AddMember(member, learnersMax) : new Command.AddMember(member);
-    return unlessObjected(id, command,
-        members -> learner ? check.objectionToGrow(members) : check.objectionToAdd(members));
+    return learner ? addLearner(member) : unlessObjected(id, new Command.AddMember(member), check::objectionToAdd);
+  }
+
+  /** Only a second learner needs the command with a limit, which the first release cannot read. */
+  private CompletableFuture<Outcome> addLearner(Member member) {
+    var tooMany = new Outcome.Refused(new Refusal.TooManyLearners());
+    if (learnersMax == 0) {
+      return CompletableFuture.completedFuture(tooMany);
+    }
+    return unlessObjected(member.id(), new Command.AddMember(member), check::objectionToGrow).thenCompose(outcome -> {
+      if (!outcome.equals(tooMany) || learnersMax == Command.AddMember.USUAL_LEARNERS_MAX) {
+        return CompletableFuture.completedFuture(outcome);
+      }
+      return format.require(DataFormat.THIRD).thenCompose(obstacle -> obstacle.isPresent()
+          ? CompletableFuture.completedFuture(new Outcome.Unsupported("cannot add a second learner: " + obstacle.get()))
+          : change(member.id(), new Command.AddMember(member, learnersMax)));
+    });
   }
 
   public CompletableFuture<Outcome> remove(long id) {

@@ -24,6 +24,9 @@ public sealed interface Outcome {
   /** The majority after the change would hang on members that have never been started. */
   record NotEnoughStarted() implements Outcome {}
 
+  /** The change needs a data format that not all members are known to read. */
+  record Unsupported(String sentence) implements Outcome {}
+
   /** The learner does not have enough of the log yet. */
   record NotInSync() implements Outcome {}
 

@@ -8,11 +8,15 @@ import dev.keelson.raft.Replica;
 import dev.keelson.raft.wire.PageClient;
 import dev.keelson.store.Store;
 import dev.keelson.store.model.Bytes;
+import dev.keelson.store.model.DataFormat;
+import dev.keelson.store.model.Member;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +27,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberReports {
   private static final String PAGE = "/keelson/status";
+  private static final String NEWEST_FORMAT = "newestFormat";
+  /** Less than the 5 s that etcdctl waits. */
+  private static final Duration FORMAT_ANSWER_MAX = Duration.ofSeconds(4);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Optional<PeerTls> tls;
   private volatile @Nullable Source source;
-  private volatile Consumer<ObjectNode> program = _ -> { };
+  private final List<Consumer<ObjectNode>> extensions = new CopyOnWriteArrayList<>();
 
   private record Source(Store store, Replica replica, long quotaBytes) {}
 
@@ -40,9 +47,9 @@ public final class MemberReports {
     source = new Source(store, replica, quotaBytes);
   }
 
-  /** Lets the program around the member add fields to its report. That runs on a reader thread, and must be short. */
+  /** Lets a part of the surrounding program add fields to the report. That runs on a reader thread; keep it short. */
   public void extend(Consumer<ObjectNode> fields) {
-    program = fields;
+    extensions.add(fields);
   }
 
   /** The other pages of the peer port, and that of the report. */
@@ -54,7 +61,7 @@ public final class MemberReports {
 
   /** This member's report. Ids are hexadecimal; a leader adds the last log index of each other member. */
   public ObjectNode own() {
-    var report = JSON.createObjectNode();
+    var report = JSON.createObjectNode().put(NEWEST_FORMAT, DataFormat.NEWEST);
     var known = source;
     if (known == null) {
       return report;
@@ -63,7 +70,7 @@ public final class MemberReports {
     report.put("leader", raft.leaderId() == 0 ? "" : Long.toHexString(raft.leaderId())).put("term", raft.term())
         .put("commitIndex", raft.commitIndex()).put("appliedIndex", raft.appliedIndex())
         .put("dbSizeBytes", known.store.sizeBytes()).put("dbSizeInUseBytes", known.store.sizeInUseBytes())
-        .put("quotaBytes", known.quotaBytes);
+        .put("quotaBytes", known.quotaBytes).put("format", known.store.format());
     var matched = report.putObject("matchIndexes");
     var alarms = report.putArray("alarms");
     try (var view = known.store.view()) {
@@ -72,16 +79,25 @@ public final class MemberReports {
       view.alarms().forEach(alarm ->
           alarms.addObject().put("member", Long.toHexString(alarm.memberId())).put("type", alarm.kind().name()));
     }
-    program.accept(report);
+    extensions.forEach(fields -> fields.accept(report));
     return report;
   }
 
-  /** Another member's report; it has no fields if that member is starting, or is of an earlier release. Blocks. */
+  /** Another member's report; it has no fields if that member is of a release without reports. Blocks. */
   public ObjectNode of(LocalMember member, Duration timeout) throws IOException {
-    if (member.peerUrls().isEmpty()) {
+    return fetch(member.peerUrls(), timeout);
+  }
+
+  /** The newest data format that another member reads; the first if it reports none. Blocks. */
+  public int newestFormat(Member member) throws IOException {
+    return fetch(member.peerUrls(), FORMAT_ANSWER_MAX).path(NEWEST_FORMAT).asInt(DataFormat.FIRST);
+  }
+
+  private ObjectNode fetch(List<String> peerUrls, Duration timeout) throws IOException {
+    if (peerUrls.isEmpty()) {
       throw new IOException("it has no peer URL");
     }
-    var response = PageClient.get(member.peerUrls().getFirst(), PAGE, tls, timeout).split("\r\n\r\n", 2);
+    var response = PageClient.get(peerUrls.getFirst(), PAGE, tls, timeout).split("\r\n\r\n", 2);
     if (response.length < 2) {
       throw new IOException("the connection was closed");
     }

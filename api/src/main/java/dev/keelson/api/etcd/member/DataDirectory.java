@@ -115,6 +115,11 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
+  /** Marks the directory with the format of its data, so that older releases refuse to start on it. */
+  void raiseFormat(int format) throws IOException, DirectoryException {
+    identityFile.raiseFormat(format);
+  }
+
   /** Whether --force-new-cluster has begun, so that the member list may still contain other members. */
   public boolean isLeavingOthers() {
     return Files.exists(leaving());

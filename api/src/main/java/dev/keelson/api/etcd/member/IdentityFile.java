@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd.member;
 
 import dev.keelson.store.disk.FileSync;
+import dev.keelson.store.model.DataFormat;
 import dev.keelson.store.model.Member;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads and writes the identity on disk: a few lines of text, written once and atomically. */
+/**
+ * Reads and writes the identity on disk: a few lines of text, written atomically. Only the first line ever changes:
+ * the data format, which every release checks before it touches anything else.
+ */
 final class IdentityFile {
-  /** Of the whole data directory. A later layout gets a higher number, which this program then refuses. */
-  static final int FORMAT = 1;
-
   private static final String FORMAT_LINE = "keelson-data-format ";
 
   private static final String JOINED = "joined";
@@ -34,7 +35,7 @@ final class IdentityFile {
     }
     List<String> lines = Files.readAllLines(path, StandardCharsets.UTF_8);
     try {
-      refuseOtherFormats(lines.get(0));
+      var _ = format(lines.get(0));
       return Optional.of(identity(lines));
     } catch (IndexOutOfBoundsException | IllegalArgumentException damaged) {
       throw new DirectoryException("the file " + path + " is damaged: " + damaged.getMessage()
@@ -42,10 +43,20 @@ final class IdentityFile {
     }
   }
 
-  private void refuseOtherFormats(String line) throws DirectoryException {
-    if (!line.equals(FORMAT_LINE + FORMAT)) {
+  private int format(String line) throws DirectoryException {
+    int format = line.matches(FORMAT_LINE + "\\d{1,9}") ? Integer.parseInt(line.substring(FORMAT_LINE.length())) : 0;
+    if (!DataFormat.isReadable(format)) {
       throw new DirectoryException("the data directory was written in another format (" + path + " begins with \""
-          + line + "\", this program needs \"" + FORMAT_LINE + FORMAT + "\"); start the version that wrote it");
+          + line + "\", this program reads formats up to " + DataFormat.NEWEST + "); start the version that wrote it");
+    }
+    return format;
+  }
+
+  /** Does nothing if the file names that format already, or a higher one. */
+  void raiseFormat(int format) throws IOException, DirectoryException {
+    String[] firstAndRest = Files.readString(path).split("\\R", 2);
+    if (format > format(firstAndRest[0])) {
+      replace(FORMAT_LINE + format + "\n" + firstAndRest[1]);
     }
   }
 
@@ -66,7 +77,7 @@ final class IdentityFile {
 
   void write(Identity identity) throws IOException {
     var text = new StringBuilder()
-        .append(FORMAT_LINE).append(FORMAT)
+        .append(FORMAT_LINE).append(DataFormat.FIRST)
         .append("\ncluster ").append(Long.toHexString(identity.clusterId()))
         .append("\nself ").append(Long.toHexString(identity.memberId()))
         .append(identity.joined() ? "\n" + JOINED + "\n" : "\n");
@@ -74,6 +85,10 @@ final class IdentityFile {
       text.append("member ").append(Long.toHexString(member.id()))
           .append(' ').append(String.join(",", member.peerUrls())).append('\n');
     }
+    replace(text);
+  }
+
+  private void replace(CharSequence text) throws IOException {
     Path draft = path.resolveSibling(path.getFileName() + ".new");
     Files.writeString(draft, text);
     FileSync.sync(draft);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.keelson.gotext.Causes;
 import dev.keelson.raft.PeerTls;
 import dev.keelson.raft.wire.PageClient;
+import dev.keelson.store.model.DataFormat;
 import dev.keelson.store.model.Member;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,6 +23,9 @@ import org.slf4j.LoggerFactory;
  * Reads the members of a running cluster that this member joins, from {@code /members} on the peer port of another one.
  */
 public record RunningCluster(long clusterId, List<Member> members) {
+  /** Names the data format in use, unless that is the first. */
+  public static final String FORMAT_HEADER = "X-Keelson-Data-Format";
+
   private static final Logger LOG = LoggerFactory.getLogger(RunningCluster.class);
 
   /** For each member that is asked: connection, TLS handshake and response together. */
@@ -29,6 +33,7 @@ public record RunningCluster(long clusterId, List<Member> members) {
 
   private static final int HEXADECIMAL = 16;
   private static final Pattern CLUSTER_ID = Pattern.compile("(?im)^X-Etcd-Cluster-Id: *(\\p{XDigit}+)");
+  private static final Pattern FORMAT = Pattern.compile("(?im)^" + FORMAT_HEADER + ": *(\\d{1,9})");
 
   public RunningCluster {
     members = List.copyOf(members);
@@ -58,12 +63,17 @@ public record RunningCluster(long clusterId, List<Member> members) {
         + " the given URLs (" + String.join("; ", failures) + ")" + remedy);
   }
 
-  private static RunningCluster get(String peerUrl, Optional<PeerTls> tls) throws IOException {
+  private static RunningCluster get(String peerUrl, Optional<PeerTls> tls) throws IOException, DirectoryException {
     String[] headAndBody = PageClient.get(peerUrl, "/members", tls, ANSWER_MAX).split("\r\n\r\n", 2);
     Matcher clusterId = CLUSTER_ID.matcher(headAndBody[0]);
     if (headAndBody.length < 2 || !clusterId.find()
         || !(new ObjectMapper().readTree(headAndBody[1]) instanceof ArrayNode list)) {
       throw new IOException("it is not a cluster member, or only one side uses TLS");
+    }
+    Matcher format = FORMAT.matcher(headAndBody[0]);
+    if (format.find() && !DataFormat.isReadable(Integer.parseInt(format.group(1)))) {
+      throw new DirectoryException("the cluster uses data format " + format.group(1) + ", but this program reads"
+          + " formats up to " + DataFormat.NEWEST + "; install the release that its members run");
     }
     return new RunningCluster(Long.parseUnsignedLong(clusterId.group(1), HEXADECIMAL),
         StreamSupport.stream(list.spliterator(), false).map(RunningCluster::member).toList());

@@ -1,11 +1,13 @@
 package dev.keelson.api.etcd.v2.members;
 
+import dev.keelson.api.etcd.member.RunningCluster;
 import dev.keelson.api.etcd.v2.text.Answers;
 import dev.keelson.api.etcd.v2.text.Json;
 import dev.keelson.raft.PeerPages;
 import dev.keelson.store.Store;
 import dev.keelson.store.View;
 import dev.keelson.store.model.Bytes;
+import dev.keelson.store.model.DataFormat;
 import dev.keelson.store.model.Member;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +60,9 @@ public final class MembersForPeers implements PeerPages {
     try (View view = store.view()) {
       view.members().forEach(member -> write(json, member));
     }
-    return json(Bytes.wrap(json.closeArray().line()), Map.of(Answers.CLUSTER_ID, clusterId));
+    int format = store.format();
+    return json(Bytes.wrap(json.closeArray().line()), format == DataFormat.FIRST ? Map.of(Answers.CLUSTER_ID, clusterId)
+        : Map.of(Answers.CLUSTER_ID, clusterId, RunningCluster.FORMAT_HEADER, Integer.toString(format)));
   }
 
   private static void write(Json json, Member member) {

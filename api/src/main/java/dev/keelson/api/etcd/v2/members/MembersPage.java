@@ -118,7 +118,7 @@ public final class MembersPage implements HttpHandler {
       case Outcome.Refused(Refusal.MemberRemoved(long id)) ->
           refuse(call, 410, "Member permanently removed: " + Long.toHexString(id));
       case Outcome.Refused _, Outcome.NotEnoughStarted _, Outcome.NotInSync _, Outcome.Unhealthy _,
-          Outcome.Changed _ -> failed(call);
+          Outcome.Unsupported _, Outcome.Changed _ -> failed(call);
     }
   }
 

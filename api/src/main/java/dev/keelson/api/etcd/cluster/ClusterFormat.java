@@ -1,0 +1,99 @@
+package dev.keelson.api.etcd.cluster;
+
+import dev.keelson.api.etcd.call.Backend;
+import dev.keelson.gotext.Causes;
+import dev.keelson.store.View;
+import dev.keelson.store.command.Command;
+import dev.keelson.store.model.DataFormat;
+import dev.keelson.store.model.Member;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Lets a feature write a new data format only when all members can read it (decision 0026). Any thread; never blocks.
+ */
+public final class ClusterFormat {
+  /** For more than one learner, encrypted values and rotated keys. */
+  public static final int THIRD = DataFormat.THIRD;
+  /** This program reads all formats up to this one. */
+  public static final int NEWEST = DataFormat.NEWEST;
+
+  private final Backend backend;
+  private final Query query;
+
+  /** Asks another member for the newest format that it reads. Blocks. */
+  @FunctionalInterface
+  public interface Query {
+    int newestFormat(Member member) throws IOException;
+  }
+
+  /** @param confirms false for a member that has never started and does not respond, which is no obstacle either */
+  private record Answer(long id, boolean confirms, Optional<String> obstacle) {}
+
+  public ClusterFormat(Backend backend, Query query) {
+    this.backend = backend;
+    this.query = query;
+  }
+
+  /** The format in use, as this member has applied it. */
+  public int inUse() {
+    return backend.store().format();
+  }
+
+  /**
+   * Makes the cluster use at least {@code format}, for good, if all members read it. Call it before each use of a
+   * feature that needs the format: once that is in use, the future is complete at once, also without a leader.
+   *
+   * @return empty if the format is in use now; otherwise a sentence that names a member in the way, and the remedy.
+   *     Fails like a write if there is no leader
+   */
+  public CompletableFuture<Optional<String>> require(int format) {
+    if (!DataFormat.isReadable(format)) {
+      throw new IllegalArgumentException("there is no data format " + format);
+    }
+    return inUse() >= format
+        ? CompletableFuture.completedFuture(Optional.empty())
+        : backend.reads().confirmed().thenComposeAsync(_ -> raise(format), Thread::startVirtualThread);
+  }
+
+  /** Blocks while it asks the members. */
+  private CompletableFuture<Optional<String>> raise(int format) {
+    if (inUse() >= format) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    List<Answer> answers = members().stream()
+        .map(member -> CompletableFuture.supplyAsync(() -> ask(member, format), Thread::startVirtualThread)).toList()
+        .stream().map(CompletableFuture::join).toList();
+    Optional<String> obstacle = answers.stream().flatMap(answer -> answer.obstacle().stream()).findFirst();
+    if (obstacle.isPresent()) {
+      return CompletableFuture.completedFuture(obstacle);
+    }
+    var readers = answers.stream().filter(Answer::confirms).map(Answer::id).toList();
+    return backend.proposals().submit(new Command.RaiseFormat(format, readers))
+        // The command has no effect if another member has started meanwhile, which is then asked too.
+        .thenComposeAsync(_ -> raise(format), Thread::startVirtualThread);
+  }
+
+  private List<Member> members() {
+    try (View view = backend.store().view()) {
+      return view.members();
+    }
+  }
+
+  private Answer ask(Member member, int format) {
+    boolean started = !member.name().isEmpty();
+    String subject = "member " + (started ? member.name() : Long.toHexString(member.id()));
+    try {
+      return member.id() == backend.headers().memberId() || query.newestFormat(member) >= format
+          ? new Answer(member.id(), true, Optional.empty())
+          : new Answer(member.id(), false, Optional.of(
+              subject + " runs an older release, which cannot read data format " + format + "; upgrade it first"));
+    } catch (IOException silent) {
+      return new Answer(member.id(), false, started ? Optional.of(subject + " has to confirm that it reads data format "
+          + format + ", but does not respond (" + Causes.ofConnection(silent) + "); start it or remove it")
+          : Optional.empty());
+    }
+  }
+}
