@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd.local;
 
 import dev.keelson.api.etcd.answer.Errors;
+import dev.keelson.api.etcd.backup.StoreState;
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.quota.Cost;
 import dev.keelson.api.etcd.quota.SpaceGuard;
@@ -17,6 +18,7 @@ import dev.keelson.store.model.KeyRange;
 import dev.keelson.store.model.KeyValue;
 import dev.keelson.store.watch.WatchHub;
 import dev.keelson.store.watch.event.WatchRequest;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +44,11 @@ public final class LocalKv {
     this.space = space;
     this.hub = hub;
     this.chance = chance;
+  }
+
+  /** The whole state, for a backup. Unlike the other methods, this one waits for a majority, for a limited time. */
+  public StoreState state() throws IOException, InterruptedException {
+    return StoreState.of(backend);
   }
 
   /** The store's revision, at least that of whatever any member had acknowledged before the call. */

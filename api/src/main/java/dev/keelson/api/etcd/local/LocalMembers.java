@@ -57,6 +57,11 @@ public final class LocalMembers {
     return changes.promote(id).thenAccept(ClusterService::changed);
   }
 
+  /** Changes a member's peer URLs, which are valid and sorted. */
+  public CompletableFuture<Void> move(long id, List<String> peerUrls) {
+    return changes.move(id, peerUrls).thenAccept(ClusterService::changed);
+  }
+
   public CompletableFuture<Void> remove(long id) {
     return changes.remove(id).thenAccept(ClusterService::changed);
   }

@@ -1,0 +1,113 @@
+package dev.keelson.api.etcd.backup;
+
+import dev.keelson.api.etcd.call.Backend;
+import dev.keelson.store.RangeAnswer;
+import dev.keelson.store.StoreDump;
+import dev.keelson.store.View;
+import dev.keelson.store.command.RangeQuery;
+import dev.keelson.store.model.Bytes;
+import dev.keelson.store.model.KeyRange;
+import dev.keelson.store.model.Member;
+import dev.keelson.store.model.StoreFailure;
+import io.grpc.StatusRuntimeException;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** All that a member has at one moment, for a backup: keys with their history, v2 keys, leases, users and members. */
+public final class StoreState implements Closeable {
+  private static final Duration MAJORITY_WAIT = Duration.ofSeconds(30);
+
+  private final View view;
+  private final long clusterId;
+  private final long memberId;
+  private final Closeable origin;
+
+  /** Takes over {@code view}, and closes {@code origin} after it. */
+  public StoreState(View view, long clusterId, long memberId, Closeable origin) {
+    this.view = view;
+    this.clusterId = clusterId;
+    this.memberId = memberId;
+    this.origin = origin;
+  }
+
+  /** Of a running member: all that the cluster has acknowledged or, without a majority, this member. Blocks. */
+  public static StoreState of(Backend backend) throws IOException, InterruptedException {
+    var ids = backend.headers();
+    try {
+      var view = new SnapshotSource(ids.memberId(), backend.store(), backend.replica(), MAJORITY_WAIT).view();
+      return new StoreState(view, ids.clusterId(), ids.memberId(), () -> { });
+    } catch (StatusRuntimeException incomplete) {
+      throw new IOException(incomplete.getStatus().getDescription(), incomplete);
+    }
+  }
+
+  public long revision() {
+    return view.revision();
+  }
+
+  public long clusterId() {
+    return clusterId;
+  }
+
+  /** Empty if the member has never been ready. */
+  public Optional<String> memberName() {
+    return view.members().stream().filter(member -> member.id() == memberId && !member.clientUrls().isEmpty())
+        .map(Member::name).findFirst();
+  }
+
+  /** The value of a key, as it is stored. */
+  public Optional<byte[]> value(String key) {
+    return view.range(RangeQuery.all(KeyRange.single(Bytes.utf8(key))), Long.MAX_VALUE)
+        instanceof RangeAnswer.Held(var result)
+        ? result.kvs().stream().findFirst().map(found -> found.value().array()) : Optional.empty();
+  }
+
+  /** Visits the keys from {@code from} up to but excluding {@code to}, with their values as they are stored. */
+  public void forEach(String from, String to, BiConsumer<String, byte[]> visitor) {
+    // Holding no bytes makes any range with keys a cursor.
+    if (view.range(RangeQuery.all(KeyRange.of(Bytes.utf8(from), Bytes.utf8(to))), 0)
+        instanceof RangeAnswer.Streamed(var cursor)) {
+      try (cursor) {
+        for (var row = cursor.next(); row.isPresent(); row = cursor.next()) {
+          visitor.accept(new String(row.get().key().array(), StandardCharsets.UTF_8), row.get().value().array());
+        }
+      }
+    }
+  }
+
+  /** Leaves {@code out} open; it should be buffered. */
+  public void writeTo(OutputStream out) throws IOException {
+    try {
+      StoreDump.write(view, out);
+    } catch (StoreFailure unreadable) {
+      throw new IOException(unreadable.getMessage() + "; take the backup on another server", unreadable);
+    }
+  }
+
+  /** Reads what {@link #writeTo} has written, and throws if it is incomplete. */
+  public static void check(InputStream in) throws IOException {
+    StoreDump.check(in);
+  }
+
+  /** Creates a store from what {@link #writeTo} has written. It still has the old members and log position. */
+  public static void load(InputStream in, Path store) throws IOException {
+    try {
+      StoreDump.load(in, store);
+    } catch (StoreFailure unwritable) {
+      throw new IOException(unwritable.getMessage(), unwritable);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    view.close();
+    origin.close();
+  }
+}
