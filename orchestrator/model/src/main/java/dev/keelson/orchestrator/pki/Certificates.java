@@ -74,7 +74,8 @@ public final class Certificates {
     }
   }
 
-  static boolean isSignedBy(X509Certificate certificate, X509Certificate authority) {
+  /** Whether that CA has signed the certificate itself. */
+  public static boolean isSignedBy(X509Certificate certificate, X509Certificate authority) {
     try {
       certificate.verify(authority.getPublicKey());
       return certificate.getIssuerX500Principal().equals(authority.getSubjectX500Principal());

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.pki;
 
+import java.io.IOException;
 import java.security.NoSuchAlgorithmException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -14,7 +16,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.cert.CertIOException;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 
@@ -47,7 +49,7 @@ final class Extensions {
   private Extensions() {}
 
   static void add(X509v3CertificateBuilder to, CertificateForm form, X509Certificate authority)
-      throws CertIOException, NoSuchAlgorithmException {
+      throws IOException, NoSuchAlgorithmException {
     int usage = bits(form.usages());
     if (usage != 0) {
       to.addExtension(Extension.keyUsage, true, new KeyUsage(usage));
@@ -57,12 +59,21 @@ final class Extensions {
       to.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
     }
     to.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
-    to.addExtension(Extension.authorityKeyIdentifier, false,
-        new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(authority.getPublicKey()));
+    addSigner(to, authority);
     var names = names(form);
     if (names.length > 0) {
       to.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
     }
+  }
+
+  /** OpenSSL and Java accept only the identifier that the CA states, and other tools compute it differently. */
+  static void addSigner(X509v3CertificateBuilder to, X509Certificate authority)
+      throws IOException, NoSuchAlgorithmException {
+    var stated = authority.getExtensionValue(Extension.subjectKeyIdentifier.getId());
+    to.addExtension(Extension.authorityKeyIdentifier, false, stated == null
+        ? new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(authority.getPublicKey())
+        : new AuthorityKeyIdentifier(
+            SubjectKeyIdentifier.getInstance(JcaX509ExtensionUtils.parseExtensionValue(stated)).getKeyIdentifier()));
   }
 
   private static int bits(Set<Usage> usages) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A private key with its certificate.
@@ -27,5 +28,17 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
 
   public X509Certificate certificate() {
     return chain.getFirst();
+  }
+
+  /** The candidates if the first is for this CA's key, otherwise none. */
+  static List<X509Certificate> crossCertificates(X509Certificate authority, List<X509Certificate> candidates) {
+    return !candidates.isEmpty() && candidates.getFirst().getPublicKey().equals(authority.getPublicKey())
+        ? candidates : List.of();
+  }
+
+  /** Of a CA: a certificate that it has signed, and those by which its predecessors vouch for it. */
+  public List<X509Certificate> chainOf(X509Certificate signed) {
+    return Stream.concat(Stream.of(signed), crossCertificates(certificate(), chain.subList(1, chain.size())).stream())
+        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.pki;
 
+import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -11,13 +12,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
+import java.util.Optional;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.cert.CertIOException;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
@@ -42,23 +43,39 @@ public final class Issuer {
     var now = clock.instant();
     var builder = new JcaX509v3CertificateBuilder(
         name, serial(), from(now), Date.from(now.plus(lifetime)), name, keys.getPublic());
+    addAuthorityExtensions(builder, keys.getPublic(), Optional.empty());
+    return new Identity(keys.getPrivate(), List.of(signed(builder, keys.getPrivate())));
+  }
+
+  /** Certifies the name and key of another CA, for as long as this one is valid. */
+  X509Certificate crossSign(Identity authority, X509Certificate other) {
+    var own = authority.certificate();
+    var builder = new JcaX509v3CertificateBuilder(
+        own, serial(), other.getNotBefore(), own.getNotAfter(), other.getSubjectX500Principal(), other.getPublicKey());
+    addAuthorityExtensions(builder, other.getPublicKey(), Optional.of(own));
+    return signed(builder, authority.key());
+  }
+
+  private static void addAuthorityExtensions(
+      X509v3CertificateBuilder builder, PublicKey key, Optional<X509Certificate> signer) {
     try {
       var ids = new JcaX509ExtensionUtils();
       builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
       builder.addExtension(Extension.keyUsage, true,
           new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment | KeyUsage.keyCertSign));
-      builder.addExtension(
-          Extension.subjectKeyIdentifier, false, ids.createSubjectKeyIdentifier(keys.getPublic()));
-    } catch (CertIOException | GeneralSecurityException broken) {
+      builder.addExtension(Extension.subjectKeyIdentifier, false, ids.createSubjectKeyIdentifier(key));
+      if (signer.isPresent()) {
+        Extensions.addSigner(builder, signer.get());
+      }
+    } catch (IOException | GeneralSecurityException broken) {
       throw new IllegalStateException("failed to build the extensions of a CA certificate", broken);
     }
-    return new Identity(keys.getPrivate(), List.of(signed(builder, keys.getPrivate())));
   }
 
   /** A new key with a certificate for it. */
   public Identity identity(Identity authority, CertificateForm form) {
     var keys = Keys.elliptic();
-    return new Identity(keys.getPrivate(), List.of(sign(authority, form, keys.getPublic())));
+    return new Identity(keys.getPrivate(), authority.chainOf(sign(authority, form, keys.getPublic())));
   }
 
   /** Signs a certificate for the key of another party. It does not outlive the authority. */
@@ -75,7 +92,7 @@ public final class Issuer {
         key);
     try {
       Extensions.add(builder, form, authority.certificate());
-    } catch (CertIOException | GeneralSecurityException broken) {
+    } catch (IOException | GeneralSecurityException broken) {
       throw new IllegalStateException("failed to build the certificate extensions for " + form.commonName(), broken);
     }
     return signed(builder, authority.key());

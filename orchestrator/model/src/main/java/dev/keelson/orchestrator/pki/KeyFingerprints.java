@@ -84,7 +84,7 @@ public record KeyFingerprints(List<String> authorities, List<String> tokenKeys, 
     return keys.stream().map(KeyFingerprints::fingerprint).distinct().sorted().toList();
   }
 
-  private static String fingerprint(PublicKey key) {
+  static String fingerprint(PublicKey key) {
     try {
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()));
     } catch (NoSuchAlgorithmException impossible) {

@@ -40,7 +40,11 @@ public final class Keys {
     try {
       var generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(new ECGenParameterSpec("secp256r1"));
-      return generator.generateKeyPair();
+      var keys = generator.generateKeyPair();
+      // Java omits the public half from the private key's encoding, and GnuTLS cannot use such a file.
+      var whole = Sec1.pkcs8(Sec1.of((ECPrivateKey) keys.getPrivate(), (ECPublicKey) keys.getPublic())).orElseThrow();
+      var key = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(whole));
+      return new KeyPair(keys.getPublic(), key);
     } catch (GeneralSecurityException missing) {
       throw new IllegalStateException("the Java runtime does not support ECDSA on P-256", missing);
     }
@@ -97,9 +101,12 @@ public final class Keys {
 
   /** The keys that can verify what was signed: public keys, certificates, and the public half of private keys. */
   public static List<PublicKey> readPublic(Path file) throws IOException {
-    var pem = PemText.read(file);
+    return parsePublic(PemText.read(file));
+  }
+
+  static List<PublicKey> parsePublic(PemText pem) throws IOException {
     var text = pem.blocks();
-    var source = file.toString();
+    var source = pem.name();
     var keys = new ArrayList<PublicKey>();
     for (var block : Pem.blocks(text)) {
       switch (block.type()) {

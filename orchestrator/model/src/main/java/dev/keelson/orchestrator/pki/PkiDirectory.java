@@ -6,11 +6,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -47,7 +45,7 @@ public final class PkiDirectory {
    * @throws IOException when a file cannot be read or written; the message names it
    */
   public ClusterKeys ensure(KeyFlags flags, ServingNames names) throws IOException {
-    try (var _ = DirectoryLock.take(directory)) {
+    try (var _ = SharedKeyFiles.lock(directory)) {
       var tokens = tokens(flags);
       if (flags.clientCaFile().isPresent() && flags.tlsCertFile().isPresent()) {
         var serving = brought(flags).orElseThrow();
@@ -56,18 +54,18 @@ public final class PkiDirectory {
             frontProxy(flags.frontProxy()), tokens);
       }
       var authority = authority(AUTHORITY, AUTHORITY_NAME);
-      var own = List.of(authority.certificate());
+      var own = trusted(AUTHORITY);
       var brought = brought(flags);
       var serving = brought.isPresent() ? brought.get() : serving(authority, names);
       var clientAuthorities = flags.clientCaFile().isPresent() ? Certificates.read(flags.clientCaFile().get()) : own;
-      return new ClusterKeys(serving, roots(serving, own), clientAuthorities, Optional.of(authority),
-          frontProxy(flags.frontProxy()), tokens);
+      return new ClusterKeys(serving, brought.isPresent() ? roots(serving, own) : own, clientAuthorities,
+          Optional.of(authority), frontProxy(flags.frontProxy()), tokens);
     }
   }
 
   /** Creates the keys that the servers of a cluster share, and nothing that depends on one server's names. */
   public void ensureShared(KeyFlags flags) throws IOException {
-    try (var _ = DirectoryLock.take(directory)) {
+    try (var _ = SharedKeyFiles.lock(directory)) {
       var _ = tokens(flags);
       if (flags.clientCaFile().isEmpty() || flags.tlsCertFile().isEmpty()) {
         var _ = authority(AUTHORITY, AUTHORITY_NAME);
@@ -84,7 +82,7 @@ public final class PkiDirectory {
     var file = directory.resolve(SERVING + ".san");
     var names = Stream.concat(extra.hosts().stream(), extra.addresses().stream().map(InetAddress::getHostAddress))
         .toList();
-    try (var _ = DirectoryLock.take(directory)) {
+    try (var _ = SharedKeyFiles.lock(directory)) {
       var former = TextFile.textIfExists(file).lines().toList();
       if (!names.containsAll(former)) {
         Files.deleteIfExists(directory.resolve(SERVING + ".crt"));
@@ -102,7 +100,7 @@ public final class PkiDirectory {
    * @throws IOException also if a copy of the directory lacks the CA's key and a certificate that it would have to sign
    */
   public void ensurePeer(ServingNames names) throws IOException {
-    try (var _ = DirectoryLock.take(directory)) {
+    try (var _ = SharedKeyFiles.lock(directory)) {
       var there = read(PEER);
       boolean signs = Files.exists(directory.resolve(AUTHORITY + ".key"));
       if (!signs && Files.exists(directory.resolve(AUTHORITY + ".crt"))) {
@@ -146,14 +144,14 @@ public final class PkiDirectory {
     var there = own.filter(identity -> isSound(identity, authority.certificate()));
     var identity = there.isPresent() ? there.get() : write(FrontProxy.NAME,
         issuer.identity(authority, CertificateForm.client(FrontProxy.NAME, List.of(), PkiLimits.LIFETIME)));
-    return new FrontProxy(identity, List.of(authority.certificate()), List.of());
+    return new FrontProxy(identity, trusted(FRONT_PROXY_AUTHORITY), List.of());
   }
 
   /** Creates a kubeconfig file for a user if it is missing, does not match or is about to expire. */
   public void ensureKubeconfig(Path file, String server, ClusterKeys keys, CertificateForm user) throws IOException {
     var signer = keys.signer().orElseThrow(
         () -> new IOException("cannot create " + file + ": the key of the cluster's CA is not in " + directory));
-    try (var _ = DirectoryLock.take(directory)) {
+    try (var _ = SharedKeyFiles.lock(directory)) {
       var there = Kubeconfig.read(file);
       if (there.isEmpty() || !there.get().isFor(server, keys.rootAuthorities(), user)
           || !isSound(there.get().identity(), signer.certificate())) {
@@ -188,7 +186,30 @@ public final class PkiDirectory {
           + clock.instant().truncatedTo(ChronoUnit.SECONDS) + "; set the clock, for example with \"timedatectl set-ntp"
           + " true\", or create the cluster again if the clock was wrong then");
     }
-    return there.isPresent() ? there.get() : write(file, issuer.authority(name, PkiLimits.AUTHORITY_LIFETIME));
+    if (there.isEmpty()) {
+      return write(file, issuer.authority(name, PkiLimits.AUTHORITY_LIFETIME));
+    }
+    var own = there.get().certificate();
+    return new Identity(there.get().key(),
+        Stream.concat(Stream.of(own), Identity.crossCertificates(own, ifExists(file + "-cross")).stream()).toList());
+  }
+
+  /** The common name of a generated CA, by its path in {@link SharedKeyFiles}. */
+  static String authorityName(String path) {
+    return path.equals(AUTHORITY) ? AUTHORITY_NAME
+        : path.equals(FRONT_PROXY_AUTHORITY) ? FRONT_PROXY_AUTHORITY : STORE_AUTHORITY_NAME;
+  }
+
+  /** The CA that signs, and the other one of a rotation; not the CA's own issuers, which the file may have too. */
+  private List<X509Certificate> trusted(String file) throws IOException {
+    var all = ifExists(file);
+    var others = Stream.concat(ifExists(file + "-next").stream(), ifExists(file + "-previous").stream());
+    return Stream.concat(Stream.of(all.getFirst()), others.filter(all::contains)).distinct().toList();
+  }
+
+  private List<X509Certificate> ifExists(String name) throws IOException {
+    var file = directory.resolve(name + ".crt");
+    return Files.exists(file) ? Certificates.read(file) : List.of();
   }
 
   /** A start that was cut off leaves a key without its certificate, never the reverse. */
@@ -235,18 +256,9 @@ public final class PkiDirectory {
   }
 
   private TokenKeys tokens(KeyFlags flags) throws IOException {
-    var signingFile = flags.tokenSigningKeyFile();
-    if (signingFile.isPresent()) {
-      var verifying = new ArrayList<PublicKey>();
-      for (var file : flags.tokenKeyFiles()) {
-        verifying.addAll(Keys.readPublic(file));
-      }
-      try {
-        return TokenKeys.of(Keys.readPrivate(signingFile.get()), verifying);
-      } catch (IllegalArgumentException strangers) {
-        throw new IOException("--service-account-signing-key-file=" + signingFile.get() + " and"
-            + " --service-account-key-file=" + flags.tokenKeyFiles() + ": " + strangers.getMessage(), strangers);
-      }
+    var named = TokenKeys.named(flags);
+    if (named.isPresent()) {
+      return named.get();
     }
     var keyFile = directory.resolve("sa.key");
     var publicFile = directory.resolve("sa.pub");

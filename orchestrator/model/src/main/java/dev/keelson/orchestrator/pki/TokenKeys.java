@@ -6,6 +6,7 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The keys that sign and verify service account tokens.
@@ -21,6 +22,24 @@ public record TokenKeys(PrivateKey signing, List<PublicKey> verifying) {
   /** Reads the file of a private key, which verifies as well. */
   public static TokenKeys read(Path file) throws IOException {
     return new TokenKeys(Keys.readPrivate(file), Keys.readPublic(file));
+  }
+
+  /** Empty unless the operator has named the files. */
+  static Optional<TokenKeys> named(KeyFlags flags) throws IOException {
+    var signingFile = flags.tokenSigningKeyFile();
+    if (signingFile.isEmpty()) {
+      return Optional.empty();
+    }
+    var verifying = new ArrayList<PublicKey>();
+    for (var file : flags.tokenKeyFiles()) {
+      verifying.addAll(Keys.readPublic(file));
+    }
+    try {
+      return Optional.of(of(Keys.readPrivate(signingFile.get()), verifying));
+    } catch (IllegalArgumentException strangers) {
+      throw new IOException("--service-account-signing-key-file=" + signingFile.get() + " and"
+          + " --service-account-key-file=" + flags.tokenKeyFiles() + ": " + strangers.getMessage(), strangers);
+    }
   }
 
   /**

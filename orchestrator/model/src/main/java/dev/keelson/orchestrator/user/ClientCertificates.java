@@ -16,7 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Finds the user of a client certificate: the common name is the user, each organization a group. Any thread. */
@@ -26,9 +26,16 @@ public final class ClientCertificates {
 
   private record Known(User user, Instant until) {}
 
-  private final Set<TrustAnchor> anchors;
+  /** What was verified is forgotten together with the CAs. */
+  private record Trust(List<X509Certificate> authorities, VerifiedCache<Known> known) {
+    Trust(List<X509Certificate> authorities) {
+      this(authorities, new VerifiedCache<>(VerifiedCache.ENTRIES_MAX));
+    }
+  }
+
+  private final Supplier<List<X509Certificate>> authorities;
   private final InstantSource clock;
-  private final VerifiedCache<Known> known = new VerifiedCache<>(VerifiedCache.ENTRIES_MAX);
+  private volatile Trust last = new Trust(List.of());
 
   /**
    * Trusts certificates of these CAs.
@@ -36,7 +43,12 @@ public final class ClientCertificates {
    * @param authorities {@code --client-ca-file}
    */
   public ClientCertificates(List<X509Certificate> authorities, InstantSource clock) {
-    this.anchors = authorities.stream().map(authority -> new TrustAnchor(authority, null)).collect(Collectors.toSet());
+    this(() -> authorities, clock);
+  }
+
+  /** Trusts certificates of CAs that may be replaced. */
+  public ClientCertificates(Supplier<List<X509Certificate>> authorities, InstantSource clock) {
+    this.authorities = authorities;
     this.clock = clock;
   }
 
@@ -49,9 +61,16 @@ public final class ClientCertificates {
    * @throws BadCredentials if no trusted authority has signed it
    */
   public Optional<User> authenticate(List<X509Certificate> chain) {
+    var anchors = authorities.get();
     if (chain.isEmpty() || anchors.isEmpty()) {
       return Optional.empty();
     }
+    var trust = last;
+    if (!trust.authorities().equals(anchors)) {
+      trust = new Trust(anchors);
+      last = trust;
+    }
+    var known = trust.known();
     var now = clock.instant();
     var leaf = der(chain.getFirst());
     var key = VerifiedCache.key(leaf);
@@ -59,20 +78,21 @@ public final class ClientCertificates {
     if (found.isPresent()) {
       return Optional.of(found.get().user);
     }
-    var until = verify(chain, now);
+    var until = verify(chain, anchors, now);
     var user = user(chain.getFirst(), leaf);
     user.ifPresent(one -> known.put(key, new Known(one, until)));
     return user;
   }
 
   /** Returns when the first of those that count expires. */
-  private Instant verify(List<X509Certificate> chain, Instant now) {
+  private static Instant verify(List<X509Certificate> chain, List<X509Certificate> anchors, Instant now) {
     try {
       if (!isForClients(chain.getFirst())) {
         throw new BadCredentials("x509: certificate specifies an incompatible key usage");
       }
-      var path = withoutAnchors(chain);
-      var parameters = new PKIXParameters(anchors);
+      var path = withoutAnchors(chain, anchors);
+      var parameters = new PKIXParameters(
+          anchors.stream().map(anchor -> new TrustAnchor(anchor, null)).collect(Collectors.toSet()));
       parameters.setRevocationEnabled(false);
       parameters.setDate(Date.from(now));
       var certPath = CertificateFactory.getInstance("X.509").generateCertPath(path);
@@ -83,11 +103,12 @@ public final class ClientCertificates {
     }
   }
 
-  /** A client may send its authority along; a path to validate ends before it. */
-  private List<X509Certificate> withoutAnchors(List<X509Certificate> chain) {
+  /** A client may send its authority along, also as certified by a former one; a path to validate ends before it. */
+  private static List<X509Certificate> withoutAnchors(List<X509Certificate> chain, List<X509Certificate> anchors) {
     var path = new ArrayList<X509Certificate>();
     for (var certificate : chain) {
-      if (!path.isEmpty() && anchors.stream().anyMatch(anchor -> certificate.equals(anchor.getTrustedCert()))) {
+      if (!path.isEmpty() && anchors.stream().map(X509Certificate::getPublicKey)
+          .anyMatch(certificate.getPublicKey()::equals)) {
         break;
       }
       path.add(certificate);
