@@ -25,7 +25,12 @@ public final class ClientProgram {
 
   /** Returns an exit code, or never. */
   public static int run(Start start) throws Exception {
-    Logs.start("info", List.of("stderr"), true);
+    return run("info", start);
+  }
+
+  /** The same with another log level. */
+  public static int run(String logLevel, Start start) throws Exception {
+    Logs.start(logLevel, List.of("stderr"), true);
     HeapGrowth.limit(HeapGrowth.CLIENT_BYTES);
     var parts = new Closer();
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(parts::close));

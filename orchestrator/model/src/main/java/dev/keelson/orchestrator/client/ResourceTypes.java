@@ -42,6 +42,8 @@ public final class ResourceTypes {
       type("certificates.k8s.io", "v1", "certificatesigningrequests", "CertificateSigningRequest");
   public static final ResourceType CLUSTER_ROLES =
       type("rbac.authorization.k8s.io", "v1", "clusterroles", "ClusterRole");
+  public static final ResourceType CLUSTER_ROLE_BINDINGS =
+      type("rbac.authorization.k8s.io", "v1", "clusterrolebindings", "ClusterRoleBinding");
   public static final ResourceType PRIORITY_CLASSES =
       type("scheduling.k8s.io", "v1", "priorityclasses", "PriorityClass");
   public static final ResourceType STORAGE_CLASSES = type("storage.k8s.io", "v1", "storageclasses", "StorageClass");

@@ -18,6 +18,9 @@ import java.util.regex.Pattern;
 /** A YAML or JSON file with one object, such as a kubeconfig or a manifest. Its errors name the file and the line. */
 public record SettingsFile(TextFile source) {
   private static final Pattern YAML_LINE = Pattern.compile("yaml: line (\\d+): ");
+  private static final Pattern DOCUMENT_MARKER = Pattern.compile("^(---|\\.\\.\\.)(\\s|$)");
+  /** A line that is not blank, a comment or a directive. */
+  private static final Pattern CONTENT = Pattern.compile("\\s*[^\\s#%]");
 
   public static SettingsFile read(Path file) throws IOException {
     return new SettingsFile(TextFile.read(file));
@@ -25,11 +28,43 @@ public record SettingsFile(TextFile source) {
 
   /** The file's object. Of several YAML documents, the first. */
   public ObjectNode object() throws IOException {
+    return object(false);
+  }
+
+  /** As {@link #object}, but without repeated keys and further documents, which would silently drop settings. */
+  public ObjectNode strictObject() throws IOException {
+    var object = object(true);
+    refuseSecondDocument();
+    return object;
+  }
+
+  private void refuseSecondDocument() throws IOException {
+    var lines = source.lines();
+    boolean hasBegun = false;
+    boolean hasEnded = false;
+    for (int i = 0; i < lines.size(); i++) {
+      var marker = DOCUMENT_MARKER.matcher(lines.get(i));
+      hasEnded |= hasBegun && marker.lookingAt();
+      if (CONTENT.matcher(marker.replaceFirst("")).lookingAt()) {
+        if (hasEnded) {
+          throw source.error(i + 1, "a second YAML document starts here, and would have no effect: move its settings"
+              + " into the first one");
+        }
+        hasBegun = true;
+      }
+    }
+  }
+
+  private ObjectNode object(boolean isStrict) throws IOException {
     if (source.firstLine() == 0) {
       throw source.error(0, "the file is empty");
     }
     try {
-      if (Codec.parse(yaml().getBytes(UTF_8), Format.YAML).root() instanceof ObjectNode object) {
+      var document = Codec.parse(yaml().getBytes(UTF_8), Format.YAML);
+      if (isStrict && !document.problems().isEmpty()) {
+        throw source.error(0, document.problems().getFirst().replaceAll("\\s+", " "));
+      }
+      if (document.root() instanceof ObjectNode object) {
         refuseLookAlikes(object, false);
         return object;
       }

@@ -6,6 +6,7 @@ import dev.keelson.serving.metrics.Family.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -14,6 +15,16 @@ import java.util.stream.Collectors;
 public final class WorkMetrics {
   private final Map<String, QueueMetrics> queues = new ConcurrentSkipListMap<>();
   private final SchedulerMetrics scheduler = new SchedulerMetrics();
+  private final List<Family> added = new CopyOnWriteArrayList<>();
+
+  /** For other work of the process, which starts after the API is served. */
+  public void add(List<Family> families) {
+    added.addAll(families);
+  }
+
+  public List<Family> added() {
+    return List.copyOf(added);
+  }
 
   /** Of the queue with that name, which is a controller's. */
   public QueueMetrics queue(String name) {

@@ -102,6 +102,19 @@ public final class AccountTransport implements Transport, AutoCloseable {
     }
   }
 
+  /** Gets a new token, and reads the kubeconfig files again, after the cluster's keys were rotated. */
+  public void renewAtNextRequest() {
+    renewing.lock();
+    try {
+      var known = credentials;
+      if (known != null) {
+        credentials = new Credentials(known.servers(), known.closing(), Instant.EPOCH, known.end());
+      }
+    } finally {
+      renewing.unlock();
+    }
+  }
+
   private Transport servers() {
     var known = credentials;
     if (known != null && clock.instant().isBefore(known.renewal())) {

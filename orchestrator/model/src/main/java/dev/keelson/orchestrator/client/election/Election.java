@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +35,7 @@ public final class Election implements AutoCloseable {
   private final ElectionTimes terms;
   private final InstantSource clock;
   private final Supplier<AutoCloseable> work;
-  private final Runnable afterRenewal;
+  private final BooleanSupplier afterRenewal;
   private final Thread thread;
   private Optional<AutoCloseable> leading = Optional.empty();
   private Instant renewed = Instant.MIN;
@@ -43,7 +44,7 @@ public final class Election implements AutoCloseable {
   private Optional<ObjectNode> own = Optional.empty(); // the lease as this candidate has written it last
 
   private Election(ApiClient client, ObjectKey key, String identity, ElectionTimes terms, InstantSource clock,
-      Supplier<AutoCloseable> work, Runnable afterRenewal) {
+      Supplier<AutoCloseable> work, BooleanSupplier afterRenewal) {
     this.afterRenewal = afterRenewal;
     this.client = client;
     this.key = key;
@@ -63,12 +64,15 @@ public final class Election implements AutoCloseable {
    */
   public static Election start(ApiClient client, ObjectKey key, String identity, ElectionTimes terms,
       InstantSource clock, Supplier<AutoCloseable> work) {
-    return start(client, key, identity, terms, clock, work, () -> { });
+    return start(client, key, identity, terms, clock, work, () -> true);
   }
 
-  /** The same with a task that runs each time the lease is acquired or renewed. */
+  /**
+   * The same with a task that runs each time the lease is acquired or renewed. If it returns false, this candidate
+   * cannot do the leader's work: it gives the lease back, and lets the others try first.
+   */
   public static Election start(ApiClient client, ObjectKey key, String identity, ElectionTimes terms,
-      InstantSource clock, Supplier<AutoCloseable> work, Runnable afterRenewal) {
+      InstantSource clock, Supplier<AutoCloseable> work, BooleanSupplier afterRenewal) {
     var election = new Election(client, key, identity, terms, clock, work, afterRenewal);
     election.thread.start();
     return election;
@@ -88,7 +92,7 @@ public final class Election implements AutoCloseable {
   private void run() {
     try {
       while (true) {
-        Thread.sleep(attempt() ? terms.renewal() : terms.retry());
+        Thread.sleep(attempt());
       }
     } catch (InterruptedException ending) {
       var held = leading.isPresent();
@@ -99,17 +103,17 @@ public final class Election implements AutoCloseable {
     }
   }
 
-  /** A single failure must not leave the cluster without a leader. Returns whether we hold the lease. */
-  private boolean attempt() {
+  /** A single failure must not leave the cluster without a leader. Returns the pause until the next attempt. */
+  private Duration attempt() {
     try {
       return round();
     } catch (RuntimeException broken) {
       LOG.error("Leader election for lease {} failed; will retry in {}", key, terms.retry(), broken);
-      return false;
+      return terms.retry();
     }
   }
 
-  private boolean round() {
+  private Duration round() {
     boolean held = renew() || hold();
     if (held) {
       renewed = clock.instant();
@@ -117,11 +121,15 @@ public final class Election implements AutoCloseable {
         LOG.info("{} became the leader of lease {}", identity, key);
         leading = Optional.of(work.get());
       }
-      afterRenewal.run();
+      if (!afterRenewal.getAsBoolean()) {
+        stepBack("it cannot do the leader's work");
+        giveBack();
+        return terms.renewDeadline();
+      }
     } else if (leading.isPresent() && isOver(renewed, terms.renewDeadline())) {
       stepBack("the lease could not be renewed");
     }
-    return held;
+    return held ? terms.renewal() : terms.retry();
   }
 
   /** A leader knows the stored record as long as no other client writes it, so it need not read it first. */

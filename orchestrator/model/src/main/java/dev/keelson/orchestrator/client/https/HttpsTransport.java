@@ -54,6 +54,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   private final Thread watchdog;
   private volatile HttpClient client;
   private volatile boolean responded;
+  private volatile boolean closed;
 
   /** @param program the User-Agent, which also becomes the manager of the fields that it writes */
   public HttpsTransport(Kubeconfig config, String program) {
@@ -159,22 +160,23 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   }
 
   private <T> HttpResponse<T> exchange(HttpRequest request, BodyHandler<T> handler) throws InterruptedException {
+    var used = client;
     pending.incrementAndGet();
     try {
-      var response = client.send(request, handler);
+      var response = used.send(request, handler);
       responded = true;
       return response;
     } catch (IOException broken) {
-      throw new Unreachable(config.server() + ": " + cause(broken), broken);
+      throw new Unreachable(config.server() + ": " + cause(used, broken), broken);
     } finally {
       pending.decrementAndGet();
     }
   }
 
-  /** The JDK's message for a request that {@link HttpClient#shutdownNow} aborts is just the name of that method. */
-  private static String cause(IOException broken) {
-    var cause = Causes.ofConnection(broken);
-    return cause.equals("shutdownNow") ? "request cancelled because the client closed the connection" : cause;
+  /** After {@link HttpClient#shutdownNow}, the JDK's message depends on which of its threads aborts the request. */
+  private String cause(HttpClient used, IOException broken) {
+    return closed || !used.equals(client) ? "request cancelled because the client closed the connection"
+        : Causes.ofConnection(broken);
   }
 
   /** Records that data was received. */
@@ -226,6 +228,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
 
   @Override
   public void close() {
+    closed = true;
     watchdog.interrupt();
     client.shutdownNow();
   }

@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.codec.SettingsFile;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Keys;
 import dev.keelson.serving.http.tls.KeyStores;
+import dev.keelson.serving.http.tls.KnownAuthorities;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -65,6 +66,31 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
     return config.certificates(config.current("cluster"), "certificate-authority");
   }
 
+  /**
+   * Reads the file of a webhook. As in kube-apiserver, its server is a complete URL that may use http, and it needs no
+   * user.
+   *
+   * @throws IOException that names the file and what is wrong in it
+   */
+  public static Kubeconfig readWebhook(Path file) throws IOException {
+    var config = Contents.of(file);
+    var cluster = config.current("cluster");
+    var user = config.hasUser() ? config.current("user") : JsonNodeFactory.instance.objectNode();
+    var server = cluster.path("server").asText("");
+    if (!server.matches("https?://[^\\s/@?#]+([/?]\\S*)?")) {
+      throw config.error("server", "the cluster's server must be an https:// or http:// URL without a user name");
+    }
+    for (var key : List.of("insecure-skip-tls-verify", "tls-server-name", "proxy-url", "exec", "auth-provider",
+        "username")) {
+      var value = cluster.has(key) ? cluster.path(key) : user.path(key);
+      if (value.isObject() || !List.of("", "false").contains(value.asText(""))) {
+        throw config.error(key, key + " is not supported for webhooks: verify the server with certificate-authority,"
+            + " and authenticate with a client certificate or a token");
+      }
+    }
+    return new Kubeconfig(server, tls(config, cluster, user), token(config, user));
+  }
+
   private static Kubeconfig read(Contents config, JsonNode user) throws IOException {
     var cluster = config.current("cluster");
     var server = cluster.path("server").asText("").replaceFirst("/$", "");
@@ -100,11 +126,10 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
     var chain = config.certificates(user, "client-certificate");
     try {
       var context = SSLContext.getInstance("TLS");
-      var trust = authorities.isEmpty() ? KeyStores.trustingDefaults() : KeyStores.trusting(authorities);
       var keys = chain.isEmpty() ? new KeyManager[0] : KeyStores.presenting(Keys.parsePrivate(
           config.pem(user, "client-key").orElseThrow(() -> config.error("client-certificate(-data)?",
               "a user with a client certificate needs client-key or client-key-data"))), chain);
-      context.init(keys, new TrustManager[] {trust}, null);
+      context.init(keys, new TrustManager[] {KnownAuthorities.orSystem(authorities)}, null);
       return context;
     } catch (GeneralSecurityException broken) {
       throw new IOException(config.path() + ": " + broken.getMessage(), broken);
@@ -120,6 +145,10 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
     /** The cluster or the user of the current context. */
     JsonNode current(String part) throws IOException {
       return named(part, named("context", root, "current-context"), part);
+    }
+
+    boolean hasUser() throws IOException {
+      return !named("context", root, "current-context").path("user").asText("").isEmpty();
     }
 
     /** The entry of a list whose name is the value of {@code key}. */

@@ -7,6 +7,20 @@ import java.util.Optional;
 public final class LearnedServers {
   private volatile List<String> urls = List.of();
   private volatile Optional<String> preferred = Optional.empty();
+  private final Optional<String> replacement;
+
+  public LearnedServers() {
+    this(Optional.empty());
+  }
+
+  /** With a replacement, rings use that URL instead of those in their kubeconfigs. */
+  public LearnedServers(Optional<String> replacement) {
+    this.replacement = replacement;
+  }
+
+  Optional<String> replacement() {
+    return replacement;
+  }
 
   /** They get the credentials of the first kubeconfig, and must present a certificate of its CA. */
   public void set(List<String> urls) {

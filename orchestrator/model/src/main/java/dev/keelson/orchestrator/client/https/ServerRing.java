@@ -56,12 +56,12 @@ public final class ServerRing implements Transport, AutoCloseable {
   private volatile boolean closed;
 
   private ServerRing(List<Kubeconfig> given, LearnedServers learned, String program, Duration period) {
-    this.given = List.copyOf(given);
+    this.given = given.stream().map(each -> learned.replacement().map(each::withServer).orElse(each)).toList();
     this.learned = learned;
     this.program = program;
     this.period = period;
     var preferred = servers().stream().filter(each -> learned.preferred().equals(Optional.of(each.server())));
-    this.current = new HttpsTransport(preferred.findFirst().orElse(given.getFirst()), program);
+    this.current = new HttpsTransport(preferred.findFirst().orElse(this.given.getFirst()), program);
   }
 
   /**

@@ -196,7 +196,7 @@ public final class ClusterDiscovery {
     try {
       var data = new ObjectMapper().readTree(answer.body()).path("data");
       var kubeconfig = data.path("kubeconfig").asText("");
-      var signature = data.path("jws-kubeconfig-" + ticket.token().id()).asText("");
+      var signature = data.path(JoinTokens.signatureField(ticket.token().id())).asText("");
       if (signature.isEmpty()) {
         throw unknownToken(server);
       }

@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.client.join;
 
+import static dev.keelson.orchestrator.client.ResourceTypes.CLUSTER_ROLE_BINDINGS;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -9,6 +11,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.DetachedSignature;
 import dev.keelson.orchestrator.value.Times;
@@ -29,10 +32,10 @@ public final class JoinTokens {
   public static final String SERVER_TOKEN_PATH = "/keelson/v1/server-token";
 
   private static final String GROUP = "system:bootstrappers:keelson:nodes";
+  private static final String TYPE = "bootstrap.kubernetes.io/token";
+  private static final String FOR_NODES = "for nodes that join";
   private static final String RBAC = "rbac.authorization.k8s.io";
   private static final String CSR_ROLES = "system:certificates.k8s.io:certificatesigningrequests:";
-  private static final ResourceType CLUSTER_ROLE_BINDINGS =
-      new ResourceType(RBAC, "v1", "clusterrolebindings", "ClusterRoleBinding");
   private static final ResourceType ROLES = new ResourceType(RBAC, "v1", "roles", "Role");
   private static final ResourceType ROLE_BINDINGS = new ResourceType(RBAC, "v1", "rolebindings", "RoleBinding");
   private static final ResourceType CLUSTER_ROLES = new ResourceType(RBAC, "v1", "clusterroles", "ClusterRole");
@@ -68,6 +71,16 @@ public final class JoinTokens {
     sign(token);
   }
 
+  /** Whether {@code cluster-info} is signed with the token of that id, which is the last step of its registration. */
+  public static boolean isRegistered(ApiClient client, String id) {
+    return client.find(ResourceTypes.CONFIG_MAPS, INFO).filter(info -> info.path("data").has(signatureField(id)))
+        .isPresent();
+  }
+
+  static String signatureField(String id) {
+    return "jws-kubeconfig-" + id;
+  }
+
   /** Invalidates the token with that id. */
   public void revoke(String id) {
     client.deleteIfThere(ResourceTypes.SECRETS, new ObjectKey("kube-system", secretName(id)), Deletion.usual());
@@ -75,9 +88,48 @@ public final class JoinTokens {
 
   /** Publishes the present CAs in {@code cluster-info}, if that exists, after the former ones were replaced. */
   public void replaceAuthorities() throws IOException {
-    if (client.find(ResourceTypes.CONFIG_MAPS, INFO).isPresent()) {
-      putInfo("kubeconfig", kubeconfig());
+    var kubeconfig = kubeconfig();
+    var info = client.find(ResourceTypes.CONFIG_MAPS, INFO)
+        .filter(there -> !there.at("/data/kubeconfig").asText().equals(kubeconfig));
+    if (info.isEmpty()) {
+      return;
     }
+    // With the signatures: a machine that finds an outdated one gives up, because it looks like a wrong token.
+    var patch = JsonNodeFactory.instance.objectNode();
+    var data = patch.putObject("data").put("kubeconfig", kubeconfig);
+    for (var secret : secrets()) {
+      var id = value(secret, "token-id");
+      if (info.get().path("data").has(signatureField(id))) {
+        data.put(signatureField(id), DetachedSignature.of(kubeconfig, id, value(secret, "token-secret")));
+      }
+    }
+    client.patch(ResourceTypes.CONFIG_MAPS, INFO, Patch.merge(patch));
+  }
+
+  /** Invalidates the node tokens that {@link #register} has made, and returns their number. */
+  public int revokeNodeTokens() {
+    var ids = secrets().stream().filter(secret -> value(secret, "description").equals(FOR_NODES))
+        .map(secret -> value(secret, "token-id")).toList();
+    ids.forEach(this::revoke);
+    return ids.size();
+  }
+
+  private List<ObjectNode> secrets() {
+    return client.list(ResourceTypes.SECRETS, new Selection("kube-system", "", "type=" + TYPE)).items();
+  }
+
+  private static String value(ObjectNode secret, String key) {
+    return new String(Base64.getDecoder().decode(secret.path("data").path(key).asText("")), StandardCharsets.UTF_8);
+  }
+
+  /** Permits nodes to get a path that is no resource, with a role and a binding of that name. */
+  public void letNodesRead(String name, String path) {
+    var role = named(name);
+    var rule = role.putArray("rules").addObject();
+    rule.putArray("nonResourceURLs").add(path);
+    rule.putArray("verbs").add("get");
+    make(CLUSTER_ROLES, "", role);
+    make(CLUSTER_ROLE_BINDINGS, "", binding(name, "ClusterRole", name, "Group", "system:nodes"));
   }
 
   private static String secretName(String id) {
@@ -85,11 +137,11 @@ public final class JoinTokens {
   }
 
   private ObjectNode secret(JoinToken token, Duration lifetime) {
-    var secret = named(secretName(token.id())).put("type", "bootstrap.kubernetes.io/token");
+    var secret = named(secretName(token.id())).put("type", TYPE);
     var data = secret.putObject("stringData").put("token-id", token.id()).put("token-secret", token.secret())
         .put("usage-bootstrap-authentication", "true").put("usage-bootstrap-signing", "true")
         .put("auth-extra-groups", GROUP)
-        .put("description", token.isForServers() ? "for servers and nodes that join" : "for nodes that join");
+        .put("description", token.isForServers() ? "for servers and nodes that join" : FOR_NODES);
     if (!lifetime.isZero()) {
       data.put("expiration", Times.seconds(clock.instant().plus(lifetime)));
     }
@@ -124,7 +176,7 @@ public final class JoinTokens {
   /** A controller does the same, but none runs for some seconds after a start or the loss of a server. */
   private void sign(JoinToken token) {
     var data = client.get(ResourceTypes.CONFIG_MAPS, INFO).path("data");
-    var field = "jws-kubeconfig-" + token.id();
+    var field = signatureField(token.id());
     var signature = DetachedSignature.of(data.path("kubeconfig").asText(), token.id(), token.secret());
     if (!signature.equals(data.path(field).asText())) {
       putInfo(field, signature);

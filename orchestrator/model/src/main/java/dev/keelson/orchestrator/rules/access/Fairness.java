@@ -8,6 +8,7 @@ import java.util.Set;
 final class Fairness {
   private static final int PRECEDENCE_MAX = 10_000;
   private static final int QUEUES_MAX = 10_000_000;
+  private static final int HASH_BITS = 60;
 
   private Fairness() {}
 
@@ -37,6 +38,8 @@ final class Fairness {
         if (limited.present()) {
           limited.forbidden("must be nil if the type is not Limited");
         }
+        Values.notNegative(spec.at("exempt", "nominalConcurrencyShares"));
+        percent(spec.at("exempt", "lendablePercent"));
       }
       case "Limited" -> {
         if (limited.present()) {
@@ -49,8 +52,20 @@ final class Fairness {
     }
   }
 
+  private static void percent(FieldValue value) {
+    if (value.number() < 0 || value.number() > 100) {
+      value.invalid("must be between 0 and 100, inclusive");
+    }
+  }
+
+  private static double entropyBits(FieldValue queuing) {
+    return Math.ceil(Math.log((double) queuing.at("queues").number()) / Math.log(2) * queuing.at("handSize").number());
+  }
+
   private static void limited(FieldValue limited) {
     Values.notNegative(limited.at("nominalConcurrencyShares"));
+    percent(limited.at("lendablePercent"));
+    Values.notNegative(limited.at("borrowingLimitPercent"));
     var response = limited.at("limitResponse");
     var queuing = response.at("queuing");
     if (response.at("type").is("Queue")) {
@@ -62,6 +77,9 @@ final class Fairness {
       Values.positive(queuing.at("handSize"));
       if (queuing.at("handSize").number() > queuing.at("queues").number()) {
         queuing.at("handSize").invalid("should not be greater than queues (" + queuing.at("queues").number() + ")");
+      } else if (entropyBits(queuing) > HASH_BITS) {
+        queuing.at("handSize").invalid("required entropy bits of deckSize " + queuing.at("queues").number()
+            + " and handSize " + queuing.at("handSize").number() + " should not be greater than " + HASH_BITS);
       }
       Values.positive(queuing.at("queueLengthLimit"));
     } else if (!response.at("type").is("Reject")) {
