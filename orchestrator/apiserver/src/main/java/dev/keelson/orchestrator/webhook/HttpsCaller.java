@@ -117,7 +117,7 @@ public final class HttpsCaller implements Caller {
     }
   }
 
-  private static Socket connect(String host, int port, Duration limit) throws DialException {
+  static Socket connect(String host, int port, Duration limit) throws DialException {
     try {
       return Sockets.connect(InetAddress.getByName(host), port, limit);
     } catch (IOException failure) {

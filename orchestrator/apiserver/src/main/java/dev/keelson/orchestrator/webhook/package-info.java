@@ -1,7 +1,8 @@
 /**
- * Calls webhooks: servers of users that take part in admission or convert versions.
+ * Calls webhooks: servers of users that take part in admission, convert versions, authenticate or authorize.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.webhook.Caller}. The only state is a cache of parsed authorities.
+ * <p>Enter at {@link dev.keelson.orchestrator.webhook.Caller} for those that API objects configure, and at {@link
+ * dev.keelson.orchestrator.webhook.HttpEndpoint} for those in files. The only state is caches.
  *
  * <p>Must not know: what is asked.
  */

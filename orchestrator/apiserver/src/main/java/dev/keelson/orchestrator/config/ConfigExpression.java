@@ -1,0 +1,45 @@
+package dev.keelson.orchestrator.config;
+
+import dev.keelson.orchestrator.cel.BadExpression;
+import dev.keelson.orchestrator.cel.Budget;
+import dev.keelson.orchestrator.cel.Expression;
+import dev.keelson.orchestrator.cel.Language;
+import java.util.List;
+import java.util.Map;
+
+/** A CEL expression in a configuration file. */
+public record ConfigExpression(String path, Expression expression) {
+  /**
+   * Compiles it.
+   *
+   * @param types the allowed types of its result, as CEL names them
+   */
+  public static ConfigExpression compile(ConfigNode node, Language language, String... types) {
+    try {
+      var type = language.examine(node.requiredText()).type();
+      if (!type.equals("dyn") && !List.of(types).contains(type)) {
+        throw node.invalid("must evaluate to " + types[0] + ", not " + type);
+      }
+      return new ConfigExpression(node.path(), language.compile(node.text()));
+    } catch (BadExpression wrong) {
+      throw node.invalid("compilation failed: " + wrong.text().lines().findFirst().orElse(""));
+    }
+  }
+
+  /** Throws a {@link BadExpression} that names the expression's place. */
+  public Object evaluate(Map<String, ?> variables) {
+    try {
+      return expression.evaluate(variables, new Budget(Budget.CONDITIONS));
+    } catch (BadExpression failed) {
+      throw new BadExpression(path + ": " + failed.text());
+    }
+  }
+
+  /** Fails like {@link #evaluate}, also if the result is not a boolean. */
+  public boolean holds(Map<String, ?> variables) {
+    if (evaluate(variables) instanceof Boolean result) {
+      return result;
+    }
+    throw new BadExpression(path + " must evaluate to bool");
+  }
+}

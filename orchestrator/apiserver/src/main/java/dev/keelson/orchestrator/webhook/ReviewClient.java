@@ -1,0 +1,112 @@
+package dev.keelson.orchestrator.webhook;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketException;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
+
+/** Sends TokenReviews or SubjectAccessReviews to a webhook, and retries temporary failures. Blocks; any thread. */
+public final class ReviewClient {
+  /** The timeout of webhooks that flags configure, and the longest that a file may set. */
+  public static final Duration TIMEOUT_MAX = Duration.ofSeconds(30);
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int ATTEMPTS = 5;
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
+  private static final Set<Integer> TEMPORARY = Set.of(429, 500, 502, 503, 504);
+  /** Clients without credentials can cause calls, and each call takes a connection. */
+  private static final int CALLS_MAX = 64;
+
+  private final HttpEndpoint endpoint;
+  private final Duration timeout;
+  private final OutageLog outage;
+  private final Semaphore calls = new Semaphore(CALLS_MAX, true);
+
+  /**
+   * Creates a client.
+   *
+   * @param timeout for a review, with all its attempts
+   */
+  public ReviewClient(String purpose, HttpEndpoint endpoint, Duration timeout, InstantSource clock) {
+    this.endpoint = endpoint;
+    this.timeout = timeout;
+    this.outage = new OutageLog("the " + purpose + " webhook " + endpoint, clock);
+  }
+
+  /** Returns the status of the answered review. */
+  public JsonNode send(String apiVersion, String kind, JsonNode spec) throws IOException {
+    var review = JSON.createObjectNode().put("apiVersion", apiVersion).put("kind", kind).set("spec", spec);
+    try {
+      var status = status(withDeadline(JSON.writeValueAsBytes(review)));
+      outage.succeeded();
+      return status;
+    } catch (IOException failed) {
+      outage.failed(String.valueOf(failed.getMessage()), "only its cached responses are used");
+      throw failed;
+    }
+  }
+
+  private HttpEndpoint.Response withDeadline(byte[] review) throws IOException {
+    try {
+      return Deadline.within(timeout, () -> withRetries(review));
+    } catch (TimeoutException late) {
+      throw new IOException("context deadline exceeded", late);
+    } catch (GeneralSecurityException | Caller.CallFailed failed) {
+      throw new IOException(failed.getMessage(), failed);
+    }
+  }
+
+  private HttpEndpoint.Response withRetries(byte[] review) throws IOException {
+    try {
+      var pause = FIRST_PAUSE;
+      for (int attempt = 1; attempt < ATTEMPTS; attempt++) {
+        try {
+          var response = post(review);
+          if (!TEMPORARY.contains(response.status())) {
+            return response;
+          }
+        } catch (SocketException | EOFException _) {
+          // The connection broke. A refused one is a DialException, and is not retried, as in kube-apiserver.
+        }
+        Thread.sleep(pause);
+        pause = pause.multipliedBy(3).dividedBy(2);
+      }
+      return post(review);
+    } catch (InterruptedException late) {
+      throw new IOException("context canceled", late);
+    }
+  }
+
+  private HttpEndpoint.Response post(byte[] review) throws IOException, InterruptedException {
+    calls.acquire();
+    try {
+      return endpoint.post(review, timeout);
+    } finally {
+      calls.release();
+    }
+  }
+
+  /** Errors do not quote the body, which may repeat a token. */
+  private static JsonNode status(HttpEndpoint.Response response) throws IOException {
+    if (!response.isSuccess()) {
+      throw new IOException("the server responded with status " + response.status());
+    }
+    try {
+      if (JSON.readTree(response.body()).path("status") instanceof ObjectNode status) {
+        return status;
+      }
+    } catch (JsonProcessingException malformed) {
+      throw new IOException("the response is not JSON", malformed);
+    }
+    throw new IOException("the response is not a review with a status");
+  }
+}
