@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.cache;
 
 import dev.keelson.orchestrator.cache.entry.Entries;
 import dev.keelson.orchestrator.cache.entry.Entry;
+import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.storage.StoreChange;
@@ -142,6 +143,9 @@ final class Feed implements AutoCloseable {
           listed = follow();
         } catch (Refusal transientFailure) {
           LOG.info("Failed to read {} from the store; will retry: {}", prefix, transientFailure.text());
+          if (transientFailure.reason() == Reason.INTERNAL_ERROR) {
+            present.fail(transientFailure); // a value cannot be decrypted; the store's own errors have other reasons
+          }
         } catch (RuntimeException broken) {
           LOG.error("Watch cache of {} failed; listing all objects again", prefix, broken);
           listed = false;

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.cache;
 
+import dev.keelson.orchestrator.status.Refusal;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -11,6 +12,7 @@ final class Present {
   private final AtomicReference<Optional<Moment>> moment = new AtomicReference<>(Optional.empty());
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition moved = lock.newCondition();
+  private volatile Optional<Refusal> unreadable = Optional.empty();
 
   /** Empty before the first list. */
   Optional<Moment> now() {
@@ -19,6 +21,16 @@ final class Present {
 
   void set(Moment next) {
     moment.set(Optional.of(next));
+    wake();
+  }
+
+  /** The objects cannot be read. Until the first moment, readers get this error instead of waiting. */
+  void fail(Refusal refusal) {
+    unreadable = Optional.of(refusal);
+    wake();
+  }
+
+  private void wake() {
     lock.lock();
     try {
       moved.signalAll();
@@ -38,6 +50,9 @@ final class Present {
     try {
       seen = reached(revision);
       while (seen.isEmpty() && nanosLeft > 0) {
+        unreadable.filter(_ -> now().isEmpty()).ifPresent(refusal -> {
+          throw refusal;
+        });
         nanosLeft = moved.awaitNanos(nanosLeft);
         seen = reached(revision);
       }

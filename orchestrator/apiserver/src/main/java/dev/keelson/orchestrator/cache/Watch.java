@@ -9,6 +9,9 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.stream.StreamSupport;
 
 /**
  * One client's watch. One thread reads from it; any thread may close it.
@@ -36,7 +39,8 @@ public final class Watch implements AutoCloseable {
     this.position = position;
     this.time = time;
     this.query = query;
-    this.state = state;
+    this.state = StreamSupport.stream(Spliterators.spliteratorUnknownSize(state, Spliterator.ORDERED), false)
+        .filter(position.selection()::selects).iterator();
     this.endOfState = endOfState;
     this.end = time.instant().plus(query.timeout());
     this.nextBookmark = nextBookmark(time.instant(), end);
@@ -71,6 +75,11 @@ public final class Watch implements AutoCloseable {
     return List.of();
   }
 
+  /** Whether {@link #next} has initial events left to return. */
+  public boolean hasInitialEvents() {
+    return state.hasNext();
+  }
+
   /** Ends a blocking {@link #next}. */
   @Override
   public void close() {
@@ -83,10 +92,8 @@ public final class Watch implements AutoCloseable {
     int bytes = 0;
     while (state.hasNext() && batch.size() < Limits.BATCH_EVENTS_MAX && bytes < Limits.BATCH_BYTES_MAX) {
       Entry entry = state.next();
-      if (position.selection().selects(entry)) {
-        batch.add(new Change(Change.Type.ADDED, entry));
-        bytes += entry.length();
-      }
+      batch.add(new Change(Change.Type.ADDED, entry));
+      bytes += entry.length();
     }
     if (!state.hasNext() && endOfState.isPresent()) {
       batch.add(endOfState.get());

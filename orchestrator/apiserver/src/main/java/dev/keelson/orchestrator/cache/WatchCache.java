@@ -20,6 +20,9 @@ import java.util.Optional;
  * {@link dev.keelson.orchestrator.status.Refusal}.
  */
 public final class WatchCache implements AutoCloseable {
+  private static final int SAMPLE_OBJECTS = 16;
+  private static final int SCAN_BYTES = 16;
+
   private final ObjectStore store;
   private final StorePages pages;
   private final Feed feed;
@@ -76,6 +79,24 @@ public final class WatchCache implements AutoCloseable {
       case WatchQuery.Start.State(var at, var announced) ->
           state(freshness.moment(at), announced, query, selection, restores);
     };
+  }
+
+  /**
+   * Estimates the size of a list from its first objects, without waiting. An object that is only looked at counts a few
+   * bytes. 0 if the cache has not been filled.
+   */
+  public long estimateBytes(Selection selection, long objectsMax) {
+    return feed.present().now().map(now -> {
+      long count = now.entries().count(selection.prefix(), selection.prefix());
+      var entries = now.entries().from(selection.prefix(), selection.prefix()).iterator();
+      int sampled = 0;
+      long bytes = 0;
+      for (; sampled < SAMPLE_OBJECTS && entries.hasNext(); sampled++) {
+        var entry = entries.next();
+        bytes += selection.selects(entry) ? entry.length() : SCAN_BYTES;
+      }
+      return sampled == 0 ? 0 : Math.min(count, objectsMax) * bytes / sampled;
+    }).orElse(0L);
   }
 
   /** How many watches there are. */

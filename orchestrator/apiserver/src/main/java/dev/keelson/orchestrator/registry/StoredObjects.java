@@ -26,6 +26,8 @@ public final class StoredObjects implements ObjectRegistry {
 
   private final ObjectStore store;
   private final Resource resource;
+  /** Spares updates without a change a second read, as long as no stale object has been found. */
+  private volatile boolean hasStale;
 
   public StoredObjects(ObjectStore store, Resource resource) {
     this.store = store;
@@ -48,7 +50,16 @@ public final class StoredObjects implements ObjectRegistry {
 
   @Override
   public Optional<ObjectNode> find(String namespace, String name) {
-    return store.get(key(resource, namespace, name)).object().map(StoredObjects::tree);
+    var found = store.get(key(resource, namespace, name)).object();
+    if (found.filter(Stored::isStale).isPresent()) {
+      hasStale = true;
+    }
+    return found.map(StoredObjects::tree);
+  }
+
+  @Override
+  public boolean isStale(ObjectNode old) {
+    return hasStale && store.get(key(old)).object().filter(Stored::isStale).isPresent();
   }
 
   @Override

@@ -1,6 +1,10 @@
 package dev.keelson.orchestrator.storage;
 
+import dev.keelson.serving.metrics.Family;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * A store of objects by key, each with the revision of its last change, from one counter for all of them.
@@ -58,6 +62,16 @@ public interface ObjectStore extends AutoCloseable {
   /** False while the store's member in this process is still joining its cluster. */
   default boolean hasJoined() {
     return true;
+  }
+
+  /** Health checks, by name, of what reads and writes need besides the store itself. They may block. */
+  default Map<String, BooleanSupplier> checks() {
+    return Map.of();
+  }
+
+  /** Metrics for the API server's page. */
+  default List<Family> metrics() {
+    return List.of();
   }
 
   /** Gives up history below {@code revision}; without effect when that has happened. */

@@ -5,12 +5,23 @@ public final class Stored {
   private final String key;
   private final byte[] value;
   private final long revision;
+  private final boolean stale;
 
   /** Takes {@code value} over. */
   public Stored(String key, byte[] value, long revision) {
+    this(key, value, revision, false);
+  }
+
+  private Stored(String key, byte[] value, long revision, boolean stale) {
     this.key = key;
     this.value = value;
     this.revision = revision;
+    this.stale = stale;
+  }
+
+  /** The same version with its value in another form, which it takes over. */
+  public Stored with(byte[] transformed, boolean isStale) {
+    return new Stored(key, transformed, revision, isStale);
   }
 
   public String key() {
@@ -24,6 +35,11 @@ public final class Stored {
   /** Of the change that made this version (etcd's mod revision). */
   public long revision() {
     return revision;
+  }
+
+  /** Whether writing the value again would store it differently, such as with a newer key. */
+  public boolean isStale() {
+    return stale;
   }
 
   @Override

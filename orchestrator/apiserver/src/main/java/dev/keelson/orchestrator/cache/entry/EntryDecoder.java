@@ -20,8 +20,7 @@ public final class EntryDecoder {
   /**
    * For one kind.
    *
-   * @param toJson what makes JSON of stored bytes that are not: protobuf that another server has written, or ciphers.
-   *     It gives JSON back as it is
+   * @param toJson converts the stored JSON to what is cached
    */
   public EntryDecoder(FieldReader fields, UnaryOperator<byte[]> toJson) {
     this.fields = fields;

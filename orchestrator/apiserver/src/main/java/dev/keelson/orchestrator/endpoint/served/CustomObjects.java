@@ -43,6 +43,10 @@ public record CustomObjects(ObjectRegistry stored, Resource resource, Converter 
   /** A conversion webhook may drop a version when all objects have been written in another one. */
   @Override
   public boolean isStale(ObjectNode old) {
+    return stored.isStale(old) || isInOtherVersion(old);
+  }
+
+  private boolean isInOtherVersion(ObjectNode old) {
     return resource.custom().filter(Custom::isConvertedElsewhere).isPresent()
         && stored.find(Metadata.namespace(old), Metadata.name(old))
             .filter(there -> !there.path("apiVersion").asText().equals(resource.version().toString())).isPresent();

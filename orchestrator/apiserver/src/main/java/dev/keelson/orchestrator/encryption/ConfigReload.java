@@ -1,0 +1,63 @@
+package dev.keelson.orchestrator.encryption;
+
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.status.Refusal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Applies changes of the configuration file. After a failure, the configuration in use stays. One thread. */
+public final class ConfigReload {
+  private static final Logger LOG = LoggerFactory.getLogger(ConfigReload.class);
+
+  private static final Duration PERIOD = Duration.ofSeconds(10);
+  /** An attempt reads all Secrets. */
+  private static final Duration PERIOD_AFTER_FAILURE = Duration.ofMinutes(1);
+
+  private final Path file;
+  private final Encryption encryption;
+  private final Consumer<EncryptionConfig> permission;
+
+  /** {@code permission} throws a {@link Refusal} for a configuration that must not be used yet */
+  public ConfigReload(Path file, Encryption encryption, Consumer<EncryptionConfig> permission) {
+    this.file = file;
+    this.encryption = encryption;
+    this.permission = permission;
+  }
+
+  /** Closing the result stops it. */
+  public AutoCloseable start() {
+    return Thread.ofVirtual().name("encryption-config").start(this::run)::interrupt;
+  }
+
+  private void run() {
+    try {
+      for (var pause = PERIOD; ; pause = reload() ? PERIOD : PERIOD_AFTER_FAILURE) {
+        Thread.sleep(pause);
+      }
+    } catch (InterruptedException _) {
+      // Closed.
+    }
+  }
+
+  /** Returns whether the file is in use now. */
+  boolean reload() {
+    try {
+      var config = EncryptionConfig.read(file);
+      if (!config.equals(encryption.config())) {
+        permission.accept(config);
+        encryption.useIfSound(config);
+        encryption.metrics().reloaded(true);
+        LOG.info("Reloaded the encryption configuration from {}", file);
+      }
+      return true;
+    } catch (IOException | UserError | Refusal failed) {
+      encryption.metrics().reloaded(false);
+      LOG.warn("Failed to reload the encryption configuration; keeping the previous one: {}", failed.getMessage());
+      return false;
+    }
+  }
+}

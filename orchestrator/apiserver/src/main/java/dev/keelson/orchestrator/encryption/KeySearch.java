@@ -1,0 +1,49 @@
+package dev.keelson.orchestrator.encryption;
+
+import dev.keelson.orchestrator.encryption.EncryptionConfig.Spec;
+import dev.keelson.orchestrator.storage.Stored;
+import java.security.SecureRandom;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Looks for the keys of stored values in configurations that are not in use, such as those of a backup. It calls no KMS
+ * plugin: naming the provider is enough. One thread.
+ */
+public final class KeySearch {
+  private final List<Spec> specs;
+  private final SecureRandom random = new SecureRandom();
+  /** As in {@link KeyCoverage}, a key is wrong only if it decrypts nothing. */
+  private final Set<Prefix> found = new HashSet<>(Set.of(Prefix.PLAIN));
+  private final Set<Prefix> seen = new LinkedHashSet<>();
+
+  public KeySearch(List<EncryptionConfig> configs) {
+    this.specs = configs.stream().flatMap(config -> config.providers().values().stream()).flatMap(List::stream)
+        .distinct().toList();
+  }
+
+  public void add(Stored stored) {
+    var prefix = Prefix.of(stored.value());
+    seen.add(prefix);
+    if (!found.contains(prefix) && specs.stream().anyMatch(spec -> reads(spec, stored))) {
+      found.add(prefix);
+    }
+  }
+
+  /** The first key that a value needs and no configuration has. */
+  public Optional<Prefix> missing() {
+    return seen.stream().filter(prefix -> !found.contains(prefix)).findFirst();
+  }
+
+  private boolean reads(Spec spec, Stored stored) {
+    return switch (spec) {
+      case EncryptionConfig.Identity _ -> false;
+      case EncryptionConfig.Kms kms -> Prefix.of(kms).strip(stored).isPresent();
+      case EncryptionConfig.Key key ->
+          Prefix.of(key).strip(stored).flatMap(new KeyProvider(key, random)::decrypt).isPresent();
+    };
+  }
+}

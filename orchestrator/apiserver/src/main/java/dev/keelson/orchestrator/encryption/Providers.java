@@ -1,0 +1,81 @@
+package dev.keelson.orchestrator.encryption;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.keelson.orchestrator.encryption.EncryptionConfig.Spec;
+import dev.keelson.orchestrator.registry.ResourceKeys;
+import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.storage.Stored;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The providers of one configuration: chooses among them for each value. Immutable.
+ *
+ * @param running one for each provider of the configuration, and identity
+ */
+record Providers(
+    EncryptionConfig config, Map<Spec, Provider> running, ResourceKeys resources, EncryptionMetrics metrics) {
+  byte[] toStore(String key, byte[] value) {
+    var resource = config.providers().isEmpty() ? Optional.<String>empty() : resources.qualified(key);
+    if (resource.isEmpty()) {
+      return value;
+    }
+    var provider = requireNonNull(running.get(config.of(resource.get()).getFirst()));
+    return metrics.measure(resource.get(), "to_storage", provider.prefix(),
+        () -> provider.prefix().before(provider.encrypt(key, value)));
+  }
+
+  Stored fromStore(Stored stored) {
+    var prefix = Prefix.of(stored.value());
+    if (config.providers().isEmpty() && prefix.equals(Prefix.PLAIN)) {
+      return stored;
+    }
+    return resources.qualified(stored.key()).map(resource -> metrics.measure(resource, "from_storage", prefix,
+        () -> decrypt(resource, stored).orElseThrow(() -> Refusals.internal(explain(resource, stored)))))
+        .orElse(stored);
+  }
+
+  /**
+   * Tries each provider with the value's prefix. The result is stale unless the first provider has read it.
+   *
+   * @throws Refusal if a KMS plugin fails
+   */
+  Optional<Stored> decrypt(String resource, Stored stored) {
+    var specs = config.of(resource);
+    for (var spec : specs) {
+      var provider = requireNonNull(running.get(spec));
+      var plain = provider.prefix().strip(stored).flatMap(provider::decrypt);
+      if (plain.isPresent()) {
+        return spec.equals(specs.getFirst()) ? plain : Optional.of(stored.with(plain.get().value(), true));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Why {@link #decrypt} has failed, and the remedy. */
+  String explain(String resource, Stored stored) {
+    var prefix = Prefix.of(stored.value());
+    if (prefix.equals(Prefix.PLAIN)) {
+      return stored.key() + " is stored in plain text, which " + config.source() + " does not allow: add"
+          + " \"identity: {}\" as the last provider for " + resource;
+    }
+    var start = stored.key() + " is encrypted with the " + prefix;
+    if (config.source().isEmpty()) {
+      return start + ", but this server has no encryption configuration: copy the file from another server or a"
+          + " backup to encryption-config.yaml in --cert-dir, or name it with --encryption-provider-config";
+    }
+    boolean isNamed = config.of(resource).stream().map(running::get)
+        .anyMatch(provider -> requireNonNull(provider).prefix().strip(stored).isPresent());
+    return isNamed
+        ? start + ", but the one in " + config.source() + " does not decrypt it: restore the original key from another"
+            + " server or a backup, or, if the value is damaged, delete it with etcdctl"
+        : start + ", which " + config.source() + " does not list for " + resource + ": add it from another server or a"
+            + " backup";
+  }
+
+  List<KmsProvider> kms() {
+    return running.values().stream().filter(KmsProvider.class::isInstance).map(KmsProvider.class::cast).toList();
+  }
+}

@@ -1,0 +1,177 @@
+package dev.keelson.orchestrator.storage;
+
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.serving.metrics.Family;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A store whose values pass through a transformer. Closing it does not close the store below.
+ *
+ * <p>A current value that cannot be read fails the call: to leave it out would look like a deletion. An earlier version
+ * that cannot be read, as after a key was removed, counts as compacted, so that readers continue with the present.
+ */
+public final class TransformedStore implements ObjectStore {
+  private final ObjectStore store;
+  private final ValueTransformer transformer;
+  private final Set<Write> writes = ConcurrentHashMap.newKeySet();
+
+  private record Write(CompletableFuture<Boolean> done) {}
+
+  public TransformedStore(ObjectStore store, ValueTransformer transformer) {
+    this.store = store;
+    this.transformer = transformer;
+  }
+
+  @Override
+  public Found get(String key) {
+    var found = store.get(key);
+    return new Found(found.object().map(transformer::fromStore), found.revision());
+  }
+
+  @Override
+  public OptionalLong create(String key, byte[] value, long ttlSeconds) {
+    return write(() -> store.create(key, transformer.toStore(key, value), ttlSeconds));
+  }
+
+  @Override
+  public Swap replace(String key, byte[] value, long expectedRevision, long ttlSeconds) {
+    return read(write(() -> store.replace(key, transformer.toStore(key, value), expectedRevision, ttlSeconds)));
+  }
+
+  @Override
+  public Swap delete(String key, long expectedRevision) {
+    return read(store.delete(key, expectedRevision));
+  }
+
+  /** Waits for the writes that have begun, which may use what the transformer had before a change. */
+  public void awaitWrites() {
+    List.copyOf(writes).forEach(write -> write.done().join());
+  }
+
+  private <T> T write(Supplier<T> call) {
+    var write = new Write(new CompletableFuture<>());
+    writes.add(write);
+    try {
+      return call.get();
+    } finally {
+      writes.remove(write);
+      write.done().complete(true);
+    }
+  }
+
+  private Swap read(Swap swap) {
+    return swap instanceof Swap.Lost(var current) ? new Swap.Lost(current.map(transformer::fromStore)) : swap;
+  }
+
+  @Override
+  public PageAnswer page(PageQuery query) {
+    var answer = store.page(query);
+    if (!(answer instanceof PageAnswer.Page page)) {
+      return answer;
+    }
+    var objects = new ArrayList<Stored>(page.objects().size());
+    for (var stored : page.objects()) {
+      try {
+        objects.add(transformer.fromStore(stored));
+      } catch (Refusal unreadable) {
+        if (query.revision() == 0 || isCurrent(stored)) {
+          throw unreadable;
+        }
+        return new PageAnswer.Compacted();
+      }
+    }
+    return new PageAnswer.Page(objects, page.revision(), page.more(), page.count());
+  }
+
+  private boolean isCurrent(Stored stored) {
+    return store.get(stored.key()).object().filter(now -> now.revision() == stored.revision()).isPresent();
+  }
+
+  @Override
+  public StoreWatch watch(String prefix, long fromRevision) {
+    var watch = store.watch(prefix, fromRevision);
+    return new StoreWatch() {
+      @Override
+      public Optional<StoreChange> next(Duration timeout) throws InterruptedException {
+        return watch.next(timeout).map(change -> change instanceof StoreChange.Events(var all) ? readAll(all) : change);
+      }
+
+      @Override
+      public void requestProgress() {
+        watch.requestProgress();
+      }
+
+      @Override
+      public void close() {
+        watch.close();
+      }
+    };
+  }
+
+  /** If an unreadable value is still the current one, the list that follows reports it. */
+  private StoreChange readAll(List<StoreChange.Event> events) {
+    try {
+      return new StoreChange.Events(events.stream().map(event -> event instanceof StoreChange.Put(var stored)
+          ? new StoreChange.Put(transformer.fromStore(stored)) : event).toList());
+    } catch (Refusal unreadable) {
+      return new StoreChange.Compacted(events.getLast().revision());
+    }
+  }
+
+  @Override
+  public Map<String, BooleanSupplier> checks() {
+    var checks = new TreeMap<>(store.checks());
+    checks.putAll(transformer.checks());
+    return checks;
+  }
+
+  @Override
+  public List<Family> metrics() {
+    return Stream.concat(store.metrics().stream(), transformer.metrics().stream()).toList();
+  }
+
+  @Override
+  public long count(String prefix) {
+    return store.count(prefix);
+  }
+
+  @Override
+  public long currentRevision() {
+    return store.currentRevision();
+  }
+
+  @Override
+  public boolean confirmsProgress() {
+    return store.confirmsProgress();
+  }
+
+  @Override
+  public boolean isExternal() {
+    return store.isExternal();
+  }
+
+  @Override
+  public boolean hasJoined() {
+    return store.hasJoined();
+  }
+
+  @Override
+  public void compact(long revision) {
+    store.compact(revision);
+  }
+
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,59 @@
+package dev.keelson.orchestrator.storage.kms;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+import java.util.Optional;
+
+/** A data encryption key or a seed for such keys, as the plugin has encrypted it. Usable as the key of a map. */
+public final class WrappedKey {
+  /** kube-apiserver's limits; it refuses to read an envelope beyond them. */
+  private static final int CIPHERTEXT_BYTES_MAX = 1 << 10;
+  private static final int KEY_ID_BYTES_MAX = 1 << 10;
+  private static final int ANNOTATION_BYTES_MAX = 32 << 10;
+
+  final ByteString ciphertext;
+  final List<ByteString> annotations;
+  private final String keyId;
+
+  WrappedKey(ByteString ciphertext, String keyId, List<ByteString> annotations) {
+    this.ciphertext = ciphertext;
+    this.keyId = keyId;
+    // Go writes a map in another order each time.
+    this.annotations = annotations.stream().sorted(ByteString.unsignedLexicographicalComparator()).toList();
+  }
+
+  /** Names the plugin's key that has encrypted this one. */
+  public String keyId() {
+    return keyId;
+  }
+
+  /** Empty if it is within the limits of the protocol. */
+  Optional<String> problem() {
+    if (ciphertext.isEmpty() || ciphertext.size() > CIPHERTEXT_BYTES_MAX) {
+      return Optional.of("the ciphertext must have 1 to " + CIPHERTEXT_BYTES_MAX + " bytes");
+    }
+    if (keyId.isEmpty() || keyId.getBytes(UTF_8).length > KEY_ID_BYTES_MAX) {
+      return Optional.of("the key ID must have 1 to " + KEY_ID_BYTES_MAX + " bytes");
+    }
+    return Optional.empty();
+  }
+
+  /** Only for new keys: this count includes the few bytes that frame each entry. */
+  Optional<String> annotationProblem() {
+    return annotations.stream().mapToLong(ByteString::size).sum() > ANNOTATION_BYTES_MAX
+        ? Optional.of("the annotations must not exceed " + ANNOTATION_BYTES_MAX + " bytes") : Optional.empty();
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof WrappedKey key && ciphertext.equals(key.ciphertext) && keyId.equals(key.keyId)
+        && annotations.equals(key.annotations);
+  }
+
+  @Override
+  public int hashCode() {
+    return ciphertext.hashCode();
+  }
+}
