@@ -49,6 +49,10 @@ public interface Authority {
     }
   }
 
-  /** What they say. */
-  record Ruling(boolean allowed, String reason) {}
+  /**
+   * The decision of the authorizers.
+   *
+   * @param error why one of them failed; usually empty
+   */
+  record Ruling(boolean allowed, String reason, String error) {}
 }

@@ -35,15 +35,14 @@ final class AuthorityFunctions {
         .member("namespace", AIM.type(), AIM, TEXT, Aim::namespace)
         .member("name", AIM.type(), AIM, TEXT, Aim::name)
         .member("fieldSelector", AIM.type(), AIM, TEXT, Aim::fields)
-        // No authorizer here knows selectors of labels; upstream's own do not either.
+        // Label selectors are not passed to authorizers, so the request only looks broader.
         .member("labelSelector", AIM.type(), AIM, TEXT, (aim, _) -> aim)
         .member("check", RULING.type(), PATH, TEXT, (path, verb) -> path.authority().decide(path.path(), verb))
         .member("check", RULING.type(), AIM, TEXT, (aim, verb) -> aim.authority().decide(aim, verb))
         .member("allowed", SimpleType.BOOL, RULING, Ruling::allowed)
         .member("reason", SimpleType.STRING, RULING, Ruling::reason)
-        // An authorizer that cannot decide denies, with the reason; none throws.
-        .member("errored", SimpleType.BOOL, RULING, _ -> false)
-        .member("error", SimpleType.STRING, RULING, _ -> "");
+        .member("errored", SimpleType.BOOL, RULING, ruling -> !ruling.error().isEmpty())
+        .member("error", SimpleType.STRING, RULING, Ruling::error);
   }
 
   private static String given(String what, String text) {

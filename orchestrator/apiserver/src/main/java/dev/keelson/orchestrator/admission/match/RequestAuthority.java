@@ -28,6 +28,6 @@ record RequestAuthority(User user, Authorizer authorizer) implements Authority {
 
   private Ruling ruling(Attributes attributes) {
     var decision = authorizer.decide(attributes);
-    return new Ruling(decision.isAllowed(), decision.reason());
+    return new Ruling(decision.isAllowed(), decision.reason(), decision.error());
   }
 }

@@ -6,10 +6,13 @@ import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.audit.AuditContext;
+import dev.keelson.orchestrator.audit.AuditLevel;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.status.Refusals;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -42,12 +45,20 @@ public final class PodSecurity implements Checker {
       labels.check(review);
     } else if (subject.subresource().isEmpty()) {
       review.object().flatMap(object -> Templates.of(qualified, object))
-          .ifPresent(template -> warn(review, policy(review), template));
+          .ifPresent(template -> {
+            var policy = policy(review);
+            audit(policy, template);
+            warn(review, policy, template);
+          });
     }
   }
 
   private void checkPod(Review review, ObjectNode pod) {
     var policy = policy(review);
+    if (AuditContext.current().records(AuditLevel.METADATA)) {
+      AuditContext.current().annotate(Policy.PREFIX + "enforce-policy", policy.enforce().toString());
+      audit(policy, PodView.of(pod));
+    }
     if (policy.isNothing()) {
       return;
     }
@@ -60,10 +71,20 @@ public final class PodSecurity implements Checker {
   }
 
   private static void warn(Review review, Policy policy, PodView pod) {
-    var findings = Rules.find(policy.warn(), pod);
-    if (!findings.isEmpty()) {
-      review.warnings().accept("would violate PodSecurity \"" + policy.warn() + "\": " + Finding.text(findings));
+    violations(policy.warn(), pod).ifPresent(review.warnings());
+  }
+
+  private static void audit(Policy policy, PodView pod) {
+    var audit = AuditContext.current();
+    if (audit.records(AuditLevel.METADATA)) {
+      violations(policy.audit(), pod).ifPresent(text -> audit.annotate(Policy.PREFIX + "audit-violations", text));
     }
+  }
+
+  private static Optional<String> violations(Standard standard, PodView pod) {
+    var findings = Rules.find(standard, pod);
+    return findings.isEmpty()
+        ? Optional.empty() : Optional.of("would violate PodSecurity \"" + standard + "\": " + Finding.text(findings));
   }
 
   private Policy policy(Review review) {

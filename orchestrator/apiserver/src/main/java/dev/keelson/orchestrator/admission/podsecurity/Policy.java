@@ -6,13 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The levels that a namespace's labels select for enforcing and warning. The audit level is ignored, since there are no
- * audit logs.
+ * The levels that a namespace's labels select for enforcing, auditing and warning.
  *
  * @param errors labels that say nothing sensible
  */
-record Policy(Standard enforce, Standard warn, List<FieldError> errors) {
-  private static final String PREFIX = "pod-security.kubernetes.io/";
+record Policy(Standard enforce, Standard audit, Standard warn, List<FieldError> errors) {
+  static final String PREFIX = "pod-security.kubernetes.io/";
 
   static Policy of(JsonNode namespace) {
     var labels = namespace.path("metadata").path("labels");
@@ -20,13 +19,13 @@ record Policy(Standard enforce, Standard warn, List<FieldError> errors) {
     // As in Kubernetes, an invalid level counts as the strictest one for enforcement, and as privileged for warnings
     // and audit.
     var enforce = read(labels, "enforce", Level.RESTRICTED, errors);
-    read(labels, "audit", Level.PRIVILEGED, errors);
+    var audit = read(labels, "audit", Level.PRIVILEGED, errors);
     var warn = read(labels, "warn", Level.PRIVILEGED, errors);
     boolean enforces = Level.of(labels.path(PREFIX + "enforce").asText("")).isPresent();
     if (enforces && !labels.has(PREFIX + "warn") && enforce.level().compareTo(warn.level()) > 0) {
       warn = labels.has(PREFIX + "warn-version") ? warn.at(enforce.level()) : enforce;
     }
-    return new Policy(enforce, warn, List.copyOf(errors));
+    return new Policy(enforce, audit, warn, List.copyOf(errors));
   }
 
   boolean isNothing() {

@@ -77,7 +77,7 @@ public final class Policies implements Checker {
     }
     var parameters = new Parameters(lookup).of(policy, binding.path("spec").path("paramRef"), namespace);
     if (parameters.isMissing()) {
-      answer(review, policy, binding, "failed to configure binding: no params found for policy binding with"
+      answer(review, policy, binding, 0, "failed to configure binding: no params found for policy binding with"
           + " `Deny` parameterNotFoundAction", "Invalid");
     }
     for (var each : parameters.found()) {
@@ -94,32 +94,38 @@ public final class Policies implements Checker {
         return;
       }
     } catch (BadExpression failed) {
-      fail(review, policy, binding, failed);
+      fail(review, policy, binding, 0, failed);
       return;
     }
-    for (var validation : policy.validations()) {
+    policy.annotations().evaluate(own -> policy.with(variables, own));
+    for (int i = 0; i < policy.validations().size(); i++) {
+      var validation = policy.validations().get(i);
       try {
         if (!validation.expression().holds(variables, budget)) {
-          answer(review, policy, binding, validation.text(variables, budget), validation.reason());
+          answer(review, policy, binding, i, validation.text(variables, budget), validation.reason());
         }
       } catch (Budget.Spent spent) {
-        fail(review, policy, binding, spent);
+        fail(review, policy, binding, i, spent);
         return;
       } catch (BadExpression failed) {
-        fail(review, policy, binding, new BadExpression(
+        fail(review, policy, binding, i, new BadExpression(
             "expression '" + validation.expression() + "' resulted in error: " + failed.text()));
       }
     }
   }
 
-  private static void fail(Review review, Policy policy, ObjectNode binding, BadExpression failed) {
+  private static void fail(Review review, Policy policy, ObjectNode binding, int index, BadExpression failed) {
     if (policy.strict()) {
-      answer(review, policy, binding, failed.text(), "Invalid");
+      answer(review, policy, binding, index, failed.text(), "Invalid");
     }
   }
 
-  private static void answer(Review review, Policy policy, ObjectNode binding, String message, String reason) {
+  private static void answer(
+      Review review, Policy policy, ObjectNode binding, int index, String message, String reason) {
     var actions = binding.path("spec").path("validationActions");
+    if (has(actions, "Audit")) {
+      policy.annotations().failure(binding, index, message);
+    }
     if (has(actions, "Warn")) {
       review.warnings().accept("Validation failed for ValidatingAdmissionPolicy '%s' with binding '%s': %s"
           .formatted(policy.name(), Metadata.name(binding), message));

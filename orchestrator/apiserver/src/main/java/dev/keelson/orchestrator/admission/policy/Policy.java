@@ -27,6 +27,7 @@ record Policy(
     MatchConditions conditions,
     Map<String, Expression> variables,
     List<Validation> validations,
+    AuditAnnotations annotations,
     boolean strict) {
   /** A validation of a policy, with the message for its failure. */
   record Validation(Expression expression, Optional<Expression> messageExpression, String message, String reason) {
@@ -65,6 +66,7 @@ record Policy(
         MatchScope.ofResources(spec.path("matchConstraints")), MatchConditions.of(spec.path("matchConditions")),
         variables,
         spec.path("validations").valueStream().map(Validation::of).toList(),
+        AuditAnnotations.of(policy),
         !spec.path("failurePolicy").asText().equals("Ignore"));
   }
 

@@ -46,12 +46,14 @@ public final class MutatingWebhooks implements Mutator {
   public void mutate(Review review, Runnable earlier) {
     var invoked = new ArrayList<Invoked>();
     int changes = 0;
+    int index = -1;
     for (var webhook : webhooks.all(review)) {
+      index++;
       var interested = webhooks.interest(webhook, review);
       if (interested.isPresent()) {
-        changes += ask(interested.get(), review) ? 1 : 0;
+        changes += ask(interested.get(), review, new WebhookCall(webhook, 0, index)) ? 1 : 0;
         if (webhook.isReinvoked()) {
-          invoked.add(new Invoked(webhook, changes));
+          invoked.add(new Invoked(webhook, index, changes));
         }
       }
     }
@@ -63,29 +65,45 @@ public final class MutatingWebhooks implements Mutator {
   }
 
   /** @param changes how often the object had changed when the webhook left it */
-  private record Invoked(Webhook webhook, int changes) {}
+  private record Invoked(Webhook webhook, int index, int changes) {}
 
   private void reinvoke(Review review, List<Invoked> invoked, int changesBefore) {
     int changes = changesBefore;
     for (var each : invoked) {
       if (each.changes() < changes) {
         var interested = webhooks.interest(each.webhook(), review);
-        changes += interested.isPresent() && ask(interested.get(), review) ? 1 : 0;
+        var call = new WebhookCall(each.webhook(), 1, each.index());
+        changes += interested.isPresent() && ask(interested.get(), review, call) ? 1 : 0;
       }
     }
   }
 
   /** Returns whether the webhook changed the object. */
-  private boolean ask(Interested interested, Review review) {
+  private boolean ask(Interested interested, Review review, WebhookCall call) {
+    boolean changed = false;
+    try {
+      changed = apply(interested, review, call);
+      return changed;
+    } finally {
+      call.auditMutation(changed);
+    }
+  }
+
+  private boolean apply(Interested interested, Review review, WebhookCall call) {
     var webhook = interested.webhook();
     var seen = ConvertedReview.as(interested.form(), review, webhooks.forms());
-    var patch = webhook.ask(seen, caller).map(response -> response.path("patch")).filter(JsonNode::isTextual);
+    var answer = webhook.ask(seen, caller);
+    if (answer.isEmpty()) {
+      call.auditFailedOpen("mutation");
+    }
+    var patch = answer.map(response -> response.path("patch")).filter(JsonNode::isTextual);
     if (patch.isEmpty() || review.object().isEmpty()) {
       return false;
     }
     var object = review.object().get();
-    var read = reader.apply(interested.form(),
-        JsonPatch.apply(seen.object().orElseThrow(), parsed(webhook, patch.get())));
+    var operations = parsed(webhook, patch.get());
+    call.auditPatch(operations);
+    var read = reader.apply(interested.form(), JsonPatch.apply(seen.object().orElseThrow(), operations));
     var patched = ConvertedReview.converted(read, interested.form(), review.subject().resource(), webhooks.forms());
     if (Trees.same(object, patched)) {
       return false;

@@ -17,7 +17,15 @@ public final class ValidatingWebhooks implements Checker {
 
   @Override
   public void check(Review review) {
-    webhooks.all(review).stream().flatMap(webhook -> webhooks.interest(webhook, review).stream()).forEach(each ->
-        each.webhook().ask(ConvertedReview.as(each.form(), review, webhooks.forms()), caller));
+    int index = 0;
+    for (var webhook : webhooks.all(review)) {
+      var interested = webhooks.interest(webhook, review);
+      if (interested.isPresent()) {
+        var call = new WebhookCall(webhook, 0, index++);
+        if (webhook.ask(ConvertedReview.as(interested.get().form(), review, webhooks.forms()), caller).isEmpty()) {
+          call.auditFailedOpen("validating");
+        }
+      }
+    }
   }
 }

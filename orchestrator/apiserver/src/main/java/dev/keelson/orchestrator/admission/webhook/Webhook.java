@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.admission.match.ConvertedReview;
 import dev.keelson.orchestrator.admission.match.EvaluationContext;
 import dev.keelson.orchestrator.admission.match.MatchConditions;
 import dev.keelson.orchestrator.admission.match.MatchScope;
+import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.authz.Authorizer;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.resource.Resource;
@@ -25,15 +26,17 @@ import java.util.stream.Stream;
 /**
  * A webhook: the server to call, and the writes that it applies to (MutatingWebhook, ValidatingWebhook).
  *
+ * @param configuration the name of the object that defines it
  * @param ids names for questions, each given once
  */
 record Webhook(
-    JsonNode definition, MatchScope interest, Optional<MatchConditions> conditions, Supplier<String> ids) {
+    String configuration, JsonNode definition, MatchScope interest, Optional<MatchConditions> conditions,
+    Supplier<String> ids) {
   private static final int SECONDS = 10;
 
-  static Webhook of(JsonNode definition, Supplier<String> ids) {
+  static Webhook of(String configuration, JsonNode definition, Supplier<String> ids) {
     var conditions = definition.path("matchConditions");
-    return new Webhook(definition, MatchScope.ofWebhook(definition),
+    return new Webhook(configuration, definition, MatchScope.ofWebhook(definition),
         conditions.isEmpty() ? Optional.empty() : Optional.of(MatchConditions.of(conditions)), ids);
   }
 
@@ -86,6 +89,8 @@ record Webhook(
             + response.path("uid"));
       }
       response.path("warnings").forEach(warning -> review.warnings().accept(warning.asText()));
+      response.path("auditAnnotations").properties()
+          .forEach(each -> AuditContext.current().annotate(name() + "/" + each.getKey(), each.getValue().asText()));
       if (!response.path("allowed").asBoolean()) {
         throw denied(response.path("status"));
       }

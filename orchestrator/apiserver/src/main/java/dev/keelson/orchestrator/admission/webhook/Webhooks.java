@@ -38,7 +38,7 @@ public final class Webhooks {
 
   public void put(ObjectNode configuration) {
     configurations.put(Metadata.name(configuration), configuration.path("webhooks").valueStream()
-        .map(webhook -> Webhook.of(webhook, ids)).toList());
+        .map(webhook -> Webhook.of(Metadata.name(configuration), webhook, ids)).toList());
   }
 
   public void remove(ObjectNode configuration) {

@@ -116,9 +116,13 @@ final class PoliciesTest {
       authorizer.requestResource.check('own').allowed()                                                    | 422 no
       authorizer.serviceAccount('n', 'robot').group('').resource('configmaps').check('get').allowed()      | 422 no
       authorizer.path('/healthz').check('get').reason() == 'because'                                       | ``
+      authorizer.requestResource.check('use').errored()                                                    | 422 no
+      authorizer.requestResource.check('fail').errored()                                                   | ``
+      authorizer.requestResource.check('fail').error() == 'webhook down'                                   | ``
       """)
   void expressions_may_ask_the_authorizers(String expression, String refusal) {
-    var asked = new Policies(lookup, desired -> desired.user().name().startsWith("system:serviceaccount:")
+    var asked = new Policies(lookup, desired -> desired.verb().equals("fail")
+        ? Decision.noOpinion().withError("webhook down") : desired.user().name().startsWith("system:serviceaccount:")
         || desired.verb().equals("own") || (desired.isResource() && !desired.name().equals("a"))
         ? Decision.noOpinion() : Decision.allow("because"));
     var policy = saying("{metadata: {name: q}, spec: {}}", expression);

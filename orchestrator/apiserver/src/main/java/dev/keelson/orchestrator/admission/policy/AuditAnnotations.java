@@ -1,0 +1,61 @@
+package dev.keelson.orchestrator.admission.policy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.orchestrator.admission.match.EvaluationContext;
+import dev.keelson.orchestrator.audit.AuditContext;
+import dev.keelson.orchestrator.audit.AuditLevel;
+import dev.keelson.orchestrator.cel.BadExpression;
+import dev.keelson.orchestrator.cel.Budget;
+import dev.keelson.orchestrator.cel.Expression;
+import dev.keelson.orchestrator.object.Metadata;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * What a policy adds to audit events. Its expressions run only for requests that are recorded. They have a budget of
+ * their own and never reject a write, so that the audit policy does not affect what is admitted.
+ *
+ * @param expressions by the key of their annotation
+ */
+record AuditAnnotations(String policy, Map<String, Expression> expressions) {
+  private static final int VALUE_MAX = 10 << 10;
+
+  static AuditAnnotations of(JsonNode policy) {
+    var expressions = new LinkedHashMap<String, Expression>();
+    policy.path("spec").path("auditAnnotations").forEach(each ->
+        expressions.put(each.path("key").asText(), EvaluationContext.compile(each.path("valueExpression").asText())));
+    return new AuditAnnotations(Metadata.name(policy), expressions);
+  }
+
+  void evaluate(Function<Budget, Map<String, Object>> scope) {
+    if (expressions.isEmpty() || !AuditContext.current().records(AuditLevel.METADATA)) {
+      return;
+    }
+    var budget = new Budget(Budget.RULES);
+    var variables = scope.apply(budget);
+    expressions.forEach((key, expression) -> {
+      var value = value(expression, variables, budget);
+      if (!value.isEmpty()) {
+        AuditContext.current().annotate(policy + "/" + key, value.substring(0, Math.min(value.length(), VALUE_MAX)));
+      }
+    });
+  }
+
+  private static String value(Expression expression, Map<String, Object> variables, Budget budget) {
+    try {
+      return expression.evaluate(variables, budget) instanceof String text ? text.strip() : "";
+    } catch (BadExpression failed) {
+      return "expression '" + expression + "' resulted in error: " + failed.text();
+    }
+  }
+
+  /** A validation has failed, and its binding has the action Audit. */
+  void failure(JsonNode binding, int index, String message) {
+    var failures = JsonNodeFactory.instance.arrayNode();
+    failures.addObject().put("message", message).put("policy", policy).put("binding", Metadata.name(binding))
+        .put("expressionIndex", index).set("validationActions", binding.path("spec").path("validationActions"));
+    AuditContext.current().annotate("validation.policy.admission.k8s.io/validation_failure", failures.toString());
+  }
+}

@@ -1,0 +1,37 @@
+package dev.keelson.orchestrator.audit.trail;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** The policy's {@code omitManagedFields}. */
+final class ManagedFields {
+  private ManagedFields() {}
+
+  /** An object, list or table without them. The argument is not changed: it is still to be sent to the client. */
+  static JsonNode omit(JsonNode document) {
+    if (!(document instanceof ObjectNode object)) {
+      return document;
+    }
+    var copy = shallowCopy(object);
+    var kind = object.path("kind").asText();
+    if (object.get("metadata") instanceof ObjectNode metadata) {
+      copy.set("metadata", shallowCopy(metadata).without("managedFields"));
+    }
+    if (kind.endsWith("List") && object.path("items").isArray()) {
+      copy.putArray("items").addAll(object.path("items").valueStream().map(ManagedFields::omit).toList());
+    }
+    if (kind.equals("Table") && object.path("rows").isArray()) {
+      copy.putArray("rows").addAll(object.path("rows").valueStream().map(ManagedFields::omitInRow).toList());
+    }
+    return copy;
+  }
+
+  private static JsonNode omitInRow(JsonNode row) {
+    return row instanceof ObjectNode cells && row.has("object")
+        ? shallowCopy(cells).set("object", omit(row.path("object"))) : row;
+  }
+
+  private static ObjectNode shallowCopy(ObjectNode object) {
+    return object.objectNode().setAll(object);
+  }
+}

@@ -1,0 +1,158 @@
+package dev.keelson.orchestrator.audit.trail;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.audit.AuditContext;
+import dev.keelson.orchestrator.audit.AuditLevel;
+import dev.keelson.orchestrator.audit.policy.AuditPolicy;
+import dev.keelson.orchestrator.audit.policy.Recording;
+import dev.keelson.orchestrator.audit.policy.Stage;
+import dev.keelson.orchestrator.audit.sink.AuditMetrics;
+import dev.keelson.orchestrator.audit.sink.Sink;
+import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.user.User;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** Decides when the events of one request are emitted. */
+final class Trail extends AuditContext {
+  private static final User UNKNOWN = new User("", "", List.of(), Map.of());
+
+  private final EventFacts facts;
+  private final AuditPolicy policy;
+  private final Predicate<ObjectNode> sinks;
+  private final AuditMetrics metrics;
+  private final boolean onlyIfAnswered;
+  private final Thread owner = Thread.currentThread();
+  private volatile Recording recording = Recording.NONE;
+  private boolean isAuthenticated;
+  private boolean isStarted;
+  private boolean isDone;
+  private Stage last = Stage.RESPONSE_COMPLETE;
+
+  /** @param sinks returns false if a strict sink has not stored the event */
+  Trail(EventFacts facts, AuditPolicy policy, Predicate<ObjectNode> sinks, AuditMetrics metrics,
+      boolean onlyIfAnswered) {
+    this.facts = facts;
+    this.policy = policy;
+    this.sinks = sinks;
+    this.metrics = metrics;
+    this.onlyIfAnswered = onlyIfAnswered;
+  }
+
+  void run(Runnable request) {
+    try {
+      bind(request);
+    } finally {
+      if (!onlyIfAnswered) {
+        complete();
+      }
+    }
+  }
+
+  @Override
+  public boolean records(AuditLevel level) {
+    return recording.level().includes(level);
+  }
+
+  @Override
+  public void authenticated(User user) {
+    if (isAuthenticated) {
+      return;
+    }
+    isAuthenticated = true;
+    recording = policy.of(facts.identify(user));
+    if (!onlyIfAnswered && !receive()) {
+      isDone = true;
+      metrics.requestRejected();
+      throw Refusals.internal("failed to store audit event");
+    }
+  }
+
+  private boolean receive() {
+    metrics.requestAt(recording.level());
+    return emit(Stage.REQUEST_RECEIVED);
+  }
+
+  @Override
+  public void impersonated(User user) {
+    facts.impersonate(user);
+  }
+
+  @Override
+  public void annotate(String key, String value) {
+    if (records(AuditLevel.METADATA)) {
+      facts.annotate(key, value);
+    }
+  }
+
+  @Override
+  public void requestObject(JsonNode object) {
+    if (records(AuditLevel.METADATA)) {
+      facts.request(object, records(AuditLevel.REQUEST));
+    }
+  }
+
+  @Override
+  public void responseObject(JsonNode object) {
+    facts.response(object);
+  }
+
+  @Override
+  public void responseTooLarge() {
+    annotate(Sink.TRUNCATED, "true");
+  }
+
+  /** A client that disconnects during a long response is no fault of the server. */
+  @Override
+  public void failed(Throwable unexpected) {
+    if (!(unexpected instanceof UncheckedIOException && facts.hasStatus())) {
+      last = Stage.PANIC;
+    }
+  }
+
+  /** The events come before the response, so that with a blocking sink a client never sees an unrecorded result. */
+  @Override
+  public void responding(int code, boolean whole) {
+    // The thread that times requests out serves all of them, so it must not wait for a sink.
+    if (!facts.status(code) || !Thread.currentThread().equals(owner)) {
+      return;
+    }
+    if (!isAuthenticated) {
+      // As in Kubernetes, a request that fails authentication has this one event.
+      recording = policy.of(facts.identify(UNKNOWN));
+      metrics.requestAt(recording.level());
+      isDone = true;
+      var _ = emit(last == Stage.PANIC ? last : Stage.RESPONSE_STARTED);
+      return;
+    }
+    if (onlyIfAnswered) {
+      var _ = receive();
+    }
+    start();
+    if (whole) {
+      complete();
+    }
+  }
+
+  private void start() {
+    if (!isStarted && !isDone && facts.isLongRunning()) {
+      isStarted = true;
+      var _ = emit(Stage.RESPONSE_STARTED);
+    }
+  }
+
+  private void complete() {
+    start();
+    if (!isDone) {
+      isDone = true;
+      var _ = emit(last);
+    }
+  }
+
+  private boolean emit(Stage stage) {
+    return !recording.includes(stage) || sinks.test(facts.event(stage, recording));
+  }
+}
