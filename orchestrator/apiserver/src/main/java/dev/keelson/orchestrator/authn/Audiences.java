@@ -4,7 +4,7 @@ import dev.keelson.orchestrator.user.BadCredentials;
 import java.util.List;
 
 /** The audiences of a token. */
-final class Audiences {
+public final class Audiences {
   private Audiences() {}
 
   /** The intersection, in the order of {@code asking}. */
@@ -12,7 +12,7 @@ final class Audiences {
     return asking.stream().filter(meant::contains).distinct().toList();
   }
 
-  static List<String> commonOrRefuse(List<String> asking, List<String> meant) {
+  public static List<String> commonOrRefuse(List<String> asking, List<String> meant) {
     var common = common(asking, meant);
     if (common.isEmpty()) {
       throw new BadCredentials("token audiences %s is invalid for the target audiences %s".formatted(meant, asking));

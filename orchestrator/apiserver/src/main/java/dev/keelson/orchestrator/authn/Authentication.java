@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.http.HttpCall;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,21 +21,21 @@ public final class Authentication {
   private final ClientCertificates certificates;
   private final Tokens tokens;
   private final List<String> apiAudiences;
-  private final boolean anonymous;
+  private final Predicate<String> anonymousPaths;
 
   /**
    * Combines the authenticators.
    *
    * @param apiAudiences accepted audiences of tokens ({@code --api-audiences}; by default the issuers)
-   * @param anonymous {@code --anonymous-auth}
+   * @param anonymousPaths those that need no credentials
    */
   public Authentication(FrontProxyUsers proxied, ClientCertificates certificates, Tokens tokens,
-      List<String> apiAudiences, boolean anonymous) {
+      List<String> apiAudiences, Predicate<String> anonymousPaths) {
     this.proxied = proxied;
     this.certificates = certificates;
     this.tokens = tokens;
     this.apiAudiences = List.copyOf(apiAudiences);
-    this.anonymous = anonymous;
+    this.anonymousPaths = anonymousPaths;
   }
 
   /**
@@ -62,7 +63,7 @@ public final class Authentication {
     if (byToken.isPresent()) {
       return byToken.get();
     }
-    if (spoilt || !anonymous) {
+    if (spoilt || !anonymousPaths.test(call.path())) {
       throw Refusals.unauthorized();
     }
     return User.ANONYMOUS;

@@ -7,10 +7,12 @@ import com.nimbusds.jose.crypto.ECDSASigner;
 import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import dev.keelson.orchestrator.pki.TokenKeys;
 import dev.keelson.orchestrator.user.Names.ServiceAccount;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.interfaces.ECPrivateKey;
+import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -54,8 +56,7 @@ public final class TokenIssuer {
 
   private final String issuer;
   private final List<String> apiAudiences;
-  private final SigningKey key;
-  private final JWSSigner signer;
+  private final Supplier<TokenKeys> keys;
   private final InstantSource clock;
   private final Supplier<String> ids;
 
@@ -67,12 +68,28 @@ public final class TokenIssuer {
   public TokenIssuer(
       String issuer, List<String> apiAudiences, PrivateKey signing, PublicKey verifying, InstantSource clock,
       Supplier<String> ids) {
+    this(issuer, apiAudiences, () -> new TokenKeys(signing, List.of(verifying)), clock, ids);
+  }
+
+  /** Signs with a key that may be replaced. */
+  public TokenIssuer(
+      String issuer, List<String> apiAudiences, Supplier<TokenKeys> keys, InstantSource clock, Supplier<String> ids) {
     this.issuer = issuer;
     this.apiAudiences = List.copyOf(apiAudiences);
-    this.key = SigningKey.of(verifying);
-    this.signer = signer(signing);
+    this.keys = keys;
+    var _ = SigningKey.of(keys.get().verifying().getFirst()); // an unfit key prevents the start
+    var _ = signer(keys.get().signing());
     this.clock = clock;
     this.ids = ids;
+  }
+
+  /** Whether the text is a token with a signature of this key. */
+  public static boolean isSignedBy(String token, PublicKey key) {
+    try {
+      return SignedJWT.parse(token).verify(SigningKey.of(key).verifier());
+    } catch (ParseException | JOSEException _) {
+      return false;
+    }
   }
 
   private static JWSSigner signer(PrivateKey key) {
@@ -131,9 +148,11 @@ public final class TokenIssuer {
   }
 
   private String sign(JWTClaimsSet claims) {
+    var now = keys.get();
+    var key = SigningKey.of(now.verifying().getFirst());
     var token = new SignedJWT(new JWSHeader.Builder(key.algorithm()).keyID(key.id()).build(), claims);
     try {
-      token.sign(signer);
+      token.sign(signer(now.signing()));
     } catch (JOSEException broken) {
       throw new IllegalStateException("failed to sign a token: " + broken.getMessage(), broken);
     }

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.authn;
 import dev.keelson.orchestrator.authn.TokenAuthenticator.TokenUser;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.Names;
+import dev.keelson.orchestrator.user.User;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public final class Tokens implements TokenAuthenticator {
       try {
         var found = kind.authenticate(token, audiences);
         if (found.isPresent()) {
-          return found.map(one -> new TokenUser(one.user().and(Names.AUTHENTICATED), one.audiences()));
+          return found.map(one -> new TokenUser(withImpliedGroup(one.user()), one.audiences()));
         }
       } catch (BadCredentials bad) {
         objections.add(bad);
@@ -36,5 +37,11 @@ public final class Tokens implements TokenAuthenticator {
       throw objections.getFirst();
     }
     return Optional.empty();
+  }
+
+  /** A webhook may accept a token as that of a guest, who must not get the permissions of all known users. */
+  private static User withImpliedGroup(User user) {
+    return user.name().equals(Names.ANONYMOUS) || user.isIn(Names.UNAUTHENTICATED) ? user
+        : user.and(Names.AUTHENTICATED);
   }
 }

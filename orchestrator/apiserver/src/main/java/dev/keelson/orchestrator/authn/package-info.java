@@ -1,5 +1,5 @@
 /**
- * Authentication: certificates, tokens, impersonation; and issuing tokens.
+ * Authentication: certificates, tokens, a webhook, impersonation; and issuing tokens.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.authn.Authentication} (the user of a request), {@link
  * dev.keelson.orchestrator.authn.Tokens} (TokenReview) and {@link dev.keelson.orchestrator.authn.TokenIssuer}

@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
+import java.util.function.Consumer;
 
 /** Allows or rejects requests, with Kubernetes' messages. */
 public final class Access {
@@ -25,9 +26,19 @@ public final class Access {
    * @throws Refusal 403
    */
   public Decision require(Attributes attributes) {
+    return require(attributes, _ -> {});
+  }
+
+  /**
+   * As {@link #require(Attributes)}; {@code observer} also gets a decision that refuses.
+   *
+   * @throws Refusal 403, or 500 if an authorizer failed and no other allows the request
+   */
+  public Decision require(Attributes attributes, Consumer<Decision> observer) {
     var decision = authorizer.decide(attributes);
+    observer.accept(decision);
     if (!decision.isAllowed()) {
-      throw forbidden(attributes, decision.reason());
+      throw decision.error().isEmpty() ? forbidden(attributes, decision.reason()) : Refusals.internal(decision.error());
     }
     return decision;
   }

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.authz;
 
 import dev.keelson.orchestrator.user.User;
 
-/** Decides what users may do. Any thread; answers from memory. */
+/** Decides what users may do. Any thread that may block: a webhook is called over the network. */
 public interface Authorizer {
   Decision decide(Attributes attributes);
 

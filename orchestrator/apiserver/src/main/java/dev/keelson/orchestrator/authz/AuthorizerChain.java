@@ -4,7 +4,7 @@ import dev.keelson.orchestrator.user.User;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Several authorizers in order ({@code --authorization-mode}): the first one that allows decides. */
+/** Several authorizers in order ({@code --authorization-mode}): the first one that allows or denies decides. */
 public final class AuthorizerChain implements Authorizer {
   private final List<Authorizer> authorizers;
 
@@ -15,16 +15,20 @@ public final class AuthorizerChain implements Authorizer {
   @Override
   public Decision decide(Attributes attributes) {
     var reasons = new ArrayList<String>(0);
+    var errors = new ArrayList<String>(0);
     for (var authorizer : authorizers) {
       var decision = authorizer.decide(attributes);
-      if (decision.isAllowed()) {
+      if (decision.isAllowed() || decision.isDenied()) {
         return decision;
       }
       if (!decision.reason().isEmpty()) {
         reasons.add(decision.reason());
       }
+      if (!decision.error().isEmpty()) {
+        errors.add(decision.error());
+      }
     }
-    return reasons.isEmpty() ? Decision.noOpinion() : Decision.noOpinion(String.join("\n", reasons));
+    return Decision.noOpinion(String.join("\n", reasons)).withError(String.join("; ", errors));
   }
 
   @Override

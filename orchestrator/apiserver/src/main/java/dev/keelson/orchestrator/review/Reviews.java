@@ -53,6 +53,12 @@ public final class Reviews {
     if (!decision.reason().isEmpty()) {
       status.put("reason", decision.reason());
     }
+    if (decision.isDenied()) {
+      status.put("denied", true);
+    }
+    if (!decision.error().isEmpty()) {
+      status.put("evaluationError", decision.error());
+    }
   }
 
   private void rules(ObjectNode review, User user) {

@@ -80,7 +80,7 @@ class AuthenticationTest {
     var mia = client(ours, "mia", List.of(), Duration.ofHours(1)).certificate();
     var time = new Instant[] {NOW};
     var authentication = new Authentication(NO_PROXY, new ClientCertificates(ours.clientAuthorities(), () -> time[0]),
-        new Tokens(List.of()), List.of("api"), true);
+        new Tokens(List.of()), List.of("api"), _ -> true);
     assertEquals("mia", authentication.authenticate(FakeCall.with().showing(mia)).name());
     time[0] = NOW.plus(Duration.ofMinutes(61));
     assertThrows(Refusal.class, () -> authentication.authenticate(FakeCall.with().showing(mia)));
@@ -140,7 +140,7 @@ class AuthenticationTest {
     var api = List.of("api");
     var tokens = assertDoesNotThrow(() -> StaticTokens.parse(new TextFile("tokens", "t,u,1"), api, _ -> { }));
     return new Authentication(NO_PROXY, new ClientCertificates(ours.clientAuthorities(), InstantSource.fixed(now)),
-        new Tokens(List.of(tokens)), api, anonymous);
+        new Tokens(List.of(tokens)), api, _ -> anonymous);
   }
 
   private static Identity client(ClusterKeys by, String name, List<String> groups, Duration lifetime) {
@@ -152,7 +152,7 @@ class AuthenticationTest {
     var proxies = new ClientCertificates(theirs.clientAuthorities(), InstantSource.fixed(NOW));
     var authentication = new Authentication(new FrontProxyUsers(proxies, ProxyHeaders.USUAL),
         new ClientCertificates(ours.clientAuthorities(), InstantSource.fixed(NOW)), new Tokens(List.of()),
-        List.of("api"), true);
+        List.of("api"), _ -> true);
     var headers = new String[] {"X-Remote-User", "jane", "X-Remote-Group", "dev", "X-Remote-Group", "ops",
         "X-Remote-Extra-Acme.com%2Fproject", "x"};
     var proxy = client(theirs, "front-proxy-client", List.of(), Duration.ofHours(1)).certificate();

@@ -1,0 +1,72 @@
+package dev.keelson.orchestrator.authn.oidc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.keelson.gotext.GoQuote;
+import dev.keelson.orchestrator.user.VerifiedCache;
+import dev.keelson.orchestrator.value.Url;
+import dev.keelson.orchestrator.webhook.HttpEndpoint;
+import dev.keelson.serving.http.tls.KnownAuthorities;
+import java.io.IOException;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+
+/**
+ * Where the keys of an issuer come from.
+ *
+ * @param url the value of the claim {@code iss}
+ * @param discoveryUrl of the discovery document
+ * @param authorities empty for those of this machine
+ */
+public record IssuerAddress(String url, String discoveryUrl, List<X509Certificate> authorities) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final int REDIRECTS_MAX = 5;
+
+  /** With the standard discovery URL. */
+  public static IssuerAddress of(String url, List<X509Certificate> authorities) {
+    return new IssuerAddress(url, url.replaceFirst("/$", "") + "/.well-known/openid-configuration", authorities);
+  }
+
+  /** What is wrong with a text as the URL of an issuer or of its discovery document. */
+  public static Optional<String> problem(String url) {
+    if (!url.startsWith("https://")) {
+      return Optional.of("the URL must start with https://");
+    }
+    return url.matches("https://[^\\s/@?#]+(/[^\\s?#]*)?") ? Url.problems(url).stream().findFirst()
+        : Optional.of("the URL must have a host, and no user name, password, query, fragment or space");
+  }
+
+  /** The issuer as a label of metrics. */
+  String hash() {
+    return "sha256:" + HexFormat.of().formatHex(VerifiedCache.sha256(url.getBytes(UTF_8)));
+  }
+
+  /** The body of a document; redirects are followed to https URLs, without the token. */
+  String fetch(String document, Optional<String> token) throws IOException {
+    try {
+      var tls = SSLContext.getInstance("TLS");
+      tls.init(null, new TrustManager[] {KnownAuthorities.orSystem(authorities)}, null);
+      var target = document;
+      for (int i = 0; i <= REDIRECTS_MAX && target.startsWith("https://"); i++) {
+        var response = new HttpEndpoint(target, tls, i == 0 ? token : Optional.empty()).get(TIMEOUT);
+        if (response.isSuccess()) {
+          return response.body();
+        }
+        if (response.status() / 100 != 3) {
+          throw new IOException("the server responded with status " + response.status());
+        }
+        target = URI.create(target).resolve(response.head().first("location")).toString();
+      }
+      throw new IOException(target.startsWith("https://") ? "too many redirects" : "only https:// URLs are allowed");
+    } catch (IOException | GeneralSecurityException | IllegalArgumentException failed) {
+      throw new IOException("Get " + GoQuote.quote(document) + ": " + failed.getMessage(), failed);
+    }
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * Authentication with the ID tokens of OpenID Connect providers.
+ *
+ * <p>Enter at {@link dev.keelson.orchestrator.authn.oidc.OidcTokens}. Each issuer has a thread that fetches its keys.
+ *
+ * <p>Must not know: flags, permissions, storage.
+ */
+@NullMarked
+package dev.keelson.orchestrator.authn.oidc;
+
+import org.jspecify.annotations.NullMarked;
