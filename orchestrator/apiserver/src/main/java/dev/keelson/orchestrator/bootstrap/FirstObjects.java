@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.flow.FlowSchemas;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -13,6 +14,7 @@ import java.io.UncheckedIOException;
  */
 public final class FirstObjects {
   private static final String FILE = "first-objects.json";
+  private static final String AUTO_UPDATE = "apf.kubernetes.io/autoupdate-spec";
 
   private final ClusterObjects objects;
   private final String serviceAddress;
@@ -30,7 +32,7 @@ public final class FirstObjects {
     this.securePort = securePort;
   }
 
-  /** Creates missing objects and does not change existing ones. Returns the number of created objects. */
+  /** Creates missing objects, and updates those of flow control. Returns the number of created objects. */
   public int ensure() {
     int made = 0;
     for (var each : read()) {
@@ -52,9 +54,26 @@ public final class FirstObjects {
   private int ensure(String group, String plural, JsonNode desired) {
     var object = desired.<ObjectNode>deepCopy();
     var metadata = object.path("metadata");
-    boolean there = objects
-        .find(group, plural, metadata.path("namespace").asText(""), metadata.path("name").asText()).isPresent();
-    return !there && objects.create(group, plural, object) ? 1 : 0;
+    var there = objects.find(group, plural, metadata.path("namespace").asText(""), metadata.path("name").asText());
+    if (there.isPresent() && metadata.path("annotations").has(AUTO_UPDATE)) {
+      updateSpec(group, plural, there.get(), object.withObjectProperty("spec"));
+    }
+    return there.isEmpty() && objects.create(group, plural, object) ? 1 : 0;
+  }
+
+  /** As in kube-apiserver, administrators may take over suggested objects, and set the shares of the exempt level. */
+  private void updateSpec(String group, String plural, ObjectNode stored, ObjectNode spec) {
+    var metadata = stored.path("metadata");
+    var annotation = metadata.path("annotations").path(AUTO_UPDATE);
+    boolean ours = FlowSchemas.isMandatory(metadata.path("name").asText())
+        || (annotation.isMissingNode() ? metadata.path("generation").asLong() == 1
+            : Boolean.parseBoolean(annotation.asText()));
+    if (spec.has("exempt") && stored.path("spec").has("exempt")) {
+      spec.set("exempt", stored.path("spec").path("exempt"));
+    }
+    if (ours && !spec.equals(stored.path("spec"))) {
+      var _ = objects.replace(group, plural, stored.deepCopy().set("spec", spec));
+    }
   }
 
   /** The service by which pods find the API; its endpoints are those of {@link ServerEndpoints}. */

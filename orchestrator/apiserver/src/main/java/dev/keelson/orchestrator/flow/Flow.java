@@ -1,9 +1,20 @@
 package dev.keelson.orchestrator.flow;
 
-/** The flow schema and priority level of a request, by their uids, which are part of the response headers. */
-public record Flow(String schema, String level) {
+/**
+ * The classification of a request.
+ *
+ * @param schema the name of its FlowSchema
+ * @param level the name of its PriorityLevelConfiguration
+ * @param distinguisher the user or the namespace, if the schema distinguishes by one
+ * @param schemaUid for the response headers, like {@code levelUid}
+ */
+public record Flow(String schema, String level, String distinguisher, String schemaUid, String levelUid) {
+  /** The names of the mandatory schemas, and of their levels. */
+  public static final String EXEMPT = "exempt";
+  public static final String CATCH_ALL = "catch-all";
+
   private static final String NOBODY = "00000000-0000-0000-0000-000000000000";
 
-  /** For requests that were rejected before the flow was determined. */
-  public static final Flow NONE = new Flow(NOBODY, NOBODY);
+  /** For requests that were not classified. */
+  public static final Flow NONE = new Flow("", "", "", NOBODY, NOBODY);
 }

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A parsed FlowSchema. */
-record FlowSchema(String name, String uid, int precedence, String level, List<Rule> rules) {
+record FlowSchema(String name, String uid, int precedence, String level, String distinguisher, List<Rule> rules) {
   private static final String ALL = "*";
   private static final String ACCOUNT = "system:serviceaccount:";
 
@@ -18,11 +18,20 @@ record FlowSchema(String name, String uid, int precedence, String level, List<Ru
     var spec = schema.path("spec");
     return new FlowSchema(Metadata.name(schema), Metadata.uid(schema), spec.path("matchingPrecedence").asInt(),
         spec.path("priorityLevelConfiguration").path("name").asText(),
+        spec.path("distinguisherMethod").path("type").asText(),
         spec.path("rules").valueStream().map(Rule::of).toList());
   }
 
   boolean takes(User user, RequestInfo request) {
     return rules.stream().anyMatch(rule -> rule.takes(user, request));
+  }
+
+  Flow flow(User user, RequestInfo request, String levelUid) {
+    return new Flow(name, level, switch (distinguisher) {
+      case "ByUser" -> user.name();
+      case "ByNamespace" -> request.target().map(RequestInfo.Target::namespace).orElse("");
+      default -> "";
+    }, uid, levelUid);
   }
 
   /** Some users, and what of theirs is meant. A service account of any name ends with a colon. */

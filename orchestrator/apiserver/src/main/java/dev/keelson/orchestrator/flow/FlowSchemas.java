@@ -12,8 +12,10 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Finds the schema of a request: the matching one with the lowest precedence. Any thread may read. */
 public final class FlowSchemas {
+  /** No schema may precede that of the administrators, or they could be locked out. */
   private static final Comparator<FlowSchema> ORDER =
-      Comparator.comparingInt(FlowSchema::precedence).thenComparing(FlowSchema::name);
+      Comparator.<FlowSchema, Boolean>comparing(schema -> !schema.name().equals(Flow.EXEMPT))
+          .thenComparingInt(FlowSchema::precedence).thenComparing(FlowSchema::name);
 
   private final Map<String, FlowSchema> schemas = new ConcurrentHashMap<>();
   private final Map<String, String> levels = new ConcurrentHashMap<>();
@@ -24,9 +26,16 @@ public final class FlowSchemas {
     order();
   }
 
+  /** Mandatory schemas and levels stay in effect until their objects are created again. */
   public void remove(ObjectNode schema) {
-    schemas.remove(Metadata.name(schema));
-    order();
+    if (!isMandatory(Metadata.name(schema))) {
+      schemas.remove(Metadata.name(schema));
+      order();
+    }
+  }
+
+  public static boolean isMandatory(String name) {
+    return name.equals(Flow.EXEMPT) || name.equals(Flow.CATCH_ALL);
   }
 
   private void order() {
@@ -38,15 +47,20 @@ public final class FlowSchemas {
   }
 
   public void removeLevel(ObjectNode level) {
-    levels.remove(Metadata.name(level));
+    if (!isMandatory(Metadata.name(level))) {
+      levels.remove(Metadata.name(level));
+    }
   }
 
+  /** Schemas whose level does not exist are skipped. */
   public Flow of(User user, RequestInfo request) {
     for (var schema : ordered.get()) {
-      if (schema.takes(user, request)) {
-        return new Flow(schema.uid(), levels.getOrDefault(schema.level(), Flow.NONE.level()));
+      var level = levels.get(schema.level());
+      if (level != null && schema.takes(user, request)) {
+        return schema.flow(user, request, level);
       }
     }
-    return Flow.NONE;
+    // For a user who is in neither system:authenticated nor system:unauthenticated.
+    return new Flow(Flow.CATCH_ALL, Flow.CATCH_ALL, user.name(), Flow.NONE.schemaUid(), Flow.NONE.levelUid());
   }
 }

@@ -6,49 +6,57 @@ import dev.keelson.orchestrator.status.Refusals;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Limits how many requests are served at the same time, so that others wait at their clients and do not use memory
- * here. The defaults are kube-apiserver's ({@code --max-requests-inflight}, {@code --max-mutating-requests-inflight}).
+ * Counts the short requests that execute, and limits those that no priority level limits, so that further ones wait at
+ * their clients and do not use memory here. Any thread.
  */
 final class InFlight {
-  private static final int READS_MAX = 400;
-  private static final int WRITES_MAX = 200;
   private static final int RETRY_AFTER_SECONDS = 1;
 
   private static final Set<String> READS = Set.of("get", "list", "head");
-  private static final Set<String> LONG_SUBRESOURCES = Set.of("exec", "attach", "portforward", "proxy", "log");
 
-  private final Semaphore reads = new Semaphore(READS_MAX);
-  private final Semaphore writes = new Semaphore(WRITES_MAX);
+  private final Count reads;
+  private final Count writes;
 
-  /** Runs a short request, unless the limit is reached. */
-  void run(RequestInfo info, Runnable request) {
-    var permits = READS.contains(info.verb()) ? reads : writes;
-    if (!permits.tryAcquire()) {
+  private record Count(Semaphore permits, LongAdder executing) {
+    Count(int max) {
+      this(new Semaphore(max == 0 ? Integer.MAX_VALUE : max), new LongAdder());
+    }
+  }
+
+  /** 0 means no limit. */
+  InFlight(int readsMax, int writesMax) {
+    this.reads = new Count(readsMax);
+    this.writes = new Count(writesMax);
+  }
+
+  /** @param limited whether the request needs a permit, and is rejected if there is none */
+  void run(RequestInfo info, boolean limited, Runnable request) {
+    var count = READS.contains(info.verb()) ? reads : writes;
+    if (limited && !count.permits().tryAcquire()) {
       throw full();
     }
+    count.executing().increment();
     try {
       request.run();
     } finally {
-      permits.release();
+      count.executing().decrement();
+      if (limited) {
+        count.permits().release();
+      }
     }
   }
 
   /** How many are served now. */
   Map<Map<String, String>, Double> now() {
     return Map.of(
-        Map.of("request_kind", "readOnly"), (double) (READS_MAX - reads.availablePermits()),
-        Map.of("request_kind", "mutating"), (double) (WRITES_MAX - writes.availablePermits()));
+        Map.of("request_kind", "readOnly"), reads.executing().doubleValue(),
+        Map.of("request_kind", "mutating"), writes.executing().doubleValue());
   }
 
-  /** Watches and streams last as long as their clients like. */
-  static boolean isLong(RequestInfo info) {
-    return info.verb().equals("watch")
-        || info.target().filter(target -> LONG_SUBRESOURCES.contains(target.subresource())).isPresent();
-  }
-
-  private static Refusal full() {
+  static Refusal full() {
     return Refusals.tooManyRequests("too many requests, please try again later", RETRY_AFTER_SECONDS);
   }
 }

@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BootstrapTest {
   private final Shelf shelf = new Shelf();
@@ -124,6 +126,21 @@ class BootstrapTest {
         shelf.objects.keySet().stream().filter(key -> !flows.contains(key)).toList());
     assertEquals(0, first.ensure());
     assertEquals(made, shelf.version, "nothing is written again");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"global-default, true, 9900", "global-default, false, 77", "catch-all, false, 10000"})
+  void a_changed_flow_schema_is_reset_unless_it_is_suggested_and_taken_over(String name, String update, int expected) {
+    var group = "flowcontrol.apiserver.k8s.io";
+    var first = new FirstObjects(shelf, "10.96.0.1", 6443);
+    first.ensure();
+    var schema = shelf.find(group, "flowschemas", "", name).orElseThrow();
+    schema.withObject("/metadata/annotations").put("apf.kubernetes.io/autoupdate-spec", update);
+    schema.withObjectProperty("spec").put("matchingPrecedence", 77);
+    shelf.replace(group, "flowschemas", schema);
+    first.ensure();
+    assertEquals(expected,
+        shelf.find(group, "flowschemas", "", name).orElseThrow().at("/spec/matchingPrecedence").asInt());
   }
 
   @Test

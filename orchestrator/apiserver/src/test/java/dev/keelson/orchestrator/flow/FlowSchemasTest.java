@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.user.User;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,13 +46,41 @@ final class FlowSchemasTest {
       """)
   void the_lowest_precedence_that_takes_a_request_wins(String user, String verb, String namespace, String schema) {
     var target = new Target(new GroupVersion("coordination.k8s.io", "v1"), namespace, "leases", "l", "", "");
-    assertEquals(new Flow(schema, "l1"), schemas.of(user(user), new RequestInfo(verb, "/apis", Optional.of(target))));
+    assertEquals(new Flow(schema, "level", "", schema, "l1"),
+        schemas.of(user(user), new RequestInfo(verb, "/apis", Optional.of(target))));
   }
 
   @ParameterizedTest
   @CsvSource({"/livez, probes", "/readyz/ping, probes", "/readyz, all", "/metrics, all"})
   void other_paths_have_rules_of_their_own(String path, String schema) {
     assertEquals(schema, schemas.of(user("u"), new RequestInfo("get", path, Optional.empty())).schema());
+  }
+
+  @Test
+  void a_schema_without_its_level_is_skipped() {
+    var request = new RequestInfo("get", "/livez", Optional.empty());
+    schemas.removeLevel(Yaml.object("{metadata: {name: level}}"));
+    assertEquals("catch-all", schemas.of(user("u"), request).level());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ByUser, u", "ByNamespace, shop"})
+  void flows_are_distinguished_as_the_schema_says(String method, String distinguisher) {
+    schemas.put(Yaml.object("{metadata: {name: s}, spec: {matchingPrecedence: 3, distinguisherMethod: {type: " + method
+        + "}, priorityLevelConfiguration: {name: level}, rules: [{subjects: [{kind: User, user: {name: u}}],"
+        + " resourceRules: [{verbs: ['*'], apiGroups: ['*'], resources: ['*'], namespaces: ['*']}]}]}}"));
+    var target = new Target(new GroupVersion("", "v1"), "shop", "pods", "", "", "");
+    assertEquals(distinguisher,
+        schemas.of(user("u"), new RequestInfo("list", "/api", Optional.of(target))).distinguisher());
+  }
+
+  @Test
+  void the_schema_exempt_goes_first_and_outlives_its_object() {
+    var everything = "nonResourceRules: [{verbs: ['*'], nonResourceURLs: ['*']}]";
+    put("exempt", 1, "[{kind: User, user: {name: admin}}]", everything);
+    put("a-trap", 1, "[{kind: User, user: {name: admin}}]", everything);
+    schemas.remove(Yaml.object("{metadata: {name: exempt}}"));
+    assertEquals("exempt", schemas.of(user("admin"), new RequestInfo("get", "/", Optional.empty())).schema());
   }
 
   private static User user(String name) {

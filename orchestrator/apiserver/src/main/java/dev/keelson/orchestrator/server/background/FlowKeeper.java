@@ -1,54 +1,69 @@
 package dev.keelson.orchestrator.server.background;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
+import dev.keelson.orchestrator.endpoint.ResourceCatalog;
 import dev.keelson.orchestrator.endpoint.served.Served;
-import dev.keelson.orchestrator.flow.FlowSchemas;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
+import dev.keelson.serving.lifecycle.Closer;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Updates flow schemas, and reports in each whether its priority level exists. */
-public record FlowKeeper(FlowSchemas flows, Served schemas, Lookup lookup, InstantSource clock) implements Observer {
+/** Reports in each FlowSchema whether its priority level exists. */
+public final class FlowKeeper {
   public static final String GROUP = "flowcontrol.apiserver.k8s.io";
   public static final String SCHEMAS = "flowschemas";
   public static final String LEVELS = "prioritylevelconfigurations";
 
-  private static final Logger LOG = LoggerFactory.getLogger(FlowKeeper.class);
+  private static final String DANGLING = "Dangling";
 
-  @Override
-  public void put(ObjectNode schema) {
-    flows.put(schema);
-    var level = schema.path("spec").path("priorityLevelConfiguration").path("name").asText();
-    boolean found = lookup.read(GROUP, LEVELS, "", level).isPresent();
-    var there = schema.path("status").path("conditions").path(0).path("status").asText();
-    if (!there.equals(found ? "False" : "True")) {
-      note(schema, level, found);
-    }
+  private final Served schemas;
+  private final Lookup lookup;
+  private final InstantSource clock;
+
+  private FlowKeeper(Served schemas, Lookup lookup, InstantSource clock) {
+    this.schemas = schemas;
+    this.lookup = lookup;
+    this.clock = clock;
+  }
+
+  /** Follows schemas and levels until {@code parts} is closed. */
+  public static void start(ResourceCatalog catalog, Lookup lookup, InstantSource clock, Closer parts) {
+    var keeper = new FlowKeeper(catalog.stored(GROUP, SCHEMAS).orElseThrow(), lookup, clock);
+    parts.add(Follower.of(catalog, GROUP, SCHEMAS, Observer.of(keeper::check, _ -> { })));
+    parts.add(Follower.of(catalog, GROUP, LEVELS, Observer.of(keeper::checkUsersOf, keeper::checkUsersOf)));
+  }
+
+  private void checkUsersOf(ObjectNode level) {
+    lookup.list(GROUP, SCHEMAS, "").stream().filter(schema -> level(schema).equals(Metadata.name(level)))
+        .forEach(this::check);
+  }
+
+  private static String level(ObjectNode schema) {
+    return schema.path("spec").path("priorityLevelConfiguration").path("name").asText();
   }
 
   /** If the schema has been changed meanwhile, the change will arrive, and this is tried again. */
-  private void note(ObjectNode schema, String level, boolean found) {
-    var noted = schema.deepCopy();
-    noted.withObjectProperty("status").putArray("conditions").addObject()
-        .put("type", "Dangling").put("status", found ? "False" : "True")
-        .put("lastTransitionTime", clock.instant().truncatedTo(ChronoUnit.SECONDS).toString())
-        .put("reason", found ? "Found" : "NotFound")
-        .put("message", "This FlowSchema references the PriorityLevelConfiguration object named \"" + level
-            + (found ? "\" and it exists" : "\" but there is no such object"));
-    try {
-      var _ = schemas.objects().replace(noted, schema);
-    } catch (RuntimeException failed) {
-      LOG.warn("Failed to update the status of FlowSchema {}; will retry when it changes",
-          Metadata.name(schema), failed);
+  private void check(ObjectNode schema) {
+    boolean found = lookup.read(GROUP, LEVELS, "", level(schema)).isPresent();
+    var message = "This FlowSchema references the PriorityLevelConfiguration object named \"" + level(schema)
+        + (found ? "\" and it exists" : "\" but there is no such object");
+    var conditions = schema.path("status").path("conditions");
+    if (conditions.valueStream().anyMatch(each -> isDangling(each) && each.path("message").asText().equals(message))) {
+      return;
     }
+    var noted = schema.deepCopy();
+    var updated = noted.withObjectProperty("status").putArray("conditions");
+    updated.addObject().put("type", DANGLING).put("status", found ? "False" : "True")
+        .put("lastTransitionTime", clock.instant().truncatedTo(ChronoUnit.SECONDS).toString())
+        .put("reason", found ? "Found" : "NotFound").put("message", message);
+    conditions.valueStream().filter(each -> !isDangling(each)).forEach(updated::add);
+    var _ = schemas.objects().replace(noted, schema);
   }
 
-  @Override
-  public void remove(ObjectNode schema) {
-    flows.remove(schema);
+  private static boolean isDangling(JsonNode condition) {
+    return condition.path("type").asText().equals(DANGLING);
   }
 }

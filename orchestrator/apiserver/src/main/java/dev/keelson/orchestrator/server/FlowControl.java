@@ -1,0 +1,171 @@
+package dev.keelson.orchestrator.server;
+
+import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.endpoint.ListSizes;
+import dev.keelson.orchestrator.endpoint.ResourceCatalog;
+import dev.keelson.orchestrator.flow.Dispatcher;
+import dev.keelson.orchestrator.flow.Flow;
+import dev.keelson.orchestrator.flow.FlowReports;
+import dev.keelson.orchestrator.flow.FlowSchemas;
+import dev.keelson.orchestrator.flow.FlowSettings;
+import dev.keelson.orchestrator.flow.Pacer;
+import dev.keelson.orchestrator.flow.SystemTime;
+import dev.keelson.orchestrator.flow.Ticket;
+import dev.keelson.orchestrator.flow.Verdict;
+import dev.keelson.orchestrator.flow.WatchStart;
+import dev.keelson.orchestrator.flow.Work;
+import dev.keelson.orchestrator.request.RequestInfo;
+import dev.keelson.orchestrator.server.background.FlowKeeper;
+import dev.keelson.orchestrator.server.background.Follower;
+import dev.keelson.orchestrator.server.background.Follower.Observer;
+import dev.keelson.orchestrator.server.page.Pages;
+import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.user.Names;
+import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.lifecycle.Closer;
+import dev.keelson.serving.metrics.Family;
+import dev.keelson.serving.metrics.Family.Kind;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+
+/** Holds a request until pacing and its priority level let it execute. The request waits on its own thread. */
+final class FlowControl {
+  /** A request may wait for this part of its timeout, as in kube-apiserver. */
+  private static final int WAIT_SHARE = 4;
+
+  /** The level of controllers and scheduler, whose clients are never paced. */
+  private static final String CONTROL_PLANE = "workload-high";
+
+  /** {@code keelson hollow} acts for many nodes with the administrator's kubeconfig and this User-Agent. */
+  private static final String HOLLOW_NODES = "kubelet";
+
+  private final FlowSettings settings;
+  private final FlowSchemas schemas = new FlowSchemas();
+  private final SystemTime time;
+  private final Dispatcher dispatcher;
+  private final Pacer pacer;
+  private final InFlight inFlight;
+  private final ListSizes sizes;
+  private final FlowReports reports;
+
+  /** Returns when the stored schemas and levels are in effect. */
+  FlowControl(FlowSettings settings, ResourceCatalog catalog, Closer parts) {
+    this.settings = settings;
+    this.time = parts.add(new SystemTime());
+    this.dispatcher = new Dispatcher(settings.seats(), time);
+    this.pacer = new Pacer(Runtime.getRuntime().availableProcessors(), time);
+    this.inFlight = new InFlight(settings.readsMax(), settings.writesMax());
+    this.sizes = new ListSizes(catalog);
+    this.reports = new FlowReports(dispatcher, pacer, time);
+    if (settings.fairness()) {
+      follow(catalog, parts);
+    }
+  }
+
+  /** The dispatcher knows a level for as long as requests can be classified into it. */
+  private void follow(ResourceCatalog catalog, Closer parts) {
+    var levels = parts.add(Follower.of(catalog, FlowKeeper.GROUP, FlowKeeper.LEVELS, Observer.of(level -> {
+      dispatcher.put(level);
+      schemas.putLevel(level);
+    }, level -> {
+      schemas.removeLevel(level);
+      dispatcher.remove(level);
+    })));
+    parts.add(Follower.of(catalog, FlowKeeper.GROUP, FlowKeeper.SCHEMAS, Observer.of(schemas::put, schemas::remove)))
+        .synced().join();
+    levels.synced().join();
+  }
+
+  Flow classify(User user, RequestInfo info) {
+    return settings.fairness() ? schemas.of(user, info) : Flow.NONE;
+  }
+
+  /** Runs a short request or a watch, or throws a refusal with status 429. */
+  void run(ApiCall call, Flow flow, Runnable request) {
+    boolean watch = call.info().verb().equals("watch");
+    if (!settings.fairness()) {
+      if (watch) {
+        request.run();
+      } else {
+        inFlight.run(call.info(), true, request);
+      }
+      return;
+    }
+    var timeout = watch ? Deadlines.LIMIT : Deadlines.limit(call);
+    var work = new Work(
+        flow, call.user(), call.info(), sizes.bytes(call), time.nanos() + timeout.toNanos() / WAIT_SHARE);
+    boolean exempt = dispatcher.isExempt(flow);
+    // Clients in this process wait in LocalTransport instead.
+    boolean local = call.http() instanceof LocalCall;
+    try (var turn = local ? Ticket.FREE : pace(call, work, exempt)) {
+      await(turn, call);
+      try (var seats = local ? dispatcher.enterAtOnce(work) : dispatcher.enter(work)) {
+        await(seats, call);
+        if (watch) {
+          WatchStart.run(request, () -> List.of(seats, turn).forEach(Ticket::close));
+        } else {
+          inFlight.run(call.info(), exempt, request);
+        }
+      }
+    }
+  }
+
+  private Ticket pace(ApiCall call, Work work, boolean exempt) {
+    if (!settings.pacing()) {
+      return Ticket.FREE;
+    }
+    var agent = exempt ? call.http().header("user-agent").orElse("") : "";
+    if (work.flow().level().equals(CONTROL_PLANE) || agent.equals(HOLLOW_NODES)) {
+      pacer.note(work);
+      return Ticket.FREE;
+    }
+    return pacer.enter(work, origin(call.user(), exempt, agent, call.http().remoteAddress().getAddress()));
+  }
+
+  /**
+   * People and scripts share the administrator's kubeconfig, and a joining machine is as anonymous as a scanner. Other
+   * users could evade pacing by posing as many.
+   */
+  static int origin(User user, boolean exempt, String agent, InetAddress address) {
+    if (exempt) {
+      return Objects.hash(agent, address);
+    }
+    return user.name().equals(Names.ANONYMOUS) ? Objects.hashCode(address) : 0;
+  }
+
+  private static void await(Ticket ticket, ApiCall call) {
+    if (!ticket.verdict().isDone()) {
+      call.http().onDisconnect(ticket::cancel);
+    }
+    try {
+      if (ticket.verdict().get() != Verdict.ADMITTED) {
+        throw InFlight.full();
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+      throw Refusals.unavailable("the server is shutting down");
+    } catch (ExecutionException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
+  List<Family> families() {
+    var families = new ArrayList<>(settings.fairness() ? reports.families() : List.of());
+    families.add(Family.labelled("apiserver_current_inflight_requests", Kind.GAUGE,
+        "[STABLE] Maximal number of currently used inflight request limit of this apiserver per request kind in last"
+            + " second.", inFlight::now));
+    return families;
+  }
+
+  Pages addDebugPages(Pages pages) {
+    if (settings.fairness()) {
+      reports.pages().forEach((path, text) -> pages.addUnlisted(path,
+          call -> call.replyBytes(200, "text/plain; charset=utf-8", text.get().getBytes(StandardCharsets.UTF_8))));
+    }
+    return pages;
+  }
+}
