@@ -78,14 +78,14 @@ final class Priority implements Mutator, Checker {
   }
 
   private Optional<ObjectNode> priority(Review review, JsonNode spec) {
+    if (review.operation() == Operation.UPDATE) {
+      // A pod keeps its priority, even if its class has been deleted or another has become the default.
+      return Optional.of(stored(review));
+    }
     var name = spec.path("priorityClassName").asText("");
     if (!name.isEmpty()) {
       return Optional.of(lookup.sure(GROUP, CLASSES, "", name)
           .orElseThrow(() -> review.forbidden("no PriorityClass with name " + name + " was found")));
-    }
-    if (review.operation() == Operation.UPDATE) {
-      // A class that became the default later does not change pods that exist.
-      return Optional.of(stored(review));
     }
     return lookup.list(GROUP, CLASSES, "").stream().filter(Priority::isDefault)
         .min(Comparator.comparingInt(each -> each.path("value").asInt(0)));

@@ -215,6 +215,13 @@ class PluginsTest {
   }
 
   @Test
+  void a_pod_can_be_updated_after_its_class_was_deleted() {
+    var stored = pod("'priorityClassName':'deleted','priority':-100,'preemptionPolicy':'Never'");
+    var spec = spec(admitted(pods.update(stored, stored)));
+    assertTrue(spec.contains("'priorityClassName':'deleted','priority':-100,'preemptionPolicy':'Never'"), spec);
+  }
+
+  @Test
   void the_default_class_counts_for_new_pods_only() {
     lookup.with("scheduling.k8s.io", "priorityclasses", "{'metadata':{'name':'usual'},'value':7,"
         + "'globalDefault':true}");
