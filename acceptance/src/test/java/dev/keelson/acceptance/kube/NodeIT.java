@@ -71,6 +71,9 @@ final class NodeIT {
       Curl.expect("200", "one\ntwo\n", curl.master("GET", "/api/v1/nodes/n/proxy/stats/summary?a=b", ""));
       Curl.expect("403", "cannot get resource \\\"nodes/proxy\\\"",
           curl.as("guest", "GET", "/api/v1/nodes/n/proxy/x", ""));
+      Curl.expect("200", "one\ntwo\n", curl.master("GET", "/api/v1/proxy/nodes/n/stats/summary?a=b", ""));
+      Curl.expect("403", "cannot get resource \\\"nodes/proxy\\\"",
+          curl.as("guest", "GET", "/api/v1/proxy/nodes/n/x", ""));
       assertEquals("one\ntwo\n", logByWebSocket());
     }
   }

@@ -39,12 +39,12 @@ public final class Dialer implements Connector {
   private final Supplier<Optional<Identity>> identities;
   private final InstantSource clock;
   private final List<X509Certificate> authorities;
-  private final List<X509Certificate> clusterAuthorities;
+  private final Supplier<List<X509Certificate>> clusterAuthorities;
   private final SSLContext anonymous;
   private final AtomicReference<Known> known;
 
   /** TLS contexts with this server's client certificate, and when that must be renewed. */
-  private record Known(SSLContext tls, SSLContext verifying, Instant until) {}
+  private record Known(SSLContext tls, SSLContext verifying, List<X509Certificate> cluster, Instant until) {}
 
   /**
    * @param identities creates the client certificate for agents; empty if the CA's key is not available
@@ -52,10 +52,10 @@ public final class Dialer implements Connector {
    * @param clusterAuthorities the CAs of verifiable agents' certificates otherwise
    */
   public Dialer(Supplier<Optional<Identity>> identities, List<X509Certificate> authorities,
-      List<X509Certificate> clusterAuthorities, AddressPolicy addressPolicy, InstantSource clock) {
+      Supplier<List<X509Certificate>> clusterAuthorities, AddressPolicy addressPolicy, InstantSource clock) {
     this.identities = identities;
     this.authorities = List.copyOf(authorities);
-    this.clusterAuthorities = List.copyOf(clusterAuthorities);
+    this.clusterAuthorities = clusterAuthorities;
     this.addressPolicy = addressPolicy;
     this.clock = clock;
     this.anonymous = tls(Optional.empty(), List.of());
@@ -63,16 +63,17 @@ public final class Dialer implements Connector {
   }
 
   private Known introduced() {
+    var cluster = clusterAuthorities.get();
     var identity = identities.get();
     var until = identity
         .map(own -> own.certificate().getNotAfter().toInstant().minus(PkiLimits.RENEWAL_BEFORE)).orElse(Instant.MAX);
     var soon = clock.instant().plus(KNOWN_MIN);
     return new Known(
-        tls(identity, authorities), tls(identity, clusterAuthorities), until.isBefore(soon) ? soon : until);
+        tls(identity, authorities), tls(identity, cluster), cluster, until.isBefore(soon) ? soon : until);
   }
 
   private SSLContext forAgent(Backend backend) {
-    if (clock.instant().isAfter(known.get().until())) {
+    if (clock.instant().isAfter(known.get().until()) || !known.get().cluster().equals(clusterAuthorities.get())) {
       known.set(introduced());
     }
     return backend.verifiable() && authorities.isEmpty() ? known.get().verifying() : known.get().tls();

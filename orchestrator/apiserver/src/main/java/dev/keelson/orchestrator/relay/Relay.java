@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.relay;
 
+import dev.keelson.orchestrator.audit.AuditContext;
+import dev.keelson.orchestrator.audit.AuditLevel;
 import dev.keelson.orchestrator.authn.BearerToken;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.call.TextSocket;
@@ -152,7 +154,7 @@ public final class Relay {
     try (var backend = dialer.open(destination.backend())) {
       var head = backend.send(http.method(), destination.target(), headers, http.body());
       if (head.isUpgrade()) {
-        pipe(http.upgrade(head.headers()), backend);
+        pipe(call.upgrade(head.headers()), backend);
       } else {
         answer(call, head, backend, "");
       }
@@ -171,6 +173,9 @@ public final class Relay {
     var headers = passedOn(call.http());
     headers.removeIf(header -> reserved.test(header.name()));
     headers.addAll(introduction.apply(call.user()));
+    if (AuditContext.current().records(AuditLevel.METADATA) && call.http().header("audit-id").isEmpty()) {
+      headers.add(new Header("Audit-ID", call.auditId())); // so that an aggregated server's events have the same ID
+    }
     return headers;
   }
 

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.request;
 
 import dev.keelson.orchestrator.resource.GroupVersion;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The resource and verb of a request, as authorization needs them (apiserver's RequestInfo).
@@ -11,6 +12,12 @@ import java.util.Optional;
  * @param target empty for paths that are not resources
  */
 public record RequestInfo(String verb, String path, Optional<Target> target) {
+  private static final Set<String> STREAMS = Set.of("exec", "attach", "portforward", "proxy", "log");
+
+  /** Watches and streams last as long as their clients like. */
+  public boolean isLongRunning() {
+    return verb.equals("watch") || target.filter(each -> STREAMS.contains(each.subresource())).isPresent();
+  }
   /**
    * The resource part of a path.
    *

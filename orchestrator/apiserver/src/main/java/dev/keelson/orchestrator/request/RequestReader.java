@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 /** Parses a request's path by the rules of apiserver's RequestInfoFactory. */
 public final class RequestReader {
   private static final Set<String> NAMESPACE_SUBRESOURCES = Set.of("status", "finalize");
+  private static final Set<String> NAMESPACED_PROXIES = Set.of("pods", "services");
 
   private static final Pattern EDGE_SLASHES = Pattern.compile("^/+|/+$");
 
@@ -37,7 +38,22 @@ public final class RequestReader {
     return Optional.ofNullable(version);
   }
 
+  /**
+   * Until Kubernetes 1.10, the word "proxy" could also come first: {@code /api/v1/proxy/namespaces/NS/pods/NAME/}. It
+   * is moved behind the name, so that both forms need the same permission and pass the same admission.
+   */
+  private static void moveProxyBehindName(List<String> parts) {
+    int name = at(parts, 1).equals("nodes") ? 2
+        : at(parts, 1).equals("namespaces") && NAMESPACED_PROXIES.contains(at(parts, 3)) ? 4 : 0;
+    if (name > 0 && !at(parts, 2).isEmpty() && !at(parts, name).isEmpty()) {
+      parts.add(name, parts.removeFirst());
+    }
+  }
+
   private static RequestInfo ofResource(HttpCall call, GroupVersion version, List<String> parts) {
+    if (parts.getFirst().equals("proxy") && version.group().isEmpty()) {
+      moveProxyBehindName(parts);
+    }
     boolean watches = parts.getFirst().equals("watch") && parts.size() > 1;
     if (watches) {
       parts.removeFirst();

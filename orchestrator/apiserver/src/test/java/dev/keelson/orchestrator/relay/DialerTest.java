@@ -41,7 +41,7 @@ final class DialerTest {
     return new Dialer(() -> {
       var form = CertificateForm.client("server-" + made.incrementAndGet(), List.of(), PkiLimits.LIFETIME);
       return Optional.of(ISSUER.identity(keys.signer().orElseThrow(), form));
-    }, List.of(), keys.clientAuthorities(), new AddressPolicy(List.of(), loopback), clock);
+    }, List.of(), keys::clientAuthorities, new AddressPolicy(List.of(), loopback), clock);
   }
 
   private ClusterKeys keys() throws IOException {
@@ -122,7 +122,7 @@ final class DialerTest {
     try (var known = new TlsListener(keys.serving()); var strange = new TlsListener(strangers.serving());
         var nameless = new TlsListener(ISSUER.identity(keys.signer().orElseThrow(),
             CertificateForm.client("nameless", List.of(), PkiLimits.LIFETIME)))) {
-      var dialer = new Dialer(Optional::empty, keys.clientAuthorities(), List.of(),
+      var dialer = new Dialer(Optional::empty, keys.clientAuthorities(), List::of,
           new AddressPolicy(List.of(), true), InstantSource.system());
       dialer.open(new Backend(Role.AGENT, true, "127.0.0.1", known.port())).close();
       assertEquals(refused + "certificate signed by unknown authority", refusal(dialer, "127.0.0.1", strange));

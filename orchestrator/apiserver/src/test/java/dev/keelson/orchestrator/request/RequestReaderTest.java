@@ -31,6 +31,13 @@ final class RequestReaderTest {
       "DELETE, /apis/apps/v1/namespaces/a/deployments/d, delete, apps/v1, a, deployments, d, '', ''",
       "DELETE, /apis/apps/v1/namespaces/a/deployments, deletecollection, apps/v1, a, deployments, '', '', ''",
       "GET, /api/v1/nodes/n/proxy/a/b/c, get, v1, '', nodes, n, proxy, a/b/c",
+      "GET, /api/v1/proxy/nodes/n/a/b, get, v1, '', nodes, n, proxy, a/b",
+      "GET, /api/v1/proxy/namespaces/a/pods/p/, get, v1, a, pods, p, proxy, ''",
+      "GET, /api/v1/proxy/namespaces/a/pods/p/log, get, v1, a, pods, p, proxy, log",
+      "POST, /api/v1/proxy/namespaces/a/services/https:s:443/x, create, v1, a, services, https:s:443, proxy, x",
+      "GET, /api/v1/proxy/namespaces/a/pods, get, v1, '', proxy, namespaces, a, pods",
+      "GET, /api/v1/proxy/namespaces/a/secrets/s, get, v1, '', proxy, namespaces, a, secrets/s",
+      "GET, /apis/x.test/v1/proxy/nodes/n, get, x.test/v1, '', proxy, nodes, n, ''",
       "HEAD, /api/v1/nodes/n, get, v1, '', nodes, n, '', ''",
       "GET, /api/v1/pods/, list, v1, '', pods, '', '', ''",
   })

@@ -21,6 +21,7 @@ public final class Pages {
   private final TreeMap<String, Page> pages = new TreeMap<>();
   private final Set<String> withSlash = new HashSet<>();
   private final Set<String> trees = new HashSet<>();
+  private final Set<String> unlisted = new HashSet<>();
   private Supplier<? extends Collection<String>> others = List::of;
 
   /** Adds a page for exactly this path. */
@@ -38,6 +39,12 @@ public final class Pages {
   /** Adds a page that also answers all paths below it. */
   public Pages addTree(String path, Page page) {
     trees.add(path);
+    return add(path, page);
+  }
+
+  /** Adds a page that the index of paths does not show. */
+  public Pages addUnlisted(String path, Page page) {
+    unlisted.add(path);
     return add(path, page);
   }
 
@@ -78,6 +85,7 @@ public final class Pages {
     var document = JsonNodeFactory.instance.objectNode();
     var paths = document.putArray("paths");
     var listed = new TreeSet<>(pages.keySet());
+    listed.removeAll(unlisted);
     listed.addAll(others.get());
     listed.forEach(paths::add);
     call.replyBytes(status, "application/json", document.toPrettyString().getBytes(StandardCharsets.UTF_8));

@@ -24,7 +24,7 @@ final class ProxyEndpointsTest {
       .with("", "pods", "{'metadata':{'namespace':'other','name':'b'},'status':{'podIP':'10.0.0.2'}}");
   private final ProxyEndpoints proxies =
       new ProxyEndpoints(lookup, new Relay(
-          new Dialer(Optional::empty, List.of(), List.of(), new AddressPolicy(List.of(), false),
+          new Dialer(Optional::empty, List.of(), List::of, new AddressPolicy(List.of(), false),
               InstantSource.system())));
 
   private Optional<String> first(String... addresses) {
