@@ -158,7 +158,10 @@ public final class Aggregator {
    * @return whether one has
    */
   public boolean answer(ApiCall call, Availability availability) {
-    var registration = version(call).flatMap(this::find);
+    var version = version(call).filter(this::has);
+    // Not only at the next check: after a rotation, the former certificate may be rejected within seconds.
+    version.ifPresent(_ -> renew());
+    var registration = version.flatMap(this::find);
     registration.ifPresent(there -> pass(call, there, availability));
     return registration.isPresent();
   }

@@ -52,16 +52,18 @@ public final class ServerEndpoints {
     write();
   }
 
-  /** This server takes no more requests. */
-  public void leave() {
+  /** This server takes no more requests. Returns whether it was an endpoint, and another server still is. */
+  public boolean leave() {
+    var before = presence.present();
     presence.withdraw(address);
     write();
+    return before.contains(address) && before.size() > 1;
   }
 
   private void write() {
-    var addresses = new TreeSet<>(presence.present());
-    write("", "endpoints", endpoints -> endpoints(endpoints, addresses));
-    write("discovery.k8s.io", "endpointslices", slice -> slice(slice, addresses));
+    // The servers are read after each object. Otherwise one that has just left could be written back.
+    write("", "endpoints", endpoints -> endpoints(endpoints, new TreeSet<>(presence.present())));
+    write("discovery.k8s.io", "endpointslices", slice -> slice(slice, new TreeSet<>(presence.present())));
   }
 
   private void write(String group, String plural, UnaryOperator<ObjectNode> fill) {

@@ -13,8 +13,8 @@ record AnswerHeaders(String auditId, Flow flow) {
     var headers = new ArrayList<>(List.of(
         new Header("audit-id", auditId),
         new Header("cache-control", "no-cache, private"),
-        new Header("x-kubernetes-pf-flowschema-uid", flow.schema()),
-        new Header("x-kubernetes-pf-prioritylevel-uid", flow.level())));
+        new Header("x-kubernetes-pf-flowschema-uid", flow.schemaUid()),
+        new Header("x-kubernetes-pf-prioritylevel-uid", flow.levelUid())));
     warnings.stream().limit(Limits.WARNINGS_MAX)
         .forEach(text -> headers.add(new Header("warning", warning(text))));
     return headers;

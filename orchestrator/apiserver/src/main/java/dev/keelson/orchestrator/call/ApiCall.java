@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.call;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.flow.Flow;
 import dev.keelson.orchestrator.request.Acceptance;
 import dev.keelson.orchestrator.request.Query;
@@ -11,6 +12,7 @@ import dev.keelson.serving.http.AnswerStream;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.http.PacedStream;
+import dev.keelson.serving.http.Tunnel;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.LinkedHashSet;
@@ -30,6 +32,7 @@ public final class ApiCall {
   private final AnswerHeaders headers;
   private final Set<String> warnings = new LinkedHashSet<>();
   private final AtomicInteger status = new AtomicInteger();
+  private final AuditContext audit = AuditContext.current();
   private volatile @Nullable PacedStream answer;
 
   /**
@@ -93,12 +96,14 @@ public final class ApiCall {
   /** Answers with a document, in the encoding that the client accepts. */
   public void reply(int code, JsonNode document) {
     var acceptance = Messages.isKnown(document) ? Acceptance.ofBuiltIn(http) : Acceptance.of(http);
-    replyBytes(code, acceptance.contentType(), Bodies.write(document, acceptance));
+    var body = Bodies.write(document, acceptance);
+    audit.responseObject(document);
+    replyBytes(code, acceptance.contentType(), body);
   }
 
   /** Answers with what is encoded already; long ones are compressed when the client can read that. */
   public void replyBytes(int code, String contentType, byte[] body) {
-    status.set(code);
+    start(code, true);
     var all = headers.of(warnings);
     var shorter = Compression.apply(http, body, all);
     http.respond(code, contentType, shorter, all);
@@ -106,19 +111,19 @@ public final class ApiCall {
 
   /** Answers with exactly this. */
   public void replyAsIs(int code, String contentType, byte[] body, Map<String, String> exactly) {
-    status.set(code);
+    start(code, true);
     http.respond(code, contentType, body, exactly);
   }
 
   /** An answer too long to be held; compressed when the client can read that. Closing it ends the answer. */
   public OutputStream stream(int code, String contentType) throws IOException {
-    status.set(code);
+    start(code, false);
     var all = headers.of(warnings);
     boolean compress = Compression.isWanted(http);
     if (compress) {
       Compression.announce(all);
     }
-    var paced = new PacedStream(http.begin(code, contentType, all));
+    var paced = new PacedStream(http.beginFinite(code, contentType, all));
     answer = paced;
     var output = new AnswerOutput(paced);
     return compress ? Compression.compress(output) : output;
@@ -139,7 +144,7 @@ public final class ApiCall {
 
   /** Forwards a response of another server, with its headers. */
   public AnswerStream begin(int code, String contentType, List<Header> more) {
-    status.set(code);
+    start(code, false);
     var all = headers.of(warnings);
     all.addAll(more);
     return http.begin(code, contentType, all);
@@ -147,17 +152,30 @@ public final class ApiCall {
 
   /** Opens a WebSocket for a watch, if the client requests one: {@link TextSocket#isWanted}. */
   public TextSocket socket(Runnable disconnected) {
-    status.set(101);
+    start(101, false);
     return TextSocket.open(http, headers.of(warnings), disconnected);
+  }
+
+  /** Answers 101 Switching Protocols with the headers of another server. */
+  public Tunnel upgrade(List<Header> exactly) {
+    start(101, false);
+    return http.upgrade(exactly);
   }
 
   /** A Status for a refusal. */
   public void refuse(Refusal refusal) {
-    status.set(refusal.code());
+    var document = StatusJson.of(refusal);
+    audit.responseObject(document);
+    start(refusal.code(), true);
     var all = headers.of(warnings);
     refusal.details().filter(details -> details.retryAfterSeconds() > 0)
         .ifPresent(details -> all.add(new Header("retry-after", String.valueOf(details.retryAfterSeconds()))));
     var acceptance = Acceptance.ofError(http);
-    http.respond(refusal.code(), acceptance.contentType(), Bodies.write(StatusJson.of(refusal), acceptance), all);
+    http.respond(refusal.code(), acceptance.contentType(), Bodies.write(document, acceptance), all);
+  }
+
+  private void start(int code, boolean whole) {
+    status.set(code);
+    audit.responding(code, whole);
   }
 }

@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.endpoint.output.JoinedLines;
 import dev.keelson.orchestrator.endpoint.output.Presenter;
 import dev.keelson.orchestrator.endpoint.served.Selections;
 import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.flow.WatchStart;
 import dev.keelson.orchestrator.request.Acceptance.Form;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -73,10 +74,12 @@ final class WatchEndpoint implements Endpoint {
   private static void pump(Watch watch, EventStream events, EventForm form, Function<WatchItem, byte[]> encoder)
       throws InterruptedException {
     try {
+      boolean starting = isStarting(watch);
       for (var items = watch.next(); !items.isEmpty(); items = watch.next()) {
         var messages = new ArrayList<byte[]>(items.size());
         items.forEach(item -> messages.add(encoder.apply(item)));
         events.write(messages);
+        starting = starting && isStarting(watch);
       }
     } catch (Refusal refusal) {
       if (refusal.reason() != Reason.EXPIRED) {
@@ -86,6 +89,14 @@ final class WatchEndpoint implements Endpoint {
     } finally {
       events.end(); // also when an object cannot be converted: otherwise the client would wait forever
     }
+  }
+
+  /** Gives up the seats of the request once no initial event is left. */
+  private static boolean isStarting(Watch watch) {
+    if (!watch.hasInitialEvents()) {
+      WatchStart.complete();
+    }
+    return watch.hasInitialEvents();
   }
 
   private static ObjectNode bookmark(Served served, Form form, Bookmark bookmark) {

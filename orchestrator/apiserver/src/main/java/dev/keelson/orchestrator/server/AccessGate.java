@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.server;
 
+import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.authn.Authentication;
 import dev.keelson.orchestrator.authn.Impersonation;
 import dev.keelson.orchestrator.authz.Access;
@@ -22,11 +23,15 @@ final class AccessGate implements Gate {
   @Override
   public User authenticate(HttpCall call, RequestInfo info) {
     var actor = authentication.authenticate(call);
-    return Impersonation.of(call).map(wanted -> access.impersonate(actor, wanted)).orElse(actor);
+    AuditContext.current().authenticated(actor);
+    var impersonated = Impersonation.of(call).map(wanted -> access.impersonate(actor, wanted));
+    impersonated.ifPresent(AuditContext.current()::impersonated);
+    return impersonated.orElse(actor);
   }
 
   @Override
   public void authorize(User user, HttpCall call, RequestInfo info) {
-    access.require(Attributes.of(user, info, Query.of(call).text("fieldSelector")));
+    access.require(Attributes.of(user, info, Query.of(call).text("fieldSelector")),
+        decision -> AuditContext.current().authorized(decision.isAllowed(), decision.reason()));
   }
 }

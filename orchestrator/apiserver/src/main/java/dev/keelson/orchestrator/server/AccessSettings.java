@@ -18,8 +18,14 @@ import java.util.Optional;
  */
 public record AccessSettings(
     String issuer, Optional<Path> tokenFile, boolean anonymous, List<String> modes, Optional<Path> policyFile,
-    boolean bootstrapTokens, ProxyHeaders proxyHeaders) {
+    boolean bootstrapTokens, ProxyHeaders proxyHeaders, SingleSignOn singleSignOn) {
   public AccessSettings {
     modes = List.copyOf(modes);
+  }
+
+  /** Without single sign-on. */
+  public AccessSettings(String issuer, Optional<Path> tokenFile, boolean anonymous, List<String> modes,
+      Optional<Path> policyFile, boolean bootstrapTokens, ProxyHeaders proxyHeaders) {
+    this(issuer, tokenFile, anonymous, modes, policyFile, bootstrapTokens, proxyHeaders, SingleSignOn.NONE);
   }
 }

@@ -14,22 +14,22 @@ import dev.keelson.orchestrator.authn.TokenIssuer;
 import dev.keelson.orchestrator.authn.Tokens;
 import dev.keelson.orchestrator.authz.Access;
 import dev.keelson.orchestrator.authz.Authorizer;
-import dev.keelson.orchestrator.authz.AuthorizerChain;
 import dev.keelson.orchestrator.authz.FixedAuthorizer;
-import dev.keelson.orchestrator.authz.MastersAuthorizer;
 import dev.keelson.orchestrator.authz.PolicyFile;
 import dev.keelson.orchestrator.authz.RbacAuthorizer;
 import dev.keelson.orchestrator.authz.RbacIndex;
 import dev.keelson.orchestrator.authz.RbacKind;
 import dev.keelson.orchestrator.authz.node.NodeAuthorizer;
 import dev.keelson.orchestrator.authz.node.NodeIndex;
+import dev.keelson.orchestrator.authz.webhook.AuthorizerEntry;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
-import dev.keelson.orchestrator.pki.ClusterKeys;
+import dev.keelson.orchestrator.pki.LiveKeys;
 import dev.keelson.orchestrator.review.Reviews;
 import dev.keelson.orchestrator.server.background.Follower;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
 import dev.keelson.orchestrator.user.ClientCertificates;
 import dev.keelson.orchestrator.user.Subject;
+import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -41,23 +41,30 @@ import java.util.random.RandomGenerator;
 /** Creates and connects authentication and authorization. */
 final class AccessWiring implements AutoCloseable {
   private final AccessSettings settings;
-  private final ClusterKeys keys;
+  private final LiveKeys keys;
   private final ResourceCatalog catalog;
   private final InstantSource clock;
   private final List<Follower> followers = new ArrayList<>();
   private final RbacIndex roles = new RbacIndex();
+  private final SingleSignOnWiring singleSignOn;
   private final Tokens tokens;
   private final Authorizer authorizer;
 
   AccessWiring(
-      AccessSettings settings, ClusterKeys keys, ResourceCatalog catalog, Lookup lookup, InstantSource clock)
+      AccessSettings settings, LiveKeys keys, ResourceCatalog catalog, Lookup lookup, InstantSource clock)
       throws IOException {
     this.settings = settings;
     this.keys = keys;
     this.catalog = catalog;
     this.clock = clock;
-    this.tokens = new Tokens(tokens(lookup));
-    this.authorizer = new AuthorizerChain(authorizers());
+    this.singleSignOn = new SingleSignOnWiring(settings, clock);
+    try {
+      this.tokens = new Tokens(tokens(lookup));
+      this.authorizer = singleSignOn.authorizer(this::builtIn);
+    } catch (IOException invalid) {
+      singleSignOn.close();
+      throw invalid;
+    }
   }
 
   private List<String> audiences() {
@@ -73,31 +80,27 @@ final class AccessWiring implements AutoCloseable {
     if (settings.tokenFile().isPresent()) {
       kinds.add(StaticTokens.read(settings.tokenFile().get(), audiences()));
     }
-    var verifying = keys.tokens().verifying();
-    kinds.add(new ServiceAccountTokens(verifying, audiences(), signed, clock));
-    kinds.add(new SecretTokens(verifying, audiences(), signed, clock));
+    var requested = keys.derive(now -> new ServiceAccountTokens(now.tokens().verifying(), audiences(), signed, clock));
+    var stored = keys.derive(now -> new SecretTokens(now.tokens().verifying(), audiences(), signed, clock));
+    kinds.add((token, wanted) -> requested.get().authenticate(token, wanted));
+    kinds.add((token, wanted) -> stored.get().authenticate(token, wanted));
     if (settings.bootstrapTokens()) {
       kinds.add(new BootstrapTokens(cached, audiences(), clock));
     }
+    kinds.addAll(singleSignOn.tokens(audiences()));
     return kinds;
   }
 
-  private List<Authorizer> authorizers() throws IOException {
-    var all = new ArrayList<Authorizer>();
-    all.add(new MastersAuthorizer());
-    for (var mode : settings.modes()) {
-      all.add(switch (mode) {
-        case "RBAC" -> rbac();
-        case "Node" -> nodes();
-        case "ABAC" -> PolicyFile.read(settings.policyFile().orElseThrow(() -> new IOException(
-            "--authorization-mode=ABAC needs a policy: set --authorization-policy-file")));
-        case "AlwaysAllow" -> FixedAuthorizer.ALWAYS_ALLOW;
-        case "AlwaysDeny" -> FixedAuthorizer.ALWAYS_DENY;
-        default -> throw new IOException("--authorization-mode=" + mode
-            + " is unknown; valid modes: Node, RBAC, ABAC, AlwaysAllow, AlwaysDeny");
-      });
-    }
-    return all;
+  private Authorizer builtIn(String mode) throws IOException {
+    AuthorizerEntry.check(mode, settings.policyFile().isPresent());
+    return switch (mode) {
+      case "RBAC" -> rbac();
+      case "Node" -> nodes();
+      case "ABAC" -> PolicyFile.read(settings.policyFile().orElseThrow());
+      case "AlwaysAllow" -> FixedAuthorizer.ALWAYS_ALLOW;
+      case "AlwaysDeny" -> FixedAuthorizer.ALWAYS_DENY;
+      default -> throw new IllegalArgumentException(mode + " is not built in");
+    };
   }
 
   private Authorizer rbac() {
@@ -121,16 +124,16 @@ final class AccessWiring implements AutoCloseable {
   }
 
   Gate gate() {
-    var certificates = new ClientCertificates(keys.clientAuthorities(), clock);
-    var proxies = new ClientCertificates(keys.frontProxy().callerAuthorities(), clock);
+    var certificates = new ClientCertificates(() -> keys.get().clientAuthorities(), clock);
+    var proxies = new ClientCertificates(keys.get().frontProxy().callerAuthorities(), clock);
     var authentication = new Authentication(new FrontProxyUsers(proxies, settings.proxyHeaders()), certificates,
-        tokens, audiences(), settings.anonymous());
+        tokens, audiences(), singleSignOn.anonymousPaths());
     return new AccessGate(authentication, new Access(authorizer));
   }
 
   /** The authentication settings published for aggregated servers, which must trust this server too. */
   ProxyHeaders announced() {
-    var own = keys.frontProxy().identity().certificate();
+    var own = keys.get().frontProxy().identity().certificate();
     return settings.proxyHeaders().and(Subject.of(own.getSubjectX500Principal()).commonName());
   }
 
@@ -143,9 +146,12 @@ final class AccessWiring implements AutoCloseable {
   }
 
   TokenIssuer issuer(RandomGenerator random) {
-    return new TokenIssuer(settings.issuer(), audiences(), keys.tokens().signing(),
-        keys.tokens().verifying().getFirst(), clock,
+    return new TokenIssuer(settings.issuer(), audiences(), () -> keys.get().tokens(), clock,
         () -> new UUID(random.nextLong(), random.nextLong()).toString());
+  }
+
+  List<Family> families() {
+    return singleSignOn.families();
   }
 
   RbacIndex roles() {
@@ -159,6 +165,7 @@ final class AccessWiring implements AutoCloseable {
 
   @Override
   public void close() {
+    singleSignOn.close();
     followers.forEach(Follower::close);
   }
 }

@@ -1,7 +1,8 @@
 package dev.keelson.orchestrator.server;
 
+import dev.keelson.orchestrator.audit.AuditContext;
+import dev.keelson.orchestrator.audit.trail.Auditor;
 import dev.keelson.orchestrator.call.ApiCall;
-import dev.keelson.orchestrator.flow.FlowSchemas;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.request.RequestReader;
 import dev.keelson.orchestrator.status.Refusal;
@@ -13,10 +14,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,10 +27,10 @@ final class ApiHandler implements HttpHandler {
   private final Gate gate;
   private final Router router;
   private final Traffic traffic;
-  private final FlowSchemas flows;
+  private final FlowControl flows;
   private final Executor threads;
   private final InstantSource clock;
-  private final RandomGenerator random;
+  private final Auditor auditor;
 
   /**
    * Serves on threads.
@@ -39,15 +38,15 @@ final class ApiHandler implements HttpHandler {
    * @param threads runs each task on a thread that may wait
    */
   ApiHandler(
-      Gate gate, Router router, Traffic traffic, FlowSchemas flows, Executor threads, InstantSource clock,
-      RandomGenerator random) {
+      Gate gate, Router router, Traffic traffic, FlowControl flows, Executor threads, InstantSource clock,
+      Auditor auditor) {
     this.gate = gate;
     this.router = router;
     this.traffic = traffic;
     this.flows = flows;
     this.threads = threads;
     this.clock = clock;
-    this.random = random;
+    this.auditor = auditor;
   }
 
   @Override
@@ -58,24 +57,29 @@ final class ApiHandler implements HttpHandler {
   /** Clients without authentication are rejected before they have sent megabytes. */
   @Override
   public void checkAccess(HttpCall http, Runnable admitted) {
-    threads.execute(() -> {
-      var anonymousCall = new ApiCall(http, RequestReader.read(http), NOBODY, auditId());
+    threads.execute(() -> auditor.runCheck(http, auditId -> {
+      var anonymousCall = new ApiCall(http, RequestReader.read(http), NOBODY, auditId);
       guarded(anonymousCall, () -> {
         gate.authorize(authenticate(http, anonymousCall.info()), http, anonymousCall.info());
         admitted.run();
       });
-    });
+    }));
   }
 
   @Override
   public void refuseBody(HttpCall http) {
-    var call = new ApiCall(http, RequestReader.read(http), NOBODY, auditId());
-    call.refuse(Refusals.tooLarge("Request entity too large: limit is " + ApiServer.BODY_BYTES_MAX));
+    threads.execute(() -> serve(http, info -> {
+      var _ = authenticate(http, info); // for the audit event
+      throw Refusals.tooLarge("Request entity too large: limit is " + ApiServer.BODY_BYTES_MAX);
+    }));
   }
 
   /** Serves a request of an authenticated user, on the caller's thread. */
   void serve(HttpCall http, User user) {
-    serve(http, _ -> user);
+    serve(http, _ -> {
+      AuditContext.current().authenticated(user);
+      return user;
+    });
   }
 
   private void serve(HttpCall http) {
@@ -91,23 +95,29 @@ final class ApiHandler implements HttpHandler {
   }
 
   private void serve(HttpCall http, Function<RequestInfo, User> authentication) {
+    auditor.run(http, auditId -> serve(new ApiCall(http, RequestReader.read(http), NOBODY, auditId), authentication));
+  }
+
+  private void serve(ApiCall anonymousCall, Function<RequestInfo, User> authentication) {
     var begun = clock.instant();
-    var anonymousCall = new ApiCall(http, RequestReader.read(http), NOBODY, auditId());
     guarded(anonymousCall, () -> {
-      var call = admitted(anonymousCall, authentication.apply(anonymousCall.info()));
-      guarded(call, () -> traffic.run(call, () -> router.answer(call)));
+      var user = authentication.apply(anonymousCall.info());
+      var flow = flows.classify(user, anonymousCall.info());
+      var call = new ApiCall(anonymousCall.http(), anonymousCall.info(), user, anonymousCall.auditId(), flow);
+      // Forbidden requests wait like others, because a client may repeat them in a tight loop too.
+      guarded(call, () -> traffic.run(call, flow, () -> {
+        gate.authorize(user, call.http(), call.info());
+        // A webhook may have taken longer than the request's timeout.
+        if (call.status() != 0 || Thread.currentThread().isInterrupted()) {
+          throw Refusals.unavailable("the request was canceled before it was executed");
+        }
+        router.answer(call);
+      }));
       traffic.ended(call, Duration.between(begun, clock.instant()));
     });
     if (anonymousCall.status() != 0) {
       traffic.ended(anonymousCall, Duration.between(begun, clock.instant()));
     }
-  }
-
-  private ApiCall admitted(ApiCall anonymousCall, User user) {
-    gate.authorize(user, anonymousCall.http(), anonymousCall.info());
-    return new ApiCall(
-        anonymousCall.http(), anonymousCall.info(), user, anonymousCall.auditId(),
-        flows.of(user, anonymousCall.info()));
   }
 
   private static void guarded(ApiCall call, Runnable work) {
@@ -117,6 +127,7 @@ final class ApiHandler implements HttpHandler {
       refuse(call, refusal);
     } catch (RuntimeException | Error broken) {
       LOG.error("Failed to handle {} {}", call.http().method(), call.http().path(), broken);
+      AuditContext.current().failed(broken);
       refuse(call, Refusals.internal(String.valueOf(broken.getMessage())));
     }
   }
@@ -127,9 +138,5 @@ final class ApiHandler implements HttpHandler {
     } catch (IllegalStateException answered) {
       LOG.debug("{} {} failed after the response had started", call.http().method(), call.http().path(), answered);
     }
-  }
-
-  private String auditId() {
-    return new UUID(random.nextLong(), random.nextLong()).toString();
   }
 }

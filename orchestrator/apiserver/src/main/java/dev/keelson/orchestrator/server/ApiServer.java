@@ -4,6 +4,8 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.pki.ClusterKeys;
+import dev.keelson.orchestrator.pki.LiveKeys;
+import dev.keelson.orchestrator.server.background.Announcer;
 import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.server.page.VersionPage;
 import dev.keelson.orchestrator.storage.ObjectStore;
@@ -19,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.random.RandomGenerator;
@@ -29,6 +32,12 @@ public final class ApiServer implements AutoCloseable {
 
   /** Watches are ended, then connections are closed. */
   private static final Duration GRACE = Duration.ofSeconds(2);
+
+  /** For nodes to see that this server is no endpoint any more, and to rewrite their rules. */
+  private static final Duration PROXY_DELAY = Duration.ofSeconds(2);
+
+  /** For requests in flight when the server retires: the default timeout of a webhook. */
+  private static final Duration REQUESTS_MAX = Duration.ofSeconds(10);
 
   /** What kube-apiserver takes: an object of etcd's size twice over. */
   static final int BODY_BYTES_MAX = 3 << 20;
@@ -79,6 +88,7 @@ public final class ApiServer implements AutoCloseable {
     var server = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(), handler,
         HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX),
         CallMetrics.NONE, threads);
+    parts.add(wiring.announcer()).start();
     return new ApiServer(server, handler, tls, wiring, parts);
   }
 
@@ -86,6 +96,11 @@ public final class ApiServer implements AutoCloseable {
   public void show(ClusterKeys keys) throws IOException {
     tls.replace(keys.serving().key(), keys.serving().chain(), keys.callerAuthorities());
     wiring.show(keys);
+  }
+
+  /** The keys that authenticate and sign; a rotation sets new ones, before it calls {@link #show}. */
+  public LiveKeys keys() {
+    return wiring.keys();
   }
 
   /** Metrics of controllers and scheduler in this process, for the metrics page. */
@@ -105,6 +120,18 @@ public final class ApiServer implements AutoCloseable {
   /** A client within this process with the permissions of a user. */
   public ApiClient client(User user) {
     return new RestClient(new LocalTransport(localPlaces, handler, user));
+  }
+
+  /**
+   * Stops serving other processes without failing a request: fails {@code /readyz}, leaves the endpoints of the Service
+   * {@code kubernetes}, goes on for {@code delay}, and then drains the connections. Clients in this process still work.
+   *
+   * @param delay empty for a moment if pods can turn to another server, and otherwise none
+   */
+  public void retire(Optional<Duration> delay) throws InterruptedException {
+    var departure = wiring.announcer().leave();
+    Thread.sleep(delay.orElse(departure == Announcer.Departure.REPLACED ? PROXY_DELAY : Duration.ZERO));
+    server.drain(departure == Announcer.Departure.FAILED ? GRACE : REQUESTS_MAX);
   }
 
   @Override

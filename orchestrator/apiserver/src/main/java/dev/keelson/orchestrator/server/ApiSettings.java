@@ -1,6 +1,8 @@
 package dev.keelson.orchestrator.server;
 
 import dev.keelson.orchestrator.admission.plugin.Choice;
+import dev.keelson.orchestrator.audit.trail.AuditSettings;
+import dev.keelson.orchestrator.flow.FlowSettings;
 import dev.keelson.orchestrator.relay.AddressPolicy;
 import dev.keelson.orchestrator.relay.NodeTrust;
 import dev.keelson.orchestrator.resource.RuntimeConfig;
@@ -25,5 +27,7 @@ public record ApiSettings(
     Choice admission,
     AccessSettings access,
     RuntimeConfig runtime,
+    FlowSettings flow,
     NodeTrust nodes,
-    AddressPolicy addressPolicy) {}
+    AddressPolicy addressPolicy,
+    AuditSettings audit) {}

@@ -40,7 +40,7 @@ final class Deadlines implements AutoCloseable {
     }
   }
 
-  private static Duration limit(ApiCall call) {
+  static Duration limit(ApiCall call) {
     var text = call.query().text("timeout");
     if (text.isEmpty()) {
       return LIMIT;

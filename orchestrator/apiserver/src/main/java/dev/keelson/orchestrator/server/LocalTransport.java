@@ -15,6 +15,9 @@ import java.util.concurrent.Semaphore;
  * one of a few slots. Otherwise they would use up the server's request limit, and other clients would be rejected.
  */
 final class LocalTransport implements Transport {
+  /** Leader election does not wait behind the controllers' work. */
+  private static final String LEADER_LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-";
+
   private final Semaphore places;
   private final ApiHandler handler;
   private final User user;
@@ -54,6 +57,10 @@ final class LocalTransport implements Transport {
       @Override
       public void onDisconnect(Runnable disconnected) {}
     });
+    if (request.target().startsWith(LEADER_LEASES)) {
+      handler.serve(call, user);
+      return new Answer(call.status().getNow(0), body.toByteArray());
+    }
     try {
       places.acquire();
       try {

@@ -1,33 +1,43 @@
 package dev.keelson.orchestrator.server;
 
 import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.flow.Flow;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.server.metrics.RequestMetrics;
 import dev.keelson.serving.metrics.Family;
-import dev.keelson.serving.metrics.Family.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Limits and counts requests. */
 final class Traffic implements AutoCloseable {
   private static final String APPLY = "application/apply-patch+yaml";
+  private static final Set<String> STREAMS = Set.of("exec", "attach", "portforward", "proxy", "log");
 
-  private final InFlight inFlight = new InFlight();
+  private final FlowControl flowControl;
   private final Deadlines deadlines = new Deadlines();
   private final RequestMetrics metrics;
 
   /** @param known whether a request is for something that is served */
-  Traffic(Predicate<RequestInfo> known) {
+  Traffic(Predicate<RequestInfo> known, FlowControl flowControl) {
     this.metrics = new RequestMetrics(known);
+    this.flowControl = flowControl;
   }
 
-  void run(ApiCall call, Runnable request) {
-    if (!InFlight.isLong(call.info())) {
-      inFlight.run(call.info(), () -> deadlines.run(call, request));
-      return;
+  /** Watches and streams last as long as their clients like. Streams never wait for seats. */
+  void run(ApiCall call, Flow flow, Runnable request) {
+    if (call.info().target().filter(target -> STREAMS.contains(target.subresource())).isPresent()) {
+      runLong(call, request);
+    } else if (call.info().verb().equals("watch")) {
+      flowControl.run(call, flow, () -> runLong(call, request));
+    } else {
+      flowControl.run(call, flow, () -> deadlines.run(call, request));
     }
+  }
+
+  private void runLong(ApiCall call, Runnable request) {
     var end = metrics.lasts(call.info());
     try {
       request.run();
@@ -42,9 +52,7 @@ final class Traffic implements AutoCloseable {
 
   List<Family> families() {
     var families = new ArrayList<>(metrics.families());
-    families.add(Family.labelled("apiserver_current_inflight_requests", Kind.GAUGE,
-        "[STABLE] Maximal number of currently used inflight request limit of this apiserver per request kind in last"
-            + " second.", inFlight::now));
+    families.addAll(flowControl.families());
     return families;
   }
 

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.admission.plugin.RoleEscalation;
 import dev.keelson.orchestrator.aggregate.Aggregator;
 import dev.keelson.orchestrator.aggregate.Availability;
 import dev.keelson.orchestrator.allocate.ServiceAllocator;
+import dev.keelson.orchestrator.audit.trail.Auditor;
 import dev.keelson.orchestrator.authn.IssuerDocuments;
 import dev.keelson.orchestrator.authz.Access;
 import dev.keelson.orchestrator.authz.Attributes;
@@ -26,7 +27,6 @@ import dev.keelson.orchestrator.endpoint.EndpointWiring.Credentials;
 import dev.keelson.orchestrator.endpoint.EndpointWiring.Knowledge;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
 import dev.keelson.orchestrator.endpoint.proxy.NodeDestinations;
-import dev.keelson.orchestrator.flow.FlowSchemas;
 import dev.keelson.orchestrator.kind.BuiltInKinds;
 import dev.keelson.orchestrator.measure.NodeFigures;
 import dev.keelson.orchestrator.measure.ResourceMetrics;
@@ -38,6 +38,7 @@ import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.Issuer;
+import dev.keelson.orchestrator.pki.LiveKeys;
 import dev.keelson.orchestrator.pki.PkiLimits;
 import dev.keelson.orchestrator.registry.StoredLedger;
 import dev.keelson.orchestrator.registry.StoredObjects;
@@ -48,6 +49,7 @@ import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.server.background.AggregationKeeper;
+import dev.keelson.orchestrator.server.background.Announcer;
 import dev.keelson.orchestrator.server.background.Cleanup;
 import dev.keelson.orchestrator.server.background.Definitions;
 import dev.keelson.orchestrator.server.background.FlowKeeper;
@@ -85,6 +87,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -95,14 +98,16 @@ final class Wiring {
 
   private final WorkMetrics work = new WorkMetrics();
   private final ProgramRoutes routes = new ProgramRoutes();
+  private final Announcer announcer = new Announcer();
   private final ObjectStore store;
   private final ApiSettings settings;
-  private final ClusterKeys keys;
+  private final LiveKeys keys;
   private final AtomicReference<Identity> frontProxy;
   private final InstantSource clock;
   private final RandomGenerator identities;
   private final SecureRandom random = new SecureRandom();
   private final Schema schema = Schema.load();
+  private final Auditor auditor;
   private final ResourceCatalog catalog;
   private final CatalogLookup lookup;
   private final AccessWiring access;
@@ -118,14 +123,15 @@ final class Wiring {
       Closer parts) throws IOException {
     this.store = store;
     this.settings = settings;
-    this.keys = keys;
+    this.keys = new LiveKeys(keys);
     this.frontProxy = new AtomicReference<>(keys.frontProxy().identity());
     this.clock = clock;
     this.identities = identities;
     this.parts = parts;
+    this.auditor = parts.add(Auditor.open(settings.audit(), clock, random)); // closed last, after all requests
     this.catalog = parts.add(new ResourceCatalog(Registry.builtIn(schema, settings.runtime()), store, clock));
     this.lookup = new CatalogLookup(catalog);
-    this.access = parts.add(new AccessWiring(settings.access(), keys, catalog, lookup, clock));
+    this.access = parts.add(new AccessWiring(settings.access(), this.keys, catalog, lookup, clock));
     this.extensions = new ExtensionWiring(lookup, access.authorizer(), random);
   }
 
@@ -134,9 +140,17 @@ final class Wiring {
     frontProxy.set(renewed.frontProxy().identity());
   }
 
+  LiveKeys keys() {
+    return keys;
+  }
+
   /** For metrics of other parts of this process. */
   WorkMetrics work() {
     return work;
+  }
+
+  Announcer announcer() {
+    return announcer;
   }
 
   ProgramRoutes routes() {
@@ -160,12 +174,14 @@ final class Wiring {
     parts.add(Follower.of(catalog, AggregationKeeper.GROUP, AggregationKeeper.PLURAL,
         new AggregationKeeper(aggregator, availability))).synced().join();
     var discovery = new DiscoveryPages(catalog::registry, availability::served, settings.advertised());
-    var traffic = parts.add(new Traffic(this::isServed));
+    var flows = new FlowControl(settings.flow(), catalog, parts);
+    FlowKeeper.start(catalog, lookup, clock, parts);
+    var traffic = parts.add(new Traffic(this::isServed, flows));
     var router = new Router(aggregator, availability,
         new ResourceMetrics(lookup, new NodeFigures(pipelines::summary, clock)),
         pipelines.endpoints(catalog, components()), discovery, routes,
-        pages(discovery, availability).add("/metrics", metrics(traffic)));
-    return new ApiHandler(access.gate(), router, traffic, flows(), threads, clock, random);
+        flows.addDebugPages(pages(discovery, availability)).add("/metrics", metrics(traffic)));
+    return new ApiHandler(access.gate(), router, traffic, flows, threads, clock, auditor);
   }
 
   private Aggregator aggregator() {
@@ -178,14 +194,6 @@ final class Wiring {
     var cleanup = parts.add(new Cleanup(catalog, writes));
     var definitions = new Definitions(catalog, schema, extensions.converter(), cleanup, clock);
     return parts.add(Follower.of(catalog, Definition.GROUP, Definition.PLURAL, definitions)).synced();
-  }
-
-  private FlowSchemas flows() {
-    var flows = new FlowSchemas();
-    var schemas = catalog.stored(FlowKeeper.GROUP, FlowKeeper.SCHEMAS).orElseThrow();
-    follow(FlowKeeper.GROUP, FlowKeeper.SCHEMAS, new FlowKeeper(flows, schemas, lookup, clock));
-    follow(FlowKeeper.GROUP, FlowKeeper.LEVELS, Observer.of(flows::putLevel, flows::removeLevel));
-    return flows;
   }
 
   private EndpointWiring pipelines(ServiceAllocator allocator) {
@@ -203,8 +211,10 @@ final class Wiring {
   }
 
   private Relay relay() {
-    var own = Stream.concat(keys.signer().map(Identity::certificate).stream(), keys.clientAuthorities().stream());
-    return new Relay(new Dialer(this::nodeIdentity, settings.nodes().authorities(), own.distinct().toList(),
+    var own = keys.derive(now ->
+        Stream.concat(now.signer().map(Identity::certificate).stream(), now.clientAuthorities().stream()).distinct()
+            .toList());
+    return new Relay(new Dialer(this::nodeIdentity, settings.nodes().authorities(), own,
         settings.addressPolicy().without(settings.address()), clock));
   }
 
@@ -212,25 +222,25 @@ final class Wiring {
   private Optional<Identity> nodeIdentity() {
     var form = CertificateForm.client("kube-apiserver-kubelet-client", List.of(), PkiLimits.LIFETIME);
     return settings.nodes().own().map(files -> files.get())
-        .or(() -> keys.signer().map(signer -> new Issuer(clock, random).identity(signer, form)));
+        .or(() -> keys.get().signer().map(signer -> new Issuer(clock, random).identity(signer, form)));
   }
 
   private void keepHouse(OwnWrites objects, ServiceAllocator allocator) {
     int port = settings.address().getPort();
     var first = new FirstObjects(objects, allocator.firstAddress(), port);
     StartRetries.run(first::ensure);
-    var proxy = keys.frontProxy();
-    var facts = new AuthenticationFacts(objects, Certificates.pem(keys.clientAuthorities()),
+    var proxy = keys.get().frontProxy();
+    var facts = new AuthenticationFacts(objects, Certificates.pem(keys.get().clientAuthorities()),
         Certificates.pem(proxy.authorities()), access.announced());
     StartRetries.run(facts::ensure);
-    var needs = new NamespaceNeeds(objects, Certificates.pem(keys.rootAuthorities()));
-    follow("", "namespaces", Observer.of(namespace -> addNamespaceObjects(needs, namespace), _ -> {}));
+    var needs = keys.derive(now -> new NamespaceNeeds(objects, Certificates.pem(now.rootAuthorities())));
+    follow("", "namespaces", Observer.of(namespace -> addNamespaceObjects(needs.get(), namespace), _ -> {}));
     var clusterRoles = catalog.stored(RbacKind.GROUP, RbacKind.CLUSTER_ROLE.plural()).orElseThrow();
     follow(RbacKind.GROUP, RbacKind.CLUSTER_ROLE.plural(), new RoleAggregation(clusterRoles));
     var address = settings.advertised().replaceFirst(":\\d+$", "");
-    var endpoints = new ServerEndpoints(objects, new StoredPresence(store), address, port);
+    announcer.use(new ServerEndpoints(objects, new StoredPresence(store), address, port));
     parts.add(Compactor.start(store, Compactor.INTERVAL));
-    parts.add(new Housekeeping(first, endpoints, allocator,
+    parts.add(new Housekeeping(first, allocator,
         new LocalServices(catalog, lookup, new SystemFields(clock, random)), lookup, clock));
   }
 
@@ -255,21 +265,27 @@ final class Wiring {
   private Pages pages(DiscoveryPages discovery, Availability availability) {
     var live = List.of(new Check("ping", () -> true), new Check("etcd", this::isStoreWell));
     var ready = List.of(new Check("ping", () -> true), new Check("etcd", () -> store.hasJoined() && isStoreWell()),
-        new Check("informer-sync", () -> access.synced().isDone()));
-    var documents = new IssuerDocuments(settings.access().issuer(),
-        "https://" + settings.advertised() + IssuerDocuments.KEYS_PATH, keys.tokens().verifying());
+        new Check("informer-sync", () -> access.synced().isDone()), new Check("shutdown", announcer::isStaying));
+    var documents = keys.derive(now -> new IssuerDocuments(settings.access().issuer(),
+        "https://" + settings.advertised() + IssuerDocuments.KEYS_PATH, now.tokens().verifying()));
     var openApi = new OpenApiPages(OpenApi.of(catalog::registry, availability::described, schema));
-    var healthz = new HealthPage("/healthz", live);
+    var healthz = new HealthPage("/healthz", withStoreChecks(live));
     var livez = new HealthPage("/livez", live);
-    var readyz = new HealthPage("/readyz", ready);
+    var readyz = new HealthPage("/readyz", withStoreChecks(ready));
     return new Pages().list(discovery::paths)
         .add("/openapi/v2", openApi::v2)
         .addTree("/openapi/v3", openApi::v3)
         .addService("/version", new VersionPage())
         .addTree("/healthz", healthz).addTree("/livez", livez).addTree("/readyz", readyz)
         .add("/metrics/slis", HealthPage.indicators(List.of(healthz, livez, readyz)))
-        .addService(IssuerDocuments.CONFIGURATION_PATH, text("application/json", documents.configuration()))
-        .addService(IssuerDocuments.KEYS_PATH, text(IssuerDocuments.KEYS_TYPE, documents.keys()));
+        .addService(IssuerDocuments.CONFIGURATION_PATH, text("application/json", () -> documents.get().configuration()))
+        .addService(IssuerDocuments.KEYS_PATH, text(IssuerDocuments.KEYS_TYPE, () -> documents.get().keys()));
+  }
+
+  /** Not for /livez: a restart does not help against a KMS plugin that is down. */
+  private List<Check> withStoreChecks(List<Check> own) {
+    return Stream.concat(own.stream(), store.checks().entrySet().stream()
+        .map(check -> new Check(check.getKey(), check.getValue()::getAsBoolean))).toList();
   }
 
   /** Whether the resource exists: clients must not be able to create new series. */
@@ -284,10 +300,17 @@ final class Wiring {
     var families = new ArrayList<>(traffic.families());
     families.addAll(new ProcessMetrics().families());
     families.addAll(work.families());
+    families.addAll(access.families());
+    families.addAll(auditor.families());
+    families.addAll(store.metrics());
     families.add(Family.labelled("apiserver_storage_objects", Kind.GAUGE,
         "[STABLE] Number of stored objects at the time of last check split by kind.", this::storedObjects));
-    var all = new dev.keelson.serving.metrics.Registry(families);
-    return call -> call.replyBytes(200, dev.keelson.serving.metrics.Registry.CONTENT_TYPE, all.page());
+    return call -> {
+      var all = new ArrayList<>(families);
+      all.addAll(work.added());
+      call.replyBytes(200, dev.keelson.serving.metrics.Registry.CONTENT_TYPE,
+          new dev.keelson.serving.metrics.Registry(all).page());
+    };
   }
 
   private Map<Map<String, String>, Double> storedObjects() {
@@ -299,8 +322,8 @@ final class Wiring {
     return counts;
   }
 
-  private static Page text(String type, String body) {
-    return call -> call.replyBytes(200, type, body.getBytes(StandardCharsets.UTF_8));
+  private static Page text(String type, Supplier<String> body) {
+    return call -> call.replyBytes(200, type, body.get().getBytes(StandardCharsets.UTF_8));
   }
 
   private boolean isStoreWell() {

@@ -3,6 +3,8 @@ package dev.keelson.orchestrator.endpoint.output;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.audit.AuditContext;
+import dev.keelson.orchestrator.audit.AuditLevel;
 import dev.keelson.orchestrator.cache.entry.Entry;
 import dev.keelson.orchestrator.cache.query.Listing;
 import dev.keelson.orchestrator.call.ApiCall;
@@ -25,6 +27,9 @@ import java.util.List;
 
 /** Writes objects in the form that the client requests: complete, as a table, or only their metadata. */
 public final class Presenter {
+  /** A list is streamed to its client, but held in memory for an audit event. */
+  private static final int AUDITED_LIST_BYTES_MAX = 4 << 20;
+
   private interface Body {
     void write(OutputStream out) throws IOException;
   }
@@ -43,7 +48,7 @@ public final class Presenter {
   /** Answers with one object as the cache has it: as it is, if that is what the client wants. */
   public void entry(ApiCall call, Served served, Entry entry) {
     var acceptance = served.acceptance(call);
-    if (!isPlain(acceptance, served)) {
+    if (!isPlain(acceptance, served) || AuditContext.current().records(AuditLevel.REQUEST_RESPONSE)) {
       one(call, served, 200, entry.tree());
     } else if (acceptance.encoding() == Encoding.PROTOBUF) {
       call.replyBytes(200, acceptance.contentType(), new EntryMessages(served.resource()).enveloped(entry));
@@ -65,6 +70,9 @@ public final class Presenter {
   public void list(ApiCall call, Served served, Listing listing) {
     var acceptance = served.acceptance(call);
     if (isPlain(acceptance, served)) {
+      if (AuditContext.current().records(AuditLevel.REQUEST_RESPONSE)) {
+        audit(call, served, listing);
+      }
       stream(call, served, acceptance, listing);
       return;
     }
@@ -72,6 +80,21 @@ public final class Presenter {
     listing.items().forEach(entry -> objects.add(entry.tree()));
     call.reply(200, list(
         call, served, acceptance.form(), metadata(listing), served.versions().fromStored(objects)));
+  }
+
+  private void audit(ApiCall call, Served served, Listing listing) {
+    var entries = new ArrayList<Entry>();
+    long bytes = 0;
+    for (var entry : listing.items()) {
+      bytes += entry.length();
+      if (bytes > AUDITED_LIST_BYTES_MAX) {
+        AuditContext.current().responseTooLarge();
+        return;
+      }
+      entries.add(entry);
+    }
+    AuditContext.current().responseObject(
+        list(call, served, Form.WHOLE, metadata(listing), entries.stream().map(Entry::tree).toList()));
   }
 
   /** A list of objects in the client's version. */

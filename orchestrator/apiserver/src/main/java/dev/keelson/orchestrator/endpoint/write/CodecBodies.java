@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.endpoint.write;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.codec.Codec;
 import dev.keelson.orchestrator.codec.Format;
@@ -23,6 +24,7 @@ public final class CodecBodies implements BodyReader {
     Problems.reportProblems(call, decoded, validation,
         text -> Refusals.badRequest("%s in version \"%s\" cannot be handled as a %s: %s".formatted(
             target.kind(), target.apiVersion().replaceFirst(".*/", ""), target.kind(), text)));
+    AuditContext.current().requestObject(decoded.object());
     return decoded.object();
   }
 

@@ -3,7 +3,6 @@ package dev.keelson.orchestrator.server.background;
 import dev.keelson.orchestrator.allocate.Repair;
 import dev.keelson.orchestrator.allocate.ServiceAllocator;
 import dev.keelson.orchestrator.bootstrap.FirstObjects;
-import dev.keelson.orchestrator.bootstrap.ServerEndpoints;
 import dev.keelson.orchestrator.endpoint.CatalogLookup;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,7 +11,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Regular background tasks of a server. The endpoints have their own thread, so that a long repair delays none. */
+/** Regular background tasks of a server. */
 public final class Housekeeping implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
 
@@ -22,39 +21,24 @@ public final class Housekeeping implements AutoCloseable {
   private static final Duration SERVICES_INTERVAL = Duration.ofSeconds(10);
 
   private final FirstObjects first;
-  private final ServerEndpoints endpoints;
   private final Repair repair;
   private final Optional<String> dnsAddress;
   private final LocalServices services;
   private final CatalogLookup lookup;
   private final InstantSource clock;
   private final Thread thread;
-  private final Thread announcer;
   private Instant nextRepair = Instant.EPOCH;
 
   public Housekeeping(
-      FirstObjects first, ServerEndpoints endpoints, ServiceAllocator allocator, LocalServices services,
-      CatalogLookup lookup, InstantSource clock) {
+      FirstObjects first, ServiceAllocator allocator, LocalServices services, CatalogLookup lookup,
+      InstantSource clock) {
     this.first = first;
-    this.endpoints = endpoints;
     this.repair = allocator.repair();
     this.dnsAddress = allocator.dnsAddress();
     this.services = services;
     this.lookup = lookup;
     this.clock = clock;
     this.thread = Thread.ofVirtual().name("housekeeping").start(this::run);
-    this.announcer = Thread.ofVirtual().name("server endpoints").start(this::announce);
-  }
-
-  private void announce() {
-    try {
-      while (true) {
-        attempt("reconcile the endpoints of Service kubernetes", endpoints::reconcile);
-        Thread.sleep(ServerEndpoints.ROUND);
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   private void run() {
@@ -94,11 +78,5 @@ public final class Housekeeping implements AutoCloseable {
   @Override
   public void close() {
     thread.interrupt();
-    announcer.interrupt();
-    try {
-      endpoints.leave();
-    } catch (RuntimeException failed) {
-      LOG.warn("Failed to remove this server from the endpoints of Service kubernetes", failed);
-    }
   }
 }
