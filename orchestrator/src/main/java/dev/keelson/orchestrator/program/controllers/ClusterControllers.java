@@ -36,6 +36,7 @@ import dev.keelson.orchestrator.user.Names.ServiceAccount;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The controllers for the cluster itself, as opposed to workloads. */
 final class ClusterControllers {
@@ -91,9 +92,9 @@ final class ClusterControllers {
 
   /** The controllers that sign certificates and tokens, or publish the CA certificate. */
   private static List<Entry> withKeys(ControllerKeys keys) {
-    var authority = Certificates.pem(keys.rootAuthorities());
+    Supplier<String> authority = () -> Certificates.pem(keys.rootAuthorities().get());
     var entries = new ArrayList<Entry>();
-    if (!keys.rootAuthorities().isEmpty()) {
+    if (!keys.rootAuthorities().get().isEmpty()) {
       entries.add(new Entry("root-ca-certificate-publisher", "root-ca-cert-publisher",
           context -> new RootAuthorityController(context, authority)));
     }
@@ -105,10 +106,9 @@ final class ClusterControllers {
     return entries;
   }
 
-  private static TokenSigner signer(TokenKeys keys, ControllerContext context) {
+  private static TokenSigner signer(Supplier<TokenKeys> keys, ControllerContext context) {
     // Such tokens name neither issuer nor audiences, and have no names of their own.
-    var issuer =
-        new TokenIssuer("", List.of(), keys.signing(), keys.verifying().getFirst(), context.clock(), () -> "");
+    var issuer = new TokenIssuer("", List.of(), keys, context.clock(), () -> "");
     return (namespace, account, uid, secret) ->
         issuer.issueForSecret(new ServiceAccount(namespace, account), uid, secret);
   }

@@ -7,6 +7,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * With what controllers sign, and what they publish. Those whose key is missing do not run.
@@ -16,22 +17,19 @@ import java.util.Optional;
  * @param signer for certificate requests
  * @param signedFor how long a signed certificate is valid at most
  */
-public record ControllerKeys(List<X509Certificate> rootAuthorities, Optional<TokenKeys> tokens,
-    Optional<Identity> signer, Duration signedFor) {
+public record ControllerKeys(Supplier<List<X509Certificate>> rootAuthorities, Optional<Supplier<TokenKeys>> tokens,
+    Optional<Supplier<Identity>> signer, Duration signedFor) {
   /** kube-controller-manager's --cluster-signing-duration. */
   static final Duration SIGNED_FOR = Duration.ofDays(365);
 
-  public ControllerKeys {
-    rootAuthorities = List.copyOf(rootAuthorities);
-  }
-
   /** Nothing to sign with. */
   public static ControllerKeys none(List<X509Certificate> rootAuthorities) {
-    return new ControllerKeys(rootAuthorities, Optional.empty(), Optional.empty(), SIGNED_FOR);
+    return new ControllerKeys(() -> rootAuthorities, Optional.empty(), Optional.empty(), SIGNED_FOR);
   }
 
-  /** Those of an API server in the same process. */
-  public static ControllerKeys of(ClusterKeys keys) {
-    return new ControllerKeys(keys.rootAuthorities(), Optional.of(keys.tokens()), keys.signer(), SIGNED_FOR);
+  /** Those of an API server in the same process, which a rotation replaces. */
+  public static ControllerKeys of(Supplier<ClusterKeys> keys) {
+    return new ControllerKeys(() -> keys.get().rootAuthorities(), Optional.of(() -> keys.get().tokens()),
+        keys.get().signer().map(_ -> () -> keys.get().signer().orElseThrow()), SIGNED_FOR);
   }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -38,10 +39,14 @@ final class SigningFlags {
   /** @param usual the defaults */
   ControllerKeys keys(ControllerKeys usual) throws IOException {
     return new ControllerKeys(
-        rootAuthority == null ? usual.rootAuthorities() : Certificates.read(rootAuthority),
-        tokenKey == null ? usual.tokens() : Optional.of(TokenKeys.read(tokenKey)),
-        signer().or(usual::signer),
+        rootAuthority == null ? usual.rootAuthorities() : fixed(Certificates.read(rootAuthority)),
+        tokenKey == null ? usual.tokens() : Optional.of(fixed(TokenKeys.read(tokenKey))),
+        signer().map(SigningFlags::fixed).or(usual::signer),
         signedFor == null ? usual.signedFor() : duration(signedFor));
+  }
+
+  private static <T> Supplier<T> fixed(T value) {
+    return () -> value;
   }
 
   private Optional<Identity> signer() throws IOException {

@@ -38,7 +38,8 @@ final class ControllerNamesTest {
     var keys = new PkiDirectory(TokenKeyFiles.in(directory), new Issuer(clock, new SecureRandom()), clock)
         .ensure(KeyFlags.NONE, ServingNames.ofApiServer("localhost", List.of()));
     var roster = new ControllerRoster(new ControllerSettings(List.of("*"), Optional.of("10.244.0.0/16"), "",
-        Optional.of(AddressPool.parse(List.of("10.9.0.0/30"))), ClusterNetwork.DEFAULT, ControllerKeys.of(keys)));
+        Optional.of(AddressPool.parse(List.of("10.9.0.0/30"))), ClusterNetwork.DEFAULT,
+        ControllerKeys.of(() -> keys)));
     var names = roster.wanted().stream().map(ControllerRoster.Entry::name).toList();
     assertEquals(names, ControllerNames.read(names));
   }

@@ -13,6 +13,7 @@ import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.object.RootCertificates;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Creates the ConfigMap with the API's CA certificate in every namespace. Keys are namespaces. */
@@ -20,14 +21,14 @@ public final class RootAuthorityController implements Controller {
   private final ApiClient client;
   private final Indexer namespaces;
   private final Indexer configMaps;
-  private final String authority;
+  private final Supplier<String> authority;
 
   /**
    * Publishes certificates.
    *
    * @param authority those that sign the servers' own, in PEM
    */
-  public RootAuthorityController(ControllerContext context, String authority) {
+  public RootAuthorityController(ControllerContext context, Supplier<String> authority) {
     this.client = context.client();
     this.namespaces = context.informers().of(ResourceTypes.NAMESPACES);
     this.configMaps = context.informers().of(ResourceTypes.CONFIG_MAPS);
@@ -51,7 +52,7 @@ public final class RootAuthorityController implements Controller {
     if (namespaces.get(key).filter(namespace -> !Metadata.isDeleting(namespace)).isEmpty()) {
       return Outcome.SETTLED;
     }
-    var wanted = RootCertificates.of(key.name(), authority);
+    var wanted = RootCertificates.of(key.name(), authority.get());
     var there = configMaps.get(new ObjectKey(key.name(), RootCertificates.NAME));
     if (there.isEmpty()) {
       create(key.name(), wanted);

@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.account.TokenSecretPlan.Step;
 import dev.keelson.orchestrator.object.Metadata;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +28,7 @@ public final class TokenSecretController implements Controller {
   private final ApiClient client;
   private final Indexer secrets;
   private final Indexer accounts;
-  private final String authority;
+  private final Supplier<String> authority;
   private final TokenSigner signer;
 
   /**
@@ -35,7 +36,7 @@ public final class TokenSecretController implements Controller {
    *
    * @param authority by which the API is known, in PEM
    */
-  public TokenSecretController(ControllerContext context, String authority, TokenSigner signer) {
+  public TokenSecretController(ControllerContext context, Supplier<String> authority, TokenSigner signer) {
     this.client = context.client();
     this.secrets = context.informers().of(ResourceTypes.SECRETS);
     this.accounts = context.informers().of(ResourceTypes.SERVICE_ACCOUNTS);
@@ -76,7 +77,7 @@ public final class TokenSecretController implements Controller {
     var key = new ObjectKey(Metadata.namespace(secret), TokenSecretPlan.accountName(secret));
     // Only the server can confirm that an account is gone: the informer may have received the secret first.
     var account = accounts.get(key).or(() -> client.find(ResourceTypes.SERVICE_ACCOUNTS, key));
-    return TokenSecretPlan.step(secret, account, authority, () -> signer.sign(key.namespace(), key.name(),
+    return TokenSecretPlan.step(secret, account, authority.get(), () -> signer.sign(key.namespace(), key.name(),
         account.map(Metadata::uid).orElse(""), Metadata.name(secret)));
   }
 }

@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.client.join.DiscoveredCluster;
+import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
@@ -149,8 +150,9 @@ public final class ApprovalController implements Controller {
         + " that node, stop it and wait until it is NotReady, or run: kubectl delete node " + node;
   }
 
+  /** After a restore, the condition is that of the backup until the node's agent reports. */
   private boolean isReady(String node) {
-    return nodes.get(ObjectKey.of(node)).stream()
+    return nodes.get(ObjectKey.of(node)).stream().filter(object -> !RestoreNotice.isUnclaimed(object))
         .flatMap(object -> object.path("status").path("conditions").valueStream())
         .anyMatch(each -> each.path("type").asText().equals("Ready") && each.path("status").asText().equals("True"));
   }

@@ -20,8 +20,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Signs approved requests with the cluster's CA. */
 public final class SigningController implements Controller {
@@ -31,11 +31,12 @@ public final class SigningController implements Controller {
   private final InstantSource clock;
   private final Indexer requests;
   private final Issuer issuer;
-  private final Identity authority;
+  private final Supplier<Identity> authority;
   private final Duration lifetimeMax;
 
   /** @param lifetimeMax of a certificate, and how long it is valid if the request says nothing */
-  public SigningController(ControllerContext context, Issuer issuer, Identity authority, Duration lifetimeMax) {
+  public SigningController(
+      ControllerContext context, Issuer issuer, Supplier<Identity> authority, Duration lifetimeMax) {
     this.client = context.client();
     this.clock = context.clock();
     this.requests = context.informers().of(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS);
@@ -73,8 +74,9 @@ public final class SigningController implements Controller {
       Conditions.put(status, new Condition("Failed", "True", "SignerValidationFailure", objection.get()), now)
           .put("lastUpdateTime", now);
     } else {
-      var certificate = Signer.sign(issuer, authority, request.parsed(), request.usages(), lifetime(object));
-      var pem = Certificates.pem(List.of(certificate));
+      var own = authority.get();
+      var certificate = Signer.sign(issuer, own, request.parsed(), request.usages(), lifetime(object));
+      var pem = Certificates.pem(own.chainOf(certificate));
       status.put("certificate", Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII)));
     }
     client.updateStatus(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS, object);

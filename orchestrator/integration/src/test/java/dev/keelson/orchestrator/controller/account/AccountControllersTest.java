@@ -39,7 +39,7 @@ class AccountControllersTest {
     try (var api = LiveApi.start(directory)) {
       var client = api.admin();
       api.run("service-account-controller", 1, DefaultAccountController::new);
-      api.run("root-ca-cert-publisher", 1, context -> new RootAuthorityController(context, "PEM"));
+      api.run("root-ca-cert-publisher", 1, context -> new RootAuthorityController(context, () -> "PEM"));
       var eventually = new Eventually(api, ResourceTypes.SERVICE_ACCOUNTS, ResourceTypes.CONFIG_MAPS);
       client.create(ResourceTypes.NAMESPACES, "", Yaml.object("metadata: {name: shop}"));
       eventually.that(() -> "no account", () ->
@@ -66,7 +66,7 @@ class AccountControllersTest {
       var eventually = new Eventually(api, ResourceTypes.SECRETS);
       api.run("token", 1, context -> new TokenSecretController(
           new ControllerContext(client, context.informers(), context.events(), context.clock(), context.random()),
-          "PEM", (namespace, account, uid, secret) -> String.join("/", namespace, account, secret)));
+          () -> "PEM", (namespace, account, uid, secret) -> String.join("/", namespace, account, secret)));
       client.create(ResourceTypes.SECRETS, "default", Yaml.object("""
           metadata: {name: s, namespace: default, annotations: {kubernetes.io/service-account.name: robot}}
           type: kubernetes.io/service-account-token
