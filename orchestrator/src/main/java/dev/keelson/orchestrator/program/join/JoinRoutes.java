@@ -8,8 +8,12 @@ import dev.keelson.orchestrator.client.join.JoinSession;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.client.join.JoinTokens;
 import dev.keelson.orchestrator.pki.ClusterKeys;
+import dev.keelson.orchestrator.pki.ClusterSeal;
 import dev.keelson.orchestrator.pki.KeyFingerprints;
+import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
+import dev.keelson.orchestrator.program.shared.KeyCheck;
+import dev.keelson.orchestrator.program.shared.KeyHandover;
 import dev.keelson.orchestrator.program.shared.Records;
 import dev.keelson.orchestrator.program.shared.SharedSettings;
 import dev.keelson.orchestrator.server.ApiServer;
@@ -17,10 +21,12 @@ import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.storage.local.StoreMembers;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +34,8 @@ import java.util.function.UnaryOperator;
 
 /** The routes by which servers join and administrators obtain the server token. Any thread. */
 public final class JoinRoutes {
-  private static final User SELF =
+  /** The server itself, as a client of its API. */
+  public static final User SELF =
       new User("system:apiserver", "", List.of("system:masters", "system:authenticated"), Map.of());
 
   private final Host host;
@@ -44,15 +51,19 @@ public final class JoinRoutes {
    *
    * @param url at which other machines reach its API
    * @param tlsNames its {@code --tls-san}
-   * @param usesPeerKeys whether its member uses the CA in {@code CERT-DIR/etcd}
-   * @param replacesKeys its {@code --replace-cluster-keys}
+   * @param keyCheck where its keys are
    */
-  public record Host(String url, Path certDir, ClusterKeys keys, SharedSettings settings, List<String> tlsNames,
-      boolean usesPeerKeys, boolean replacesKeys, int learnersMax) {}
+  public record Host(String url, KeyCheck keyCheck, ClusterKeys keys, SharedSettings settings, List<String> tlsNames,
+      int learnersMax) {
+    Path certDir() {
+      return keyCheck.certDir();
+    }
+  }
 
-  public JoinRoutes(Host host, ObjectStore store, StoreMembers members, InstantSource clock) {
+  public JoinRoutes(Host host, ObjectStore store, StoreMembers members, InstantSource clock) throws IOException {
     var random = new SecureRandom();
-    var tokens = host.keys().signer().map(authority -> new ServerTokens(store, authority, host.certDir(), random));
+    var seal = seal(host);
+    var tokens = host.keys().signer().map(_ -> new ServerTokens(store, seal, host.certDir(), random));
     this.host = host;
     this.store = store;
     this.members = members;
@@ -62,18 +73,29 @@ public final class JoinRoutes {
     this.clock = clock;
   }
 
+  private static ClusterSeal seal(Host host) throws IOException {
+    return ClusterSeal.of(host.keys().signer().isEmpty() ? Map.of() : SharedKeyFiles.read(host.certDir()),
+        ServerTokens.PURPOSE);
+  }
+
   /** Adds the routes, and starts to register this server's tokens; closing the result stops that. */
-  public AutoCloseable addTo(ApiServer server) {
+  public AutoCloseable addTo(ApiServer server, KeyHandover handover) {
+    serverTokens.ifPresent(tokens -> handover.onChange(() -> tokens.reseal(seal(host))));
     var registration = new TokenRegistration(host.certDir(), serverTokens,
-        new JoinTokens(server.client(SELF), host.url(), host.keys().rootAuthorities(), clock), host.replacesKeys());
+        () -> new JoinTokens(server.client(SELF), host.url(), server.keys().get().rootAuthorities(), clock),
+        host.keyCheck().replaces());
     server.routes()
         .add("GET", DiscoveredCluster.SETTINGS_PATH, call -> reply(call, host.settings().current(store)))
         .add("POST", JoinTokens.SERVER_TOKEN_PATH, call -> serverToken(call, registration))
         .add("POST", JoinSession.CHALLENGE_PATH,
             call -> reply(call, Map.of("challenge", gate.challenge(call.user().name()))))
         .add("POST", JoinSession.CHECK_PATH, call -> sealed(call, _ -> new byte[0]))
-        .add("POST", JoinSession.MEMBER_PATH, call -> sealed(call, this::admit));
-    return registration.start();
+        .add("POST", JoinSession.MEMBER_PATH, call -> sealed(call,
+            json -> ReturningServer.answer(json, members).orElseGet(() -> admit(json))));
+    var tasks = new Closer();
+    tasks.add(registration.start());
+    serverTokens.ifPresent(tokens -> tasks.add(tokens.follow()));
+    return tasks;
   }
 
   /** Names the token's file instead of sending the token, whose key gives access to the cluster's private keys. */
@@ -95,7 +117,7 @@ public final class JoinRoutes {
     var request = Records.decode(json, JoinRequest.class).filter(decoded -> !decoded.name().isEmpty()).orElseThrow(
         () -> Refusals.badRequest("the join request is malformed: use the same version of keelson on all servers"));
     try {
-      var keyFiles = SharedKeyFiles.export(host.certDir(), host.keys());
+      var keyFiles = SharedKeyFiles.export(host.certDir(), host.keyCheck().flags());
       check(request);
       long id = admission.admit(request.name(), PeerUrls.sound(request.peerUrls()), () -> {
         checkPeerKeys(request, keyFiles);
@@ -110,9 +132,9 @@ public final class JoinRoutes {
     }
   }
 
-  private void check(JoinRequest request) {
-    var authority = KeyFingerprints.of(host.keys().signer().orElseThrow().chain());
-    if (!request.authorities().isEmpty() && !request.authorities().contains(authority.getFirst())) {
+  private void check(JoinRequest request) throws IOException {
+    var authorities = KeyFingerprints.read(host.certDir(), KeyFlags.NONE).authorities();
+    if (!request.authorities().isEmpty() && Collections.disjoint(request.authorities(), authorities)) {
       throw Refusals.badRequest("this server's certificate directory holds the keys of another cluster: run"
           + " \"keelson reset\", or choose an empty --cert-dir");
     }
@@ -122,7 +144,7 @@ public final class JoinRoutes {
   }
 
   private void checkPeerKeys(JoinRequest request, Map<String, String> keyFiles) {
-    if (request.needsPeerKeys() && !(host.usesPeerKeys() && keyFiles.containsKey("etcd/ca.key"))) {
+    if (request.needsPeerKeys() && !(host.keyCheck().usesPeerKeys() && keyFiles.containsKey("etcd/ca.key"))) {
       throw Refusals.badRequest("the cluster's members use certificates that their operator has issued: give this"
           + " server --peer-cert-file, --peer-key-file and --peer-trusted-ca-file");
     }

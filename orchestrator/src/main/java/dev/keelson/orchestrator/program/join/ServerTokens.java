@@ -1,8 +1,7 @@
 package dev.keelson.orchestrator.program.join;
 
 import dev.keelson.orchestrator.client.join.JoinToken;
-import dev.keelson.orchestrator.pki.Identity;
-import dev.keelson.orchestrator.pki.SealedBox;
+import dev.keelson.orchestrator.pki.ClusterSeal;
 import dev.keelson.orchestrator.program.shared.StoredRecord;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import java.io.IOException;
@@ -21,10 +20,12 @@ final class ServerTokens {
   /** A server with an older token in its file would bring that token back. */
   private static final int RETIRED_MAX = 1_000;
 
+  static final String PURPOSE = "keelson server token v1";
+
   private final StoredRecord<Recorded> record;
-  private final SealedBox box;
   private final Path file;
   private final RandomGenerator random;
+  private volatile ClusterSeal seal;
 
   /** @param retired ids of replaced tokens, the latest first */
   record Recorded(String id, String sealed, List<String> retired) {}
@@ -33,11 +34,31 @@ final class ServerTokens {
   record Current(JoinToken token, Optional<String> predecessor) {}
 
   /** {@code random} must be cryptographically secure. */
-  ServerTokens(ObjectStore store, Identity authority, Path certDir, RandomGenerator random) {
+  ServerTokens(ObjectStore store, ClusterSeal seal, Path certDir, RandomGenerator random) {
     this.record = new StoredRecord<>(store, "server-token", Recorded.class);
-    this.box = new SealedBox(authority.key().getEncoded(), "keelson server token v1");
+    this.seal = seal;
     this.file = certDir.resolve(JoinToken.SERVER_FILE);
     this.random = random;
+  }
+
+  /** Encrypts the token for the CA that signs now, so that the former one can be retired. */
+  synchronized void reseal(ClusterSeal rotated) {
+    seal = rotated;
+    var _ = record.updateIf(recorded -> recorded.filter(each -> seal.boxes().getFirst().open(each.sealed()).isEmpty())
+        .flatMap(each -> open(each).map(token -> new Recorded(each.id(), sealed(token), each.retired()))));
+  }
+
+  /** Updates the file when another server replaces the token, until the result is closed. Backups use the file. */
+  AutoCloseable follow() {
+    return record.follow("update " + file, this::refreshFile);
+  }
+
+  private synchronized void refreshFile() throws IOException {
+    var recorded = record.read().filter(each -> open(each).isPresent());
+    if (recorded.isPresent()
+        && JoinToken.read(file).map(own -> recorded.get().retired().contains(own.id())).orElse(true)) {
+      var _ = keep(recorded.get());
+    }
   }
 
   /** Empty if the cluster has none, or its CA has been replaced since. */
@@ -78,8 +99,11 @@ final class ServerTokens {
   }
 
   private Recorded successor(Optional<Recorded> old, JoinToken token) {
-    return new Recorded(token.id(), box.seal(token.text().getBytes(StandardCharsets.US_ASCII), random),
-        old.stream().flatMap(ServerTokens::ids).limit(RETIRED_MAX).toList());
+    return new Recorded(token.id(), sealed(token), old.stream().flatMap(ServerTokens::ids).limit(RETIRED_MAX).toList());
+  }
+
+  private String sealed(JoinToken token) {
+    return seal.boxes().getFirst().seal(token.text().getBytes(StandardCharsets.US_ASCII), random);
   }
 
   private static Stream<String> ids(Recorded recorded) {
@@ -87,6 +111,7 @@ final class ServerTokens {
   }
 
   private Optional<JoinToken> open(Recorded recorded) {
-    return box.open(recorded.sealed()).flatMap(text -> JoinToken.parse(new String(text, StandardCharsets.US_ASCII)));
+    return seal.open(List.of(recorded.sealed()))
+        .flatMap(text -> JoinToken.parse(new String(text, StandardCharsets.US_ASCII)));
   }
 }

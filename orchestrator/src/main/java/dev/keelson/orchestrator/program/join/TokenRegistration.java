@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +24,7 @@ public final class TokenRegistration {
 
   private final Path certDir;
   private final Optional<ServerTokens> serverTokens;
-  private final JoinTokens objects;
+  private final Supplier<JoinTokens> objects;
   private final boolean hasNewKeys;
 
   /**
@@ -32,7 +33,8 @@ public final class TokenRegistration {
    * @param serverTokens empty if it does not have the CA's key
    * @param hasNewKeys whether its keys have replaced the cluster's
    */
-  TokenRegistration(Path certDir, Optional<ServerTokens> serverTokens, JoinTokens objects, boolean hasNewKeys) {
+  TokenRegistration(
+      Path certDir, Optional<ServerTokens> serverTokens, Supplier<JoinTokens> objects, boolean hasNewKeys) {
     this.hasNewKeys = hasNewKeys;
     this.certDir = certDir;
     this.serverTokens = serverTokens;
@@ -69,12 +71,12 @@ public final class TokenRegistration {
   private synchronized boolean register() {
     try {
       if (hasNewKeys) {
-        objects.replaceAuthorities();
+        objects.get().replaceAuthorities();
       }
       var file = certDir.resolve(JoinToken.INITIAL_NODE_FILE);
       var initial = JoinToken.read(file);
       if (initial.isPresent()) {
-        objects.register(initial.get(), NODE_TOKEN_LIFETIME);
+        objects.get().register(initial.get(), NODE_TOKEN_LIFETIME);
         Files.deleteIfExists(file);
       }
       if (serverTokens.isPresent()) {
@@ -102,7 +104,7 @@ public final class TokenRegistration {
   }
 
   private void publish(ServerTokens.Current current) throws IOException {
-    current.predecessor().ifPresent(objects::revoke);
-    objects.register(current.token(), Duration.ZERO);
+    current.predecessor().ifPresent(objects.get()::revoke);
+    objects.get().register(current.token(), Duration.ZERO);
   }
 }

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.storage.ObjectStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,10 +25,22 @@ import picocli.CommandLine.Model.OptionSpec;
 public final class SharedSettings {
   private static final Logger LOG = LoggerFactory.getLogger(SharedSettings.class);
 
-  private static final List<String> NAMES = List.of("service-cluster-ip-range", "service-node-port-range",
-      "cluster-cidr", "allocate-node-cidrs", "load-balancer-pool", "service-account-issuer", "authorization-mode",
+  /** Of a file, the path is shared, so a server that lacks the file does not start. */
+  private static final List<Group> GROUPS = List.of(
+      new Group(List.of("oidc-issuer-url", "authentication-config"), List.of("oidc-client-id", "oidc-ca-file",
+          "oidc-username-claim", "oidc-username-prefix", "oidc-groups-claim", "oidc-groups-prefix",
+          "oidc-signing-algs", "oidc-required-claim")),
+      new Group(List.of("authentication-token-webhook-config-file"),
+          List.of("authentication-token-webhook-version", "authentication-token-webhook-cache-ttl")),
+      new Group(List.of("authorization-mode", "authorization-config"), List.of("authorization-webhook-config-file",
+          "authorization-webhook-version", "authorization-webhook-cache-authorized-ttl",
+          "authorization-webhook-cache-unauthorized-ttl")));
+
+  private static final List<String> NAMES = Stream.concat(GROUPS.stream().flatMap(Group::names), Stream.of(
+      "service-cluster-ip-range", "service-node-port-range",
+      "cluster-cidr", "allocate-node-cidrs", "load-balancer-pool", "service-account-issuer",
       "enable-admission-plugins", "disable-admission-plugins", "runtime-config", "api-virtual-address",
-      "pod-network", "disable-network-policy", "disable-kube-proxy");
+      "pod-network", "disable-network-policy", "disable-kube-proxy")).toList();
 
   /** What a cluster has if its record was written by a version without these flags. */
   private static final Map<String, String> UNRECORDED =
@@ -37,11 +51,25 @@ public final class SharedSettings {
 
   private final CommandSpec command;
 
+  /** Flags that are replaced together when a leading one is given, so that none is left over from the old method. */
+  private record Group(List<String> leading, List<String> others) {
+    Stream<String> names() {
+      return Stream.concat(leading.stream(), others.stream());
+    }
+  }
+
   /** @param flags values by name without dashes */
   record Recorded(Map<String, String> flags) {
     Recorded {
       flags = new TreeMap<>(flags);
       UNRECORDED.forEach(flags::putIfAbsent);
+      for (var group : GROUPS) {
+        for (var name : group.leading) {
+          if (!name.equals("authorization-mode")) {
+            flags.putIfAbsent(name, "");
+          }
+        }
+      }
     }
   }
 
@@ -78,12 +106,13 @@ public final class SharedSettings {
       return;
     }
     var cluster = recorded.get().flags();
-    var conflict = conflict(given(), cluster);
+    var wanted = replaces ? givenWithGroups() : given();
+    var conflict = conflict(wanted, cluster);
     if (conflict.isPresent()) {
       if (!replaces) {
         throw new UserError(conflict.get() + ", or add --replace-cluster-settings to change it for the whole cluster");
       }
-      cluster = record(store).update(latest -> withGiven(latest.orElseGet(recorded::get))).flags();
+      cluster = record(store).update(latest -> with(latest.orElseGet(recorded::get), wanted)).flags();
       LOG.warn("Changed the cluster's settings; remove --replace-cluster-settings, and restart the other servers");
     }
     cluster.forEach(this::set);
@@ -97,9 +126,22 @@ public final class SharedSettings {
             + "\": remove the flag to inherit that value");
   }
 
-  private Recorded withGiven(Recorded recorded) {
+  /** The files that decide who has access or what is audited, and hold no credentials of this server, by flag. */
+  public Map<String, Path> accessFiles() {
+    return Stream.of("authentication-config", "authorization-config", "oidc-ca-file", "token-auth-file",
+            "authorization-policy-file", "audit-policy-file").filter(name -> !value(name).isEmpty())
+        .collect(Collectors.toMap(name -> name, name -> Path.of(value(name))));
+  }
+
+  private Map<String, String> givenWithGroups() {
+    var given = given().keySet();
+    return values(Stream.concat(given.stream(), GROUPS.stream()
+        .filter(group -> group.leading.stream().anyMatch(given::contains)).flatMap(Group::names)).distinct());
+  }
+
+  private static Recorded with(Recorded recorded, Map<String, String> values) {
     var flags = new TreeMap<>(recorded.flags());
-    flags.putAll(given());
+    flags.putAll(values);
     return new Recorded(flags);
   }
 
@@ -117,6 +159,9 @@ public final class SharedSettings {
       var items = list.stream().map(String::valueOf);
       return (UNORDERED.contains(name) ? items.sorted() : items).collect(Collectors.joining(","));
     }
+    if (value instanceof Path file && !file.toString().isEmpty()) {
+      return file.toAbsolutePath().normalize().toString();
+    }
     return value == null ? "" : value.toString();
   }
 
@@ -130,10 +175,22 @@ public final class SharedSettings {
       option.setValue(value.isEmpty() ? List.of() : List.of(value.split(",")));
     } else if (option.type() == boolean.class) {
       option.setValue(Boolean.parseBoolean(value));
+    } else if (option.type() == Path.class) {
+      missingFile(name, value).ifPresent(problem -> {
+        throw new UserError(problem);
+      });
+      option.setValue(Path.of(value));
     } else {
       option.setValue(value);
     }
     LOG.info("Using the cluster's --{}={}", name, value);
+  }
+
+  /** Describes a file that the cluster's flag names and this machine lacks, with the remedy. */
+  public static Optional<String> missingFile(String name, String path) {
+    return path.isEmpty() || Files.exists(Path.of(path)) ? Optional.empty() : Optional.of("the cluster's servers use --"
+        + name + "=" + path + ", which this machine lacks: copy the file from another server to that path, or change"
+        + " the flag with --replace-cluster-settings");
   }
 
   private OptionSpec option(String name) {

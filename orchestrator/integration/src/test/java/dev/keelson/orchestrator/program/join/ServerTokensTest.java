@@ -7,18 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.join.JoinToken;
-import dev.keelson.orchestrator.pki.Identity;
-import dev.keelson.orchestrator.pki.Issuer;
-import dev.keelson.orchestrator.pki.NodeCredentials;
-import dev.keelson.orchestrator.pki.ServingNames;
+import dev.keelson.orchestrator.pki.ClusterSeal;
+import dev.keelson.orchestrator.pki.SealedBox;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -27,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ServerTokensTest {
   private final SecureRandom random = new SecureRandom();
   private final MemoryStore store = new MemoryStore(true);
-  private final Identity authority = newKey();
+  private final ClusterSeal authority = newKey();
 
   @TempDir
   private Path a;
@@ -35,9 +31,8 @@ class ServerTokensTest {
   @TempDir
   private Path b;
 
-  private Identity newKey() {
-    return NodeCredentials.serving(new Issuer(() -> Instant.EPOCH, random), "ca",
-        new ServingNames(List.of("ca"), List.of()), Duration.ofDays(1));
+  private ClusterSeal newKey() {
+    return new ClusterSeal(List.of(new SealedBox(random.generateSeed(32), ServerTokens.PURPOSE)));
   }
 
   private ServerTokens at(Path certDir) {
@@ -76,6 +71,15 @@ class ServerTokensTest {
     var written = JoinToken.forServers(random);
     written.write(b.resolve(JoinToken.SERVER_FILE));
     assertEquals(Optional.of(new ServerTokens.Current(written, Optional.of(old.id()))), at(b).reconcile(false));
+  }
+
+  @Test
+  void the_token_outlives_a_rotation_of_the_ca() throws IOException {
+    var token = at(a).reconcile(true).orElseThrow().token();
+    var next = newKey();
+    at(a).reseal(new ClusterSeal(List.of(next.boxes().getFirst(), authority.boxes().getFirst())));
+    assertEquals(Optional.of(token), new ServerTokens(store, next, b, random).read());
+    assertEquals(Optional.empty(), at(b).read());
   }
 
   @Test
