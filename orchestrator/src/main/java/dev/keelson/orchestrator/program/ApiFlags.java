@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.program;
 
 import dev.keelson.orchestrator.admission.plugin.Choice;
 import dev.keelson.orchestrator.pki.KeyFlags;
+import dev.keelson.orchestrator.program.audit.AuditFlags;
+import dev.keelson.orchestrator.program.encryption.EncryptionFlags;
 import dev.keelson.orchestrator.relay.AddressPolicy;
 import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.server.AccessSettings;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -79,7 +82,7 @@ final class ApiFlags {
   boolean anonymousAuth = true;
 
   @Option(names = "--authorization-mode", paramLabel = "MODE", split = ",", defaultValue = "Node,RBAC",
-      description = "Ordered list of authorizers: Node, RBAC, ABAC, AlwaysAllow, AlwaysDeny (default:"
+      description = "Ordered list of authorizers: Node, RBAC, ABAC, Webhook, AlwaysAllow, AlwaysDeny (default:"
           + " ${DEFAULT-VALUE}).")
   List<String> authorizationModes = List.of("Node", "RBAC");
 
@@ -131,10 +134,25 @@ final class ApiFlags {
   CertificateNames names = new CertificateNames();
 
   @Mixin
+  ShutdownFlags shutdown = new ShutdownFlags();
+
+  @Mixin
   KubeletFlags kubelet = new KubeletFlags();
 
   @Mixin
+  FlowFlags flow = new FlowFlags();
+
+  @Mixin
   FrontProxyFlags frontProxy = new FrontProxyFlags();
+
+  @Mixin
+  SingleSignOnFlags singleSignOn = new SingleSignOnFlags();
+
+  @Mixin
+  AuditFlags audit = new AuditFlags();
+
+  @Mixin
+  EncryptionFlags encryption = new EncryptionFlags();
 
   KeyFlags keys() {
     return new KeyFlags(Optional.ofNullable(clientCaFile), Optional.ofNullable(tlsCertFile),
@@ -152,10 +170,16 @@ final class ApiFlags {
       throw new IOException("--tls-san cannot add names to the certificate of --tls-cert-file: put them into that"
           + " certificate, or remove one of the two flags");
     }
+    encryption.check();
     var address = new InetSocketAddress(bindAddress, securePort);
     var admission = new Choice(Set.copyOf(enabledPlugins), Set.copyOf(disabledPlugins));
     return new ApiSettings(address, advertised() + ":" + securePort, serviceRange, nodePortRange, admission, access(),
-        runtime(), kubelet.trust(), new AddressPolicy(store, proxyToLoopback));
+        runtime(), flow.settings(), kubelet.trust(), new AddressPolicy(store, proxyToLoopback), audit.settings());
+  }
+
+  /** For flags that are accepted, but have no effect. */
+  List<String> warnings() {
+    return Stream.concat(singleSignOn.warning().stream(), audit.warnings()).toList();
   }
 
   private RuntimeConfig runtime() throws IOException {
@@ -183,9 +207,10 @@ final class ApiFlags {
     return "https://" + (address.contains(":") ? "[" + address + "]" : address) + ":" + securePort;
   }
 
-  private AccessSettings access() {
+  private AccessSettings access() throws IOException {
     return new AccessSettings(serviceAccountIssuer, Optional.ofNullable(tokenAuthFile), anonymousAuth,
-        authorizationModes, Optional.ofNullable(authorizationPolicyFile), bootstrapTokens, frontProxy.headers());
+        authorizationModes, Optional.ofNullable(authorizationPolicyFile), bootstrapTokens, frontProxy.headers(),
+        singleSignOn.settings(serviceAccountIssuer, authorizationModes, authorizationPolicyFile));
   }
 
   /** The address of the service {@code kubernetes}: the first of the range. */

@@ -1,0 +1,33 @@
+package dev.keelson.orchestrator.program;
+
+import dev.keelson.gotext.GoDuration;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** How an API server stops. */
+final class ShutdownFlags {
+  /** With the rest of the shutdown, less than the 90 s after which systemd kills a service. */
+  private static final Duration DELAY_MAX = Duration.ofSeconds(70);
+
+  @Option(names = "--shutdown-delay-duration", paramLabel = "DURATION", converter = Delay.class,
+      description = "How long to keep serving after SIGTERM while /readyz fails, so that load balancers notice"
+          + " (default: 2s if pods can use another server, otherwise 0s).")
+  private @Nullable Duration delay;
+
+  Optional<Duration> delay() {
+    return Optional.ofNullable(delay);
+  }
+
+  static final class Delay implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      return GoDuration.find(text).filter(time -> !time.isNegative() && time.compareTo(DELAY_MAX) <= 0)
+          .orElseThrow(() -> new TypeConversionException(
+              "'" + text + "' is not a duration from 0s to " + DELAY_MAX.toSeconds() + "s, such as 10s"));
+    }
+  }
+}
