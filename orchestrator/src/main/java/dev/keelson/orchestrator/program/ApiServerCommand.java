@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.program;
 
 import dev.keelson.api.etcd.config.LogSettings;
+import dev.keelson.orchestrator.program.encryption.StandaloneEncryption;
 import dev.keelson.orchestrator.storage.etcd.EtcdEndpoints;
 import dev.keelson.orchestrator.storage.etcd.EtcdEndpoints.ClientCertificate;
 import dev.keelson.orchestrator.storage.etcd.EtcdStore;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -40,11 +42,24 @@ public final class ApiServerCommand implements Callable<Integer> {
   @Mixin
   ApiFlags flags = new ApiFlags();
 
+  @Mixin
+  RemovedApiFlags removed = new RemovedApiFlags();
+
+  @Mixin
+  VerbosityFlag verbosity = new VerbosityFlag();
+
   @Override
   public Integer call() throws Exception {
+    var warnings = removed.applyTo(flags);
     var endpoints = EtcdEndpoints.of(etcdServers, Optional.ofNullable(etcdAuthority), etcdClient());
-    var program = new ApiProgram(flags, Path.of("keelson-pki"), endpoints.addresses(), ApiProgram.Inside.NOTHING);
-    return program.run(LogSettings.DEFAULT, closing -> closing.add(EtcdStore.open(endpoints, SystemTime.CLOCK)));
+    var certDir = flags.certDir == null ? Path.of("keelson-pki") : flags.certDir;
+    var program = new ApiProgram(flags, certDir, endpoints.addresses(), ApiProgram.Inside.NOTHING);
+    var log = new LogSettings(verbosity.level(), LogSettings.DEFAULT.outputs(), LogSettings.DEFAULT.json());
+    return program.run(log, closing -> {
+      warnings.forEach(LoggerFactory.getLogger(ApiServerCommand.class)::warn); // logging is set up only now
+      var store = closing.add(EtcdStore.open(endpoints, SystemTime.CLOCK));
+      return StandaloneEncryption.open(flags.encryption, certDir, store, SystemTime.CLOCK, closing);
+    });
   }
 
   private Optional<ClientCertificate> etcdClient() {

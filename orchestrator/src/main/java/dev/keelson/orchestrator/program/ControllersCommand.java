@@ -68,17 +68,24 @@ public final class ControllersCommand implements Callable<Integer> {
   @Mixin
   MonitorFlags monitor = new MonitorFlags();
 
+  @Mixin
+  MasterFlag master = new MasterFlag();
+
+  @Mixin
+  VerbosityFlag verbosity = new VerbosityFlag();
+
   @Override
   public Integer call() throws Exception {
-    return ClientProgram.run(parts -> {
+    return ClientProgram.run(verbosity.level(), parts -> {
+      var servers = master.servers();
       var metrics = new WorkMetrics();
       var settings = flags.settings(ControllerKeys.none(Kubeconfig.authorities(kubeconfigs.getFirst())), serviceRange);
-      var transport = parts.add(ServerRing.read(kubeconfigs, "kube-controller-manager"));
+      var transport = parts.add(ServerRing.read(kubeconfigs, servers, "kube-controller-manager"));
       var client = new RestClient(transport);
       var pages = new MonitorPages(metrics, ControllersConfiguration.of(settings, leaderElect, ownAccounts));
       monitor.open(PORT, pages, client, SystemTime.CLOCK, SystemRandom.seeded(), parts);
       Controllers.Accounts accounts =
-          ownAccounts ? parts.add(new OwnAccounts(kubeconfigs, transport)) : everyone(client);
+          ownAccounts ? parts.add(new OwnAccounts(kubeconfigs, servers, transport)) : everyone(client);
       var informers = new InformerPool(client, SystemRandom.seeded());
       var controllers = new Controllers(accounts, informers, new ControllerRoster(settings), SystemTime.CLOCK,
           SystemRandom.seeded(), metrics);

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.account.Account;
 import dev.keelson.orchestrator.client.account.AccountTransport;
+import dev.keelson.orchestrator.client.https.LearnedServers;
 import dev.keelson.orchestrator.program.controllers.Controllers;
 import dev.keelson.serving.lifecycle.Closer;
 import java.nio.file.Path;
@@ -18,13 +19,15 @@ final class OwnAccounts implements Controllers.Accounts, AutoCloseable {
   private static final String PROGRAM = "kube-controller-manager";
 
   private final List<Path> kubeconfigs;
+  private final LearnedServers servers;
   private final Transport own;
   private final Map<String, ApiClient> clients = new ConcurrentHashMap<>();
   private final Closer transports = new Closer();
 
   /** @param own acts as the user of the kubeconfigs, who may create accounts and their tokens */
-  OwnAccounts(List<Path> kubeconfigs, Transport own) {
+  OwnAccounts(List<Path> kubeconfigs, LearnedServers servers, Transport own) {
     this.kubeconfigs = List.copyOf(kubeconfigs);
+    this.servers = servers;
     this.own = own;
   }
 
@@ -37,7 +40,7 @@ final class OwnAccounts implements Controllers.Accounts, AutoCloseable {
   public ApiClient account(String name) {
     return clients.computeIfAbsent(name, _ -> {
       var account = new Account(new ObjectKey("kube-system", name), PROGRAM, true);
-      return new RestClient(transports.add(new AccountTransport(kubeconfigs, own, account, SystemTime.CLOCK)));
+      return new RestClient(transports.add(new AccountTransport(kubeconfigs, servers, own, account, SystemTime.CLOCK)));
     });
   }
 

@@ -56,14 +56,21 @@ public final class SchedulerCommand implements Callable<Integer> {
   @Mixin
   MonitorFlags monitor = new MonitorFlags();
 
+  @Mixin
+  MasterFlag master = new MasterFlag();
+
+  @Mixin
+  VerbosityFlag verbosity = new VerbosityFlag();
+
   @Override
   public Integer call() throws Exception {
-    return ClientProgram.run(parts -> {
+    return ClientProgram.run(verbosity.level(), parts -> {
+      var servers = master.servers();
       var metrics = new WorkMetrics();
       var source = config == null ? null : SettingsFile.read(config);
       var file = source == null ? SchedulerConfiguration.USUAL : source.plainObject();
       var configuration = source == null ? SchedulerConfiguration.usual() : configuration(source);
-      var transport = parts.add(ServerRing.read(kubeconfigs(configuration), "kube-scheduler"));
+      var transport = parts.add(ServerRing.read(kubeconfigs(configuration), servers, "kube-scheduler"));
       var client = new RestClient(transport);
       var informers = new InformerPool(client, SystemRandom.seeded());
       var scheduling = new Scheduling(client, informers, configuration, SystemTime.CLOCK, SystemRandom.seeded(),
