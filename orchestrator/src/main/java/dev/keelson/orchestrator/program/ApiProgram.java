@@ -42,6 +42,7 @@ final class ApiProgram {
   private final Inside inside;
   private final Closer parts = new Closer();
   private final CompletableFuture<Ending> ending = new CompletableFuture<>();
+  private final CompletableFuture<ApiServer> opened = new CompletableFuture<>();
   private volatile boolean hasEnded;
 
   /** Opens the store that the API is served on. */
@@ -77,8 +78,10 @@ final class ApiProgram {
       var _ = flags.keys();
       var store = opening.open(parts);
       var settings = flags.settings(storeAddresses); // with the flags that were inherited from the cluster
+      flags.warnings().forEach(LOG::warn);
       var keys = keys();
       var server = parts.add(ApiServer.open(store, settings, keys, SystemTime.CLOCK, new SecureRandom()));
+      opened.complete(server);
       inside.start(server, keys, parts);
       server.routes().complete();
       parts.add(new KeyRenewal(KeyRenewal.PERIOD, this::keys, server::show));
@@ -87,7 +90,9 @@ final class ApiProgram {
       new Supervisor(System.getenv()).ready();
     } catch (IOException | DirectoryException refused) {
       closeQuietly();
-      LOG.error("{}", Causes.of(refused));
+      var sentence = Causes.of(refused);
+      LOG.error("{}", sentence.contains("does not have that address")
+          ? sentence + "; if this machine's address has changed, run \"keelson rejoin\"" : sentence);
       return 1;
     } catch (UserError refused) {
       closeQuietly();
@@ -97,6 +102,13 @@ final class ApiProgram {
     closeQuietly();
     LOG.error("{}", reason.sentence());
     return reason.removed() ? 0 : 1;
+  }
+
+  /** Puts rotated keys to use, and renews what the former ones have signed. Any thread. */
+  void reloadKeys() throws IOException {
+    var keys = keys();
+    opened.join().keys().set(keys);
+    opened.join().show(keys);
   }
 
   /** Makes {@link #run} return. Any thread. */
@@ -152,7 +164,16 @@ final class ApiProgram {
         ? InetAddress.getLoopbackAddress().getHostAddress() : flags.advertiseAddress;
   }
 
+  /** Requests end first, so the virtual address, the leases and the store's leadership are handed over after them. */
   private void stop() {
+    try {
+      if (!hasEnded && opened.isDone()) {
+        LOG.info("Shutting down: leaving the endpoints and finishing requests");
+        opened.join().retire(flags.shutdown.delay());
+      }
+    } catch (InterruptedException hurried) {
+      Thread.currentThread().interrupt();
+    }
     if (!hasEnded && close()) {
       LOG.info("closed");
     }

@@ -12,8 +12,9 @@ record Ending(String sentence, boolean removed) {
   /** Of what a member reports. */
   static Ending of(String what, Throwable cause, Path dataDirectory) {
     return RunningMember.isRemoval(cause)
-        ? new Ending("this server has been permanently removed from the cluster: run \"keelson reset\", or delete "
-            + dataDirectory + ", before it joins again", true)
+        ? new Ending("this server has been permanently removed from the cluster: if the cluster was restored, run"
+            + " \"keelson rejoin TOKEN@URL\"; otherwise run \"keelson reset\", or delete " + dataDirectory
+            + ", before it joins again", true)
         : new Ending(what + ": " + cause.getMessage(), false);
   }
 }

@@ -9,7 +9,9 @@ import dev.keelson.gotext.HostName;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.client.join.JoinTicket;
-import dev.keelson.orchestrator.pki.ClusterKeys;
+import dev.keelson.orchestrator.program.backup.ScheduleFlags;
+import dev.keelson.orchestrator.program.backup.ScheduledBackups;
+import dev.keelson.orchestrator.program.backup.ServerFiles;
 import dev.keelson.orchestrator.program.controllers.ControllerFlags;
 import dev.keelson.orchestrator.program.controllers.ControllerKeys;
 import dev.keelson.orchestrator.program.controllers.ControllerRoster;
@@ -94,6 +96,9 @@ public final class ServerCommand implements Callable<Integer> {
           + " Use it for one start only (default: ${DEFAULT-VALUE}).")
   boolean replacesSettings;
 
+  @Mixin
+  ScheduleFlags backups = new ScheduleFlags();
+
   @Spec
   @Nullable CommandSpec spec;
 
@@ -135,6 +140,12 @@ public final class ServerCommand implements Callable<Integer> {
     return virtualAddress().map(address -> VirtualApiAddress.checked(address, flags, controllerFlags));
   }
 
+  /** For {@code keelson init} and {@code join}, which report a mistake before they install anything. */
+  public void checkSingleSignOn() throws IOException {
+    var _ = flags.singleSignOn.settings(
+        flags.serviceAccountIssuer, flags.authorizationModes, flags.authorizationPolicyFile);
+  }
+
   private static int print(String text) {
     System.out.print(text);
     return 0;
@@ -152,26 +163,37 @@ public final class ServerCommand implements Callable<Integer> {
     var identity = SystemRandom.identity(settings.member().name());
     var certDir = certDir(settings.member().dataDirectory());
     var _ = checkedVirtualAddress();
+    backups.check();
     var start = new ServerStart(new ServerStart.Options(flags, new SharedSettings(requireNonNull(spec)), ticket(),
         insecureClientUrls, replacesKeys, replacesSettings), settings, certDir);
     var started = new CompletableFuture<ServerStart.Started>();
     var program = new ApiProgram(flags, certDir, listeners(settings), (server, keys, closing) -> {
       // Controllers and scheduler report their wrong flags first: a server that is promoted must stay.
       var virtual = checkedVirtualAddress();
-      startInside(identity, server, keys, closing);
+      startInside(identity, server, closing);
       MemberRoutes.addTo(server.routes(), started.join().member(), new ServerFacts(
           flags.advertised(), flags.securePort, certDir, Optional.ofNullable(flags.tlsCertFile), SystemTime.CLOCK));
+      new ServerKeys(requireNonNull(spec), settings, certDir)
+          .addTo(server, flags.advertisedUrl(), started.join(), closing);
       start.finish(started.join(), server, keys, closing);
+      backupsOf(settings, certDir).start(started.join().member(), server, closing);
       if (virtual.isPresent()) {
         closing.add(virtual.get().share(server));
       }
     });
     return program.run(settings.log(), closing -> {
       started.complete(start.openStore(closing));
+      started.join().handover().onChange(program::reloadKeys);
       var _ = started.join().ended().thenAccept(program::end);
       flags.names.setVirtualAddress(virtualAddress());
-      return started.join().store();
+      return started.join().encryption().store();
     });
+  }
+
+  private ScheduledBackups backupsOf(Settings settings, Path certDir) {
+    var config = Optional.ofNullable(requireNonNull(spec).findOption("--config")).<Path>map(flag -> flag.getValue());
+    var files = new ServerFiles(settings.member().dataDirectory(), certDir, config, backups.passphrase());
+    return new ScheduledBackups(backups, files, settings.member().name(), SystemTime.CLOCK);
   }
 
   /** All that the member listens on. */
@@ -180,8 +202,8 @@ public final class ServerCommand implements Callable<Integer> {
         .flatMap(List::stream).map(TcpAddress::address).toList();
   }
 
-  private void startInside(String identity, ApiServer server, ClusterKeys keys, Closer closing) throws IOException {
-    var roster = new ControllerRoster(controllerFlags.settings(ControllerKeys.of(keys), flags.serviceRange));
+  private void startInside(String identity, ApiServer server, Closer closing) throws IOException {
+    var roster = new ControllerRoster(controllerFlags.settings(ControllerKeys.of(server.keys()), flags.serviceRange));
     var accounts = new LocalAccounts(server);
     var informers = new InformerPool(accounts.program(), SystemRandom.seeded());
     // With none, it would lead and do nothing, while those of another process wait.

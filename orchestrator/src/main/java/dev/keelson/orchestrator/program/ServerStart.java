@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.program;
 
 import dev.keelson.api.etcd.RunningMember;
+import dev.keelson.api.etcd.cluster.ClusterFormat;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.gotext.UserError;
@@ -8,10 +9,14 @@ import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.PkiDirectory;
+import dev.keelson.orchestrator.program.encryption.ServerEncryption;
 import dev.keelson.orchestrator.program.join.JoinRoutes;
 import dev.keelson.orchestrator.program.join.ServerJoin;
 import dev.keelson.orchestrator.program.join.TokenRegistration;
+import dev.keelson.orchestrator.program.restore.RestoredCluster;
+import dev.keelson.orchestrator.program.shared.AccessFiles;
 import dev.keelson.orchestrator.program.shared.KeyCheck;
+import dev.keelson.orchestrator.program.shared.KeyHandover;
 import dev.keelson.orchestrator.program.shared.SharedSettings;
 import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.status.Refusal;
@@ -53,8 +58,14 @@ final class ServerStart {
   record Options(ApiFlags api, SharedSettings shared, Optional<JoinTicket> ticket, boolean insecureClientUrls,
       boolean replacesKeys, boolean replacesSettings) {}
 
-  /** @param ended completes when the member cannot go on */
-  record Started(RunningMember member, ObjectStore store, CompletableFuture<Ending> ended) {}
+  /**
+   * A member with a leader.
+   *
+   * @param store without decryption
+   * @param ended completes when the member cannot go on
+   */
+  record Started(RunningMember member, ObjectStore store, KeyHandover handover, ServerEncryption encryption,
+      CompletableFuture<Ending> ended) {}
 
   @FunctionalInterface
   private interface Step {
@@ -77,8 +88,9 @@ final class ServerStart {
     new StoreExposure(settings).warnings(options.insecureClientUrls()).forEach(LOG::warn);
     TokenRegistration.checkFiles(certDir);
     var started = startMember(closing);
-    retry(started, "compare this server's keys with the cluster's", () -> checkKeys(started.store()));
+    retry(started, "compare this server's keys with the cluster's", () -> checkKeys(started));
     keyCheck.remember();
+    retry(started, "set up encryption", () -> started.encryption().open(options.replacesKeys()));
     retry(started, "read the cluster's settings",
         () -> options.shared().inherit(started.store(), options.replacesSettings()));
     if (options.api().tlsCertFile == null) {
@@ -102,7 +114,11 @@ final class ServerStart {
       // A member that stops before it is ready reports why, unless the process is exiting anyway.
       awaitLeader(CompletableFuture.anyOf(member.ready().exceptionallyCompose(_ -> ended.thenAccept(_ -> {})), ended));
       if (!ended.isDone()) {
-        return new Started(member, new LocalStore(member.kv(), SystemTime.CLOCK, () -> !awaitsPromotion.get()), ended);
+        var store = new LocalStore(member.kv(), SystemTime.CLOCK, () -> !awaitsPromotion.get());
+        var encryption = closing.add(new ServerEncryption(options.api().encryption, certDir, store,
+            () -> LocalStore.done(member.format().require(ClusterFormat.THIRD)), SystemTime.CLOCK));
+        return new Started(
+            member, store, KeyHandover.of(store, certDir, new StoreMembers(member.members())), encryption, ended);
       }
       member.close();
       if (!ended.join().removed() || !join.startOver()) {
@@ -125,9 +141,13 @@ final class ServerStart {
   }
 
   /** The server of a full store has to start, so that objects can be deleted. */
-  private void checkKeys(ObjectStore store) throws IOException {
+  private void checkKeys(Started started) throws IOException {
     try {
-      keyCheck.againstStore(store);
+      if (options.replacesKeys()) {
+        started.handover().discardForeign();
+      }
+      started.handover().catchUp();
+      keyCheck.againstStore(started.store());
     } catch (Refusal refused) {
       if (!refused.text().endsWith("database space exceeded")) {
         throw refused;
@@ -146,10 +166,21 @@ final class ServerStart {
       awaitsPromotion.set(false);
     }
     var api = options.api();
-    var host = new JoinRoutes.Host(api.advertisedUrl(), certDir, keys, options.shared(), api.names.given(),
-        keyCheck.usesPeerKeys(), options.replacesKeys(), settings.features().learnersMax());
-    closing.add(new JoinRoutes(host, started.store(), members, SystemTime.CLOCK).addTo(server));
+    var host = new JoinRoutes.Host(api.advertisedUrl(), keyCheck, keys, options.shared(), api.names.given(),
+        settings.features().learnersMax());
+    closing.add(new AccessFiles(started.store(), settings.member().name(), options.shared().accessFiles(),
+        () -> members.list().stream().map(member -> member.name()).toList()).start());
+    closing.add(new JoinRoutes(host, started.store(), members, SystemTime.CLOCK).addTo(server, started.handover()));
+    closing.add(new RestoredCluster(settings.member().dataDirectory()).announce(server));
     closing.add(new KeyRenewal(KeyRenewal.PERIOD, () -> keys, _ -> peerKeys.ensure(settings)));
+    started.handover().onChange(() -> {
+      peerKeys.ensure(settings);
+      keyCheck.remember();
+      keyCheck.againstStore(started.store());
+    });
+    started.encryption().serve(server.routes(), started.handover());
+    started.member().reports().extend(started.encryption()::report);
+    closing.add(started.handover().start());
   }
 
   /** Like the wait for a quorum, this has no limit: the store may be electing a leader. */

@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.controller.certificate.ApprovalController;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.Yaml;
@@ -41,6 +42,9 @@ final class JoinApprovalLiveTest {
     grant(TOKEN, "system:node-bootstrapper", "system:certificates.k8s.io:certificatesigningrequests:nodeclient");
     grant("system:node:ready", "system:node-bootstrapper",
         "system:certificates.k8s.io:certificatesigningrequests:selfnodeclient");
+    admin.create(ResourceTypes.NODES, "",
+        Yaml.object("{metadata: {name: restored}, status: {conditions: [{type: Ready, status: 'True'}]}}"));
+    new RestoreNotice(admin).publish(1);
     Map.of("ready", "True", "lost", "Unknown", "broken", "False").forEach((name, ready) ->
         admin.create(ResourceTypes.NODES, "", Yaml.object(
             "{metadata: {name: %s}, status: {conditions: [{type: Ready, status: '%s'}]}}".formatted(name, ready))));
@@ -89,7 +93,7 @@ final class JoinApprovalLiveTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"new", "lost", "broken"})
+  @ValueSource(strings = {"new", "lost", "broken", "restored"})
   void a_token_gets_any_other_name(String node) {
     assertEquals("Approved", decision(TOKEN, node).path("type").asText());
   }

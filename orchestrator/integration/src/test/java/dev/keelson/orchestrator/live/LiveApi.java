@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.live;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.admission.plugin.Choice;
+import dev.keelson.orchestrator.audit.trail.AuditSettings;
 import dev.keelson.orchestrator.authn.ProxyHeaders;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceTypes;
@@ -16,6 +17,7 @@ import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
+import dev.keelson.orchestrator.flow.FlowSettings;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -29,6 +31,7 @@ import dev.keelson.orchestrator.server.AccessSettings;
 import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.server.ApiSettings;
 import dev.keelson.orchestrator.storage.MemoryStore;
+import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
@@ -62,7 +65,7 @@ public final class LiveApi implements AutoCloseable {
   private final EventWriter events;
 
   private LiveApi(
-      Path directory, MemoryStore store, InstantSource clock, RandomGenerator identities, AddressPolicy addressPolicy) {
+      Path directory, ObjectStore store, InstantSource clock, RandomGenerator identities, AddressPolicy addressPolicy) {
     this.clock = clock;
     try {
       keys = new PkiDirectory(TokenKeyFiles.in(directory), new Issuer(clock, new SecureRandom()), clock).ensure(
@@ -92,7 +95,7 @@ public final class LiveApi implements AutoCloseable {
   }
 
   /** Starts a server whose store, time and generated names the caller controls. */
-  public static LiveApi start(Path directory, MemoryStore store, InstantSource clock, RandomGenerator identities) {
+  public static LiveApi start(Path directory, ObjectStore store, InstantSource clock, RandomGenerator identities) {
     return new LiveApi(directory, store, clock, identities, new AddressPolicy(List.of(), false)).ready();
   }
 
@@ -117,7 +120,7 @@ public final class LiveApi implements AutoCloseable {
   }
 
   /** Before a server opens its port it starts everything else, and meanwhile somebody can take the port. */
-  private static ApiServer open(MemoryStore store, ClusterKeys keys, InstantSource clock, RandomGenerator identities,
+  private static ApiServer open(ObjectStore store, ClusterKeys keys, InstantSource clock, RandomGenerator identities,
       AddressPolicy addressPolicy) throws IOException {
     while (true) {
       try {
@@ -134,7 +137,7 @@ public final class LiveApi implements AutoCloseable {
     return new ApiSettings(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), "127.0.0.1:6443",
         "10.96.0.0/12", "30000-32767", Choice.USUAL, new AccessSettings("https://kubernetes.default.svc.cluster.local",
             Optional.empty(), true, List.of("Node", "RBAC"), Optional.empty(), true, ProxyHeaders.USUAL),
-        RuntimeConfig.USUAL, NodeTrust.USUAL, addressPolicy);
+        RuntimeConfig.USUAL, FlowSettings.USUAL, NodeTrust.USUAL, addressPolicy, AuditSettings.NONE);
   }
 
   /** The port stands in the service {@code kubernetes}, so it has to be known before it is opened. */

@@ -74,7 +74,7 @@ final class JoinStormTest {
     try (var storm = new Storm(api, seed, REQUESTS)) {
       storm.run(ApprovalController::new);
       storm.run(context -> new SigningController(context, new Issuer(context.clock(), new SecureRandom()),
-          api.keys().signer().orElseThrow(), Duration.ofDays(1)));
+          api.keys().signer()::orElseThrow, Duration.ofDays(1)));
       storm.run(CleaningController::new);
       for (int step = 0; step < STEPS; step++) {
         storm.step();

@@ -60,8 +60,8 @@ final class UpkeepStormTest {
     var random = new SplittableRandom(seed);
     try (var storm = new Storm(api, seed, ResourceTypes.SERVICE_ACCOUNTS, ResourceTypes.SECRETS)) {
       storm.run(DefaultAccountController::new);
-      storm.run(context -> new RootAuthorityController(context, "PEM"));
-      storm.run(context -> new TokenSecretController(context, "PEM", (_, _, uid, _) -> "for " + uid));
+      storm.run(context -> new RootAuthorityController(context, () -> "PEM"));
+      storm.run(context -> new TokenSecretController(context, () -> "PEM", (_, _, uid, _) -> "for " + uid));
       for (int step = 0; step < STEPS; step++) {
         storm.step();
         switch (random.nextInt(10)) {

@@ -140,7 +140,8 @@ public final class LocalStore implements ObjectStore {
     return swap.done() ? new Swap.Made(swap.revision()) : new Swap.Lost(swap.current().map(LocalStore::stored));
   }
 
-  static <T> T done(CompletableFuture<T> answer) {
+  /** Waits for an answer of the member; its errors become refusals. */
+  public static <T> T done(CompletableFuture<T> answer) {
     try {
       return answer.join();
     } catch (CompletionException failed) {

@@ -18,6 +18,10 @@ public record StoreMembers(LocalMembers local) {
     return LocalStore.done(local.addLearner(peerUrls));
   }
 
+  public void move(long id, List<String> peerUrls) {
+    LocalStore.done(local.move(id, peerUrls));
+  }
+
   public void remove(long id) {
     LocalStore.done(local.remove(id));
   }

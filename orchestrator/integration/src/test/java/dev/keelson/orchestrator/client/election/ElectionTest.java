@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -57,11 +58,32 @@ class ElectionTest {
     }
   }
 
+  @Test
+  void a_leader_that_cannot_work_gives_the_lease_to_another() throws Exception {
+    var fit = new AtomicBoolean(true);
+    // The clock stands still, so the lease never expires.
+    try (var api = LiveApi.start(directory);
+        var _ = Election.start(api.admin(), KEY, "first", QUICK, () -> Instant.EPOCH, () -> work("first"), fit::get)) {
+      assertEquals("first leads", next());
+      try (var _ = Election.start(api.admin(), KEY, "second", QUICK, () -> Instant.EPOCH, () -> work("second"))) {
+        fit.set(false);
+        assertEquals("first rests", next());
+        // On a slow machine the first may try once more before the second looks.
+        for (var line = next(); !line.equals("second leads"); line = next()) {
+          assertTrue(line.startsWith("first "), line);
+        }
+      }
+    }
+  }
+
   private Election stand(LiveApi api, String name) {
-    return Election.start(api.admin(), KEY, name, QUICK, () -> Instant.ofEpochMilli(millis.incrementAndGet()), () -> {
-      news.add(name + " leads");
-      return () -> news.add(name + " rests");
-    });
+    return Election.start(api.admin(), KEY, name, QUICK, () -> Instant.ofEpochMilli(millis.incrementAndGet()),
+        () -> work(name));
+  }
+
+  private AutoCloseable work(String name) {
+    news.add(name + " leads");
+    return () -> news.add(name + " rests");
   }
 
   private String next() throws InterruptedException {

@@ -99,6 +99,18 @@ class ServerRingTest {
   }
 
   @Test
+  void a_replacement_is_used_instead_of_the_server_in_the_kubeconfig() throws Exception {
+    try (var api = LiveApi.start(directory); var gone = silent()) {
+      var learned = new LearnedServers(Optional.of("https://127.0.0.1:" + api.address().getPort()));
+      try (var ring = ServerRing.read(List.of(kubeconfig(api, "gone", gone.getLocalPort())), learned, "tester")) {
+        var client = new RestClient(ring);
+        assertEquals("default", Metadata.name(retried(() -> client.get(ResourceTypes.NAMESPACES, DEFAULT))));
+        assertEquals(Optional.empty(), learned.preferred(), "the ring did not have to switch");
+      }
+    }
+  }
+
+  @Test
   void watches_leave_a_server_that_drops_packets() throws Exception {
     var learned = new LearnedServers();
     try (var api = LiveApi.start(directory); var wire = new Wire(api.address().getPort()); var ring = ServerRing.start(
