@@ -86,20 +86,26 @@ final class FakeRuntime implements AutoCloseable {
   FakeRuntime(Path socket, long seed, double failureRate) throws IOException {
     this.random = new Random(seed);
     this.failureRate = failureRate;
-    this.server = serve(socket, new Containers());
+    this.server = serve(socket, new Containers(), new Images());
   }
 
   /** With another service for containers. */
   FakeRuntime(Path socket, BindableService containers) throws IOException {
     this.random = new Random(0);
-    this.server = serve(socket, containers);
+    this.server = serve(socket, containers, new Images());
   }
 
-  private Server serve(Path socket, BindableService containers) throws IOException {
+  /** With other services for containers and images. */
+  FakeRuntime(Path socket, BindableService containers, BindableService images) throws IOException {
+    this.random = new Random(0);
+    this.server = serve(socket, containers, images);
+  }
+
+  private Server serve(Path socket, BindableService containers, BindableService images) throws IOException {
     return NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(socket))
         .channelFactory(NioServerDomainSocketChannel::new).withChildOption(ChannelOption.SO_KEEPALIVE, null)
         .bossEventLoopGroup(loop).workerEventLoopGroup(loop)
-        .addService(containers).addService(new Images()).build().start();
+        .addService(containers).addService(images).build().start();
   }
 
   /** From now on, of all calls. */

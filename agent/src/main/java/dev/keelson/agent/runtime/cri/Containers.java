@@ -6,6 +6,7 @@ import dev.keelson.agent.runtime.cri.proto.ContainerConfig;
 import dev.keelson.agent.runtime.cri.proto.ContainerStats;
 import dev.keelson.agent.runtime.cri.proto.ContainerStatus;
 import dev.keelson.agent.runtime.cri.proto.ContainerStatusRequest;
+import dev.keelson.agent.runtime.cri.proto.ContainerStatusResponse;
 import dev.keelson.agent.runtime.cri.proto.CreateContainerRequest;
 import dev.keelson.agent.runtime.cri.proto.ExecRequest;
 import dev.keelson.agent.runtime.cri.proto.ExecSyncRequest;
@@ -61,8 +62,13 @@ public final class Containers {
   }
 
   public ContainerStatus status(String id) throws CriFailure {
-    var request = ContainerStatusRequest.newBuilder().setContainerId(id).build();
-    return cri.call(RuntimeServiceGrpc.getContainerStatusMethod(), request).getStatus();
+    return inspect(id, false).getStatus();
+  }
+
+  /** With {@code verbose}, includes the runtime's own details, such as the process ID and the OCI specification */
+  public ContainerStatusResponse inspect(String id, boolean verbose) throws CriFailure {
+    var request = ContainerStatusRequest.newBuilder().setContainerId(id).setVerbose(verbose).build();
+    return cri.call(RuntimeServiceGrpc.getContainerStatusMethod(), request);
   }
 
   /** All that there are, also those that have ended. */

@@ -6,6 +6,7 @@ import dev.keelson.agent.runtime.cri.proto.ImageFsInfoRequest;
 import dev.keelson.agent.runtime.cri.proto.ImageServiceGrpc;
 import dev.keelson.agent.runtime.cri.proto.ImageSpec;
 import dev.keelson.agent.runtime.cri.proto.ImageStatusRequest;
+import dev.keelson.agent.runtime.cri.proto.ImageStatusResponse;
 import dev.keelson.agent.runtime.cri.proto.ListImagesRequest;
 import dev.keelson.agent.runtime.cri.proto.PullImageRequest;
 import dev.keelson.agent.runtime.cri.proto.RemoveImageRequest;
@@ -27,9 +28,14 @@ public final class Images {
 
   /** Empty when it is not here. */
   public Optional<Image> find(String name) throws CriFailure {
-    var answer = cri.call(
-        ImageServiceGrpc.getImageStatusMethod(), ImageStatusRequest.newBuilder().setImage(spec(name)).build());
+    var answer = inspect(name, false);
     return answer.hasImage() ? Optional.of(answer.getImage()) : Optional.empty();
+  }
+
+  /** With {@code verbose}, includes the runtime's own details, such as the image's configuration */
+  public ImageStatusResponse inspect(String name, boolean verbose) throws CriFailure {
+    var request = ImageStatusRequest.newBuilder().setImage(spec(name)).setVerbose(verbose).build();
+    return cri.call(ImageServiceGrpc.getImageStatusMethod(), request);
   }
 
   /** Fetches it; what is here already is not fetched again. */

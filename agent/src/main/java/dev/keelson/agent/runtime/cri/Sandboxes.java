@@ -5,6 +5,7 @@ import dev.keelson.agent.runtime.cri.proto.PodSandbox;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxConfig;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxStatus;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxStatusRequest;
+import dev.keelson.agent.runtime.cri.proto.PodSandboxStatusResponse;
 import dev.keelson.agent.runtime.cri.proto.PortForwardRequest;
 import dev.keelson.agent.runtime.cri.proto.RemovePodSandboxRequest;
 import dev.keelson.agent.runtime.cri.proto.RunPodSandboxRequest;
@@ -39,8 +40,13 @@ public final class Sandboxes {
   }
 
   public PodSandboxStatus status(String id) throws CriFailure {
-    var request = PodSandboxStatusRequest.newBuilder().setPodSandboxId(id).build();
-    return cri.call(RuntimeServiceGrpc.getPodSandboxStatusMethod(), request).getStatus();
+    return inspect(id, false).getStatus();
+  }
+
+  /** With {@code verbose}, includes the runtime's own details, such as the process ID and the result of CNI */
+  public PodSandboxStatusResponse inspect(String id, boolean verbose) throws CriFailure {
+    var request = PodSandboxStatusRequest.newBuilder().setPodSandboxId(id).setVerbose(verbose).build();
+    return cri.call(RuntimeServiceGrpc.getPodSandboxStatusMethod(), request);
   }
 
   /** Kills what still runs in it, and gives its network back. May be called again. */

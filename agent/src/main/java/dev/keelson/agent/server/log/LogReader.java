@@ -16,6 +16,8 @@ public final class LogReader implements AutoCloseable {
   private final LogOptions options;
   private final LogText text;
   private LogFile file;
+  /** The stream of the pending text, for a listener that separates streams. */
+  private boolean isError;
 
   /** Receives the log. */
   public interface Listener {
@@ -24,6 +26,15 @@ public final class LogReader implements AutoCloseable {
 
     /** Waits for the pause; false as soon as the client has disconnected. */
     boolean stays(Duration pause) throws InterruptedException;
+
+    /** Whether the container's standard error goes to {@link #takeError} instead of {@link #take}. */
+    default boolean separatesStreams() {
+      return false;
+    }
+
+    default void takeError(byte[] piece) throws InterruptedException {
+      take(piece);
+    }
   }
 
   private LogReader(Path path, LogOptions options, LogFile file) {
@@ -67,12 +78,25 @@ public final class LogReader implements AutoCloseable {
   /** All that is there. */
   private void copy(Listener listener) throws IOException, InterruptedException {
     for (var next = file.next(); next.isPresent() && !text.isFull(); next = file.next()) {
+      if (listener.separatesStreams() && next.get().isError() != isError) {
+        flush(listener);
+        isError = !isError;
+      }
       text.add(next.get());
       if (text.size() >= PIECE_BYTES) {
-        listener.take(text.take());
+        flush(listener);
       }
     }
-    if (text.size() > 0) {
+    flush(listener);
+  }
+
+  private void flush(Listener listener) throws InterruptedException {
+    if (text.size() == 0) {
+      return;
+    }
+    if (isError) {
+      listener.takeError(text.take());
+    } else {
       listener.take(text.take());
     }
   }

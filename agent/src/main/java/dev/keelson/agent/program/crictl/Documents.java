@@ -1,0 +1,74 @@
+package dev.keelson.agent.program.crictl;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.fasterxml.jackson.dataformat.yaml.util.StringQuotingChecker;
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.codec.encode.JsonText;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Prints a tree as JSON, as YAML or through a template. */
+final class Documents {
+  private static final Pattern FIELD = Pattern.compile("\\{\\{\\s*((?:\\.\\w+)+)\\s*}}");
+
+  private Documents() {}
+
+  static void json(PrintStream out, JsonNode document) {
+    out.writeBytes(JsonText.pretty(document));
+    out.println();
+  }
+
+  static void yaml(PrintStream out, JsonNode document) throws IOException {
+    var factory = YAMLFactory.builder().stringQuotingChecker(new Quoting())
+        .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER).disable(YAMLGenerator.Feature.SPLIT_LINES)
+        .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES).build();
+    out.writeBytes(new YAMLMapper(factory).writeValueAsBytes(sorted(document)));
+    out.println();
+  }
+
+  /** Supports the part of Go's templates that selects strings, numbers and booleans: <code>{{.info.pid}}</code>. */
+  static void template(PrintStream out, JsonNode document, String template) {
+    if (FIELD.matcher(template).replaceAll("").contains("{{")) {
+      throw new UserError("--template supports only fields, such as {{.info.pid}}: for more, use --output=json and jq");
+    }
+    out.println(FIELD.matcher(template).replaceAll(field -> {
+      var value = document.at(field.group(1).replace('.', '/'));
+      if (!value.isValueNode()) {
+        throw new UserError("--template: " + field.group(1) + (value.isMissingNode() ? " does not exist"
+            : " is not a single value") + "; --output=json shows all fields");
+      }
+      return Matcher.quoteReplacement(value.asText());
+    }));
+  }
+
+  /** With the keys of all objects in order, as Go writes maps. */
+  static JsonNode sorted(JsonNode node) {
+    if (node.isArray()) {
+      return JsonNodeFactory.instance.arrayNode().addAll(node.valueStream().map(Documents::sorted).toList());
+    }
+    if (!node.isObject()) {
+      return node;
+    }
+    var object = JsonNodeFactory.instance.objectNode();
+    node.propertyStream().sorted(Map.Entry.comparingByKey())
+        .forEach(member -> object.set(member.getKey(), sorted(member.getValue())));
+    return object;
+  }
+
+  /** Without quotes, a reader would take IDs such as 12e4, and timestamps, for numbers and times. */
+  private static final class Quoting extends StringQuotingChecker.Default {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public boolean needToQuoteValue(String value) {
+      return super.needToQuoteValue(value) || looksLikeYAMLNumber(value);
+    }
+  }
+}
