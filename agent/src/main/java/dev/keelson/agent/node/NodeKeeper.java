@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -40,6 +41,9 @@ final class NodeKeeper {
   private final Registration registration;
   private Optional<ObjectNode> lease = Optional.empty();
   private String uid = "";
+  /** Of the Node when it was last read. */
+  private String version = "";
+
   private boolean registered;
   private boolean deleted;
   private Instant renewed = Instant.EPOCH;
@@ -104,6 +108,7 @@ final class NodeKeeper {
       node = takeOver(nodeReading.conditions());
     }
     uid = Metadata.uid(node);
+    version = Metadata.resourceVersion(node);
     registration.registered(uid);
   }
 
@@ -142,6 +147,7 @@ final class NodeKeeper {
     var node = find();
     node.map(found -> found.path("status")).filter(stored -> due || differs(stored, nodeReading))
         .ifPresent(stored -> write(stored, nodeReading, now));
+    node.filter(RestoreNotice::isUnclaimed).ifPresent(_ -> new RestoreNotice(client).claim(live.info().name()));
     return node.isPresent();
   }
 
@@ -154,9 +160,15 @@ final class NodeKeeper {
       node.ifPresent(_ -> registration.replaced());
       return Optional.empty();
     }
+    if (node.isEmpty() && new RestoreNotice(client).isRestoredSince(version)) {
+      LOG.info("The cluster was restored from a backup that lacks node {}; registering it again", name);
+      register();
+      return find();
+    }
     if (node.isEmpty() && !deleted) {
       LOG.warn("Node {} was deleted from the cluster; restart its agent to register it again", name);
     }
+    version = node.map(Metadata::resourceVersion).orElse(version);
     deleted = node.isEmpty();
     if (found.isPresent() && !found.get().equals(uid)) {
       uid = found.get();

@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 
 /**
- * Loads the agent's classes during the training run for the AOT cache. The build cannot run a real agent, because it
- * has neither root nor containers.
+ * Loads the classes of the agent, and of the commands that share its AOT cache, during the training run. The build
+ * cannot run them, because it has neither root nor containers.
  */
 public final class AgentClasses {
-  private static final Pattern JAR = Pattern.compile(".*/keelson-agent-[^/]*\\.jar");
+  private static final Pattern JAR = Pattern.compile(".*/keelson-(agent|setup|localcluster)-[^/]*\\.jar");
   private static final Pattern CLASS = Pattern.compile("([\\w$]+/[\\w$/]+)\\.class");
 
   private AgentClasses() {}
@@ -35,7 +35,7 @@ public final class AgentClasses {
     try {
       Class.forName(name, false, AgentClasses.class.getClassLoader());
     } catch (ClassNotFoundException missing) {
-      throw new IllegalStateException("cannot load " + name + ", although the agent's jar lists it", missing);
+      throw new IllegalStateException("cannot load " + name + ", although its jar lists it", missing);
     }
   }
 

@@ -12,7 +12,6 @@ import dev.keelson.agent.runtime.registry.Registries;
 import dev.keelson.gotext.HostName;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.account.Account;
 import dev.keelson.orchestrator.client.account.AccountTransport;
@@ -220,7 +219,7 @@ public final class AgentCommand implements Callable<Integer> {
         new AgentSettings.Containers(pauseImage, ociRuntime, registries, dropIns, runtimeOptions), images,
         new AgentSettings.Cluster(credentials, servers, dns, domain, dnsOptions.resolvers(), proxyMode, chains()),
         Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels, taints.parse(), limits(), cgroups);
-    var broken = new NodeAgent(settings, new RestClient(transport), new RestClient(everywhere), parts, life).run();
+    var broken = new NodeAgent(settings, new NodeAccess(transport, everywhere), parts, life).run();
     throw new IOException("the agent cannot continue: " + broken, broken);
   }
 

@@ -58,9 +58,11 @@ import dev.keelson.agent.server.NodeServerSettings;
 import dev.keelson.agent.server.StatsProvider;
 import dev.keelson.agent.volume.Volumes;
 import dev.keelson.agent.volume.local.LocalVolumes;
+import dev.keelson.gotext.Product;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventSource;
@@ -87,8 +89,9 @@ import org.slf4j.LoggerFactory;
 final class NodeAgent {
   private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
 
-  /** The kubelet version that the agent is compatible with. */
-  private static final String KUBELET_VERSION = "v1.32.0";
+  /** The kubelet version that the agent is compatible with, and its own release for {@code keelson status}. */
+  private static final String KUBELET_VERSION =
+      "v1.32.0+keelson." + Product.version().replaceAll("[^\\p{Alnum}.]", "-");
 
   static final Path LOGS = Path.of("/var/log/pods");
   static final Path CONTAINERD_STATE = Path.of("/run/keelson/containerd");
@@ -96,6 +99,7 @@ final class NodeAgent {
   private static final int REPORTS_IN_FLIGHT = 8;
 
   private final AgentSettings settings;
+  private final NodeAccess access;
   private final ApiClient client;
   private final ApiClient cluster;
   private final Closer parts;
@@ -104,11 +108,11 @@ final class NodeAgent {
   private final CompletableFuture<Throwable> fault;
   private final AgentLife life;
 
-  /** @param cluster reads the network objects of all nodes; {@code client} reads this node and its pods */
-  NodeAgent(AgentSettings settings, ApiClient client, ApiClient cluster, Closer parts, AgentLife life) {
+  NodeAgent(AgentSettings settings, NodeAccess access, Closer parts, AgentLife life) {
     this.settings = settings;
-    this.client = client;
-    this.cluster = cluster;
+    this.access = access;
+    this.client = new RestClient(access.own());
+    this.cluster = new RestClient(access.cluster());
     this.parts = parts;
     this.life = life;
     this.fault = life.fault();
@@ -191,7 +195,7 @@ final class NodeAgent {
       pressures.set(now);
       heartbeats.reportNow();
     }, parts);
-    startServer(cri, pods, upkeep.figures(machine), podGroups.driver());
+    startServer(cri, pods, upkeep.figures(machine), podGroups.driver(), nodes, equipment.volumes());
   }
 
   private Heartbeats register(LinuxMachine machine, VersionResponse runtime, Map<String, String> allocatable,
@@ -306,7 +310,8 @@ final class NodeAgent {
     }
   }
 
-  private void startServer(Cri cri, RuntimePods pods, StatsProvider figures, CgroupDriver driver) throws IOException {
+  private void startServer(Cri cri, RuntimePods pods, StatsProvider figures, CgroupDriver driver, Informer nodes,
+      Volumes volumes) throws IOException {
     var credentials = new ServingIdentity(settings);
     var certificate = parts.add(credentials.certificate(client, life.flags().certificateRequests()));
     var serverSettings = new NodeServerSettings(settings.name(), credentials.listen(), certificate.initial(),
@@ -314,6 +319,10 @@ final class NodeAgent {
     var server = parts.add(
         NodeServer.open(serverSettings, client, pods, new CriStreams(cri), figures, SystemTime.CLOCK));
     certificate.start(server::present);
+    for (var follower : access.followRotations(settings, server, certificate, volumes)) {
+      parts.add(follower);
+      var _ = nodes.listen((_, after) -> after.ifPresent(follower::nodeChanged)); // ends with the informer
+    }
     LOG.info("Serving the kubelet API (logs, exec, metrics) on port {}", settings.port());
   }
 }

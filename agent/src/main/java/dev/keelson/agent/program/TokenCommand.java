@@ -61,7 +61,8 @@ public final class TokenCommand implements Callable<Integer> {
       description = "Lifetime of a node token; 0s for no expiry (default: 24h).")
   private @Nullable Duration lifetime;
 
-  @Option(names = "--rotate", description = "With --as=server: replace the server token, and invalidate the old one.")
+  @Option(names = "--rotate",
+      description = "Invalidate all node tokens, or with --as=server the server token, and print a new one.")
   private boolean rotate;
 
   @Override
@@ -97,9 +98,6 @@ public final class TokenCommand implements Callable<Integer> {
     if (role.equals("server") && lifetime != null) {
       throw new UserError("the server token does not expire: remove --ttl, and replace the token with --rotate");
     }
-    if (role.equals("node") && rotate) {
-      throw new UserError("--rotate replaces the server token: add --as=server");
-    }
     if (lifetime != null && lifetime.isNegative()) {
       throw new UserError("--ttl must not be negative: use a duration such as 2h, or 0s for no expiry");
     }
@@ -131,8 +129,11 @@ public final class TokenCommand implements Callable<Integer> {
           + ": check that its controllers are running");
     }
     var token = JoinToken.forNodes(new SecureRandom());
-    new JoinTokens(client, url, authorities, SystemTime.CLOCK)
-        .register(token, Objects.requireNonNullElse(lifetime, LIFETIME));
+    var tokens = new JoinTokens(client, url, authorities, SystemTime.CLOCK);
+    if (rotate) {
+      System.err.println("keelson token: node tokens invalidated: " + tokens.revokeNodeTokens());
+    }
+    tokens.register(token, Objects.requireNonNullElse(lifetime, LIFETIME));
     return token;
   }
 
@@ -146,6 +147,10 @@ public final class TokenCommand implements Callable<Integer> {
       if (token == null || !token.id().equals(answer.path("id").asText())) {
         throw new UserError("the " + (rotate ? "new " : "") + "server token is in " + file + " on the server: run"
             + " \"keelson token --as=server\" there as root, with that server's admin.conf");
+      }
+      if (rotate) {
+        System.err.println("keelson token: existing backups stay encrypted with the old token: keep it as long as you"
+            + " keep them. Servers that take scheduled backups save a new one within a minute.");
       }
       return token;
     } catch (Refusal refused) {

@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The node's HTTP server, while it is running. */
 public final class NodeServer implements AutoCloseable {
@@ -25,9 +26,12 @@ public final class NodeServer implements AutoCloseable {
   private final HttpServer front;
   private final ExecutorService threads;
   private final Tls tls;
-  private final List<X509Certificate> clientAuthorities;
+  private final AtomicReference<List<X509Certificate>> clientAuthorities;
+  private Identity identity;
 
-  private NodeServer(HttpServer front, ExecutorService threads, Tls tls, List<X509Certificate> clientAuthorities) {
+  private NodeServer(HttpServer front, ExecutorService threads, Tls tls, Identity identity,
+      AtomicReference<List<X509Certificate>> clientAuthorities) {
+    this.identity = identity;
     this.tls = tls;
     this.clientAuthorities = clientAuthorities;
     this.front = front;
@@ -46,7 +50,8 @@ public final class NodeServer implements AutoCloseable {
       throws IOException {
     var identity = settings.identity();
     var tls = Tls.of(identity.key(), identity.chain(), settings.clientAuthorities());
-    var certificates = new ClientCertificates(settings.clientAuthorities(), clock);
+    var authorities = new AtomicReference<>(settings.clientAuthorities());
+    var certificates = new ClientCertificates(authorities::get, clock);
     var visitors = new ClientAuthentication(() -> certificates, client, clock);
     var rights = new NodeAuthorization(settings.nodeName(), new AccessReviews(client, clock));
     var threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("node-api-", 0).factory());
@@ -55,7 +60,7 @@ public final class NodeServer implements AutoCloseable {
       var front = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(),
           new RequestDispatcher(visitors, rights, pages, threads), HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX),
           CallMetrics.NONE, threads);
-      return new NodeServer(front, threads, tls, settings.clientAuthorities());
+      return new NodeServer(front, threads, tls, identity, authorities);
     } catch (IOException refused) {
       threads.shutdownNow();
       throw refused;
@@ -63,8 +68,15 @@ public final class NodeServer implements AutoCloseable {
   }
 
   /** Presents this certificate on new connections. */
-  public void present(Identity identity) throws IOException {
-    tls.replace(identity.key(), identity.chain(), clientAuthorities);
+  public synchronized void present(Identity renewed) throws IOException {
+    tls.replace(renewed.key(), renewed.chain(), clientAuthorities.get());
+    identity = renewed;
+  }
+
+  /** Accepts only client certificates of these CAs from now on. */
+  public synchronized void trust(List<X509Certificate> authorities) throws IOException {
+    clientAuthorities.set(List.copyOf(authorities));
+    present(identity);
   }
 
   /** Where it listens. */

@@ -74,6 +74,10 @@ final class Tokens {
     return new Token(status.path("token").asText(), now.plus(age.compareTo(AGE_MAX) < 0 ? age : AGE_MAX), end);
   }
 
+  void forgetAll() {
+    tokens.clear();
+  }
+
   void forget(String podUid) {
     tokens.keySet().removeIf(desired -> desired.podUid().equals(podUid));
   }

@@ -16,11 +16,14 @@ import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -202,6 +205,49 @@ public final class Volumes implements AutoCloseable {
   /** The pod has changed, or was found: its files are kept up to date from now on. */
   public void refresh(ObjectNode pod) {
     updates.changed(Metadata.uid(pod), pod);
+  }
+
+  /**
+   * Gives all pods that need them new service account tokens, after the key that signs them was rotated.
+   *
+   * @throws IOException if a pod keeps an old one; the others have new ones
+   */
+  public void renewTokens() throws IOException, InterruptedException {
+    tokens.forgetAll();
+    var failures = new ArrayList<String>();
+    for (var pod : updates.pods()) {
+      busy.lock(Metadata.uid(pod));
+      try {
+        renewTokens(pod);
+      } catch (ConfigFailure | IOException | RuntimeException failed) {
+        failures.add("pod " + Metadata.name(pod) + " keeps its token: " + failed.getMessage());
+      } finally {
+        busy.unlock(Metadata.uid(pod));
+      }
+    }
+    if (!failures.isEmpty()) {
+      throw new IOException(failures.getFirst());
+    }
+  }
+
+  private void renewTokens(ObjectNode pod) throws ConfigFailure, IOException, InterruptedException {
+    if (leftBehind.contains(Metadata.uid(pod))
+        || List.of("Succeeded", "Failed").contains(pod.at("/status/phase").asText())) {
+      return;
+    }
+    try {
+      for (var volume : UsedVolumes.all(pod)) {
+        if (volume.findValue("serviceAccountToken") != null
+            && Files.isDirectory(kind(volume).place(directory(pod), volume))) {
+          kind(volume).refresh(directory(pod), pod, volume);
+        }
+      }
+    } catch (Refusal refused) {
+      // The token of a deleted account or pod is invalid with any key.
+      if (refused.reason() != Reason.NOT_FOUND) {
+        throw refused;
+      }
+    }
   }
 
   private void update(ObjectNode pod) {

@@ -4,11 +4,13 @@ import static dev.keelson.agent.volume.VolumeFixture.mode;
 import static dev.keelson.agent.volume.VolumeFixture.pod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.status.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -169,6 +171,28 @@ final class WrittenFilesTest {
     stage.now = VolumeFixture.START.plusSeconds(2890);
     stage.volumes.updateAll();
     assertEquals("t2", Files.readString(place.resolve("token")));
+  }
+
+  @Test
+  void a_rotation_replaces_tokens_and_fails_only_for_a_pod_that_needs_its_own() throws Exception {
+    stage.api.answers.add(token("t1", VolumeFixture.START.plusSeconds(3600)));
+    stage.api.answers.add(token("t2", VolumeFixture.START.plusSeconds(3600)));
+    var pod = pod("{'name': 'v', 'projected': {'sources': [{'serviceAccountToken': {'path': 'token'}}]}}");
+    var file = stage.place(pod).resolve("token");
+    stage.now = VolumeFixture.START.plusSeconds(1);
+    stage.api.away(true);
+    assertThrows(IOException.class, stage.volumes::renewTokens);
+    stage.api.away(false);
+    stage.api.refusals.add(Reason.NOT_FOUND);
+    stage.volumes.renewTokens();
+    assertEquals("t1", Files.readString(file));
+    stage.volumes.renewTokens();
+    assertEquals("t2", Files.readString(file));
+
+    pod.putObject("status").put("phase", "Succeeded");
+    stage.volumes.prepare(pod);
+    stage.volumes.renewTokens();
+    assertEquals(2, stage.api.posted.size());
   }
 
   @Test

@@ -85,8 +85,11 @@ public final class ApiAddress implements VirtualAddresses {
       this.own = own;
     }
 
-    /** Announces the address each time, because the former holder may answer for it a little longer. */
-    void renew() {
+    /**
+     * Announces the address each time, because the former holder may answer for it a little longer. Returns false if
+     * another server has to hold it: for example, Java starts no programs after an upgrade has replaced its runtime.
+     */
+    boolean renew() {
       try {
         var here = card.isPresent() ? card.get() : new Device(Tools.HERE).card(own)
             .orElseThrow(() -> new IOException("no Ethernet interface has the address " + own));
@@ -103,9 +106,11 @@ public final class ApiAddress implements VirtualAddresses {
           LOG.error("Failed to hold the virtual address {}; will retry: {}", address, failed.getMessage());
         }
         lastFailure = failed.toString();
+        return false;
       } catch (InterruptedException ending) {
         Thread.currentThread().interrupt();
       }
+      return true;
     }
 
     void release() throws InterruptedException {

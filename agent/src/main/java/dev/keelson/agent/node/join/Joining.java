@@ -27,7 +27,8 @@ public final class Joining {
   private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
 
   static final String REMEDY =
-      ": start the agent with --join=TOKEN@SERVER (\"keelson token\" on a server prints the value)";
+      ": run \"keelson rejoin TOKEN@SERVER\", or start the agent with --join=TOKEN@SERVER"
+          + " (\"keelson token\" on a server prints the value)";
   /** After that, a wrong address is more likely than a slow start. A supervisor starts the agent again anyway. */
   private static final Duration SERVER_START_MAX = Duration.ofSeconds(45);
 
@@ -68,7 +69,15 @@ public final class Joining {
     var given = ticket.orElseThrow(() -> new UserError(problem.get() + REMEDY));
     LOG.info("Joining {}, because {}", String.join(", ", given.servers()), problem.get());
     ServerWait.await(given.servers(), SERVER_START_MAX, clock);
-    var cluster = ClusterDiscovery.verify(given, clock, SIGNING_MAX);
+    DiscoveredCluster cluster;
+    try {
+      cluster = ClusterDiscovery.verify(given, clock, SIGNING_MAX);
+    } catch (UserError refused) {
+      // The token of the first join has usually expired long before the certificate.
+      throw membership.kubeconfigs().isEmpty() ? refused
+          : new UserError(problem.get() + ", and " + refused.getMessage() + "; then run \"keelson rejoin TOKEN@SERVER\""
+              + " on this machine", refused);
+    }
     if (!membership.kubeconfigs().isEmpty() && isAnother(cluster)) {
       LOG.warn("{} is not the cluster that this node belonged to before; joining it", cluster.server());
     }

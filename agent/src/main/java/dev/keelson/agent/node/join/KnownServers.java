@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
@@ -36,15 +37,19 @@ public final class KnownServers {
   private static final int SERVERS_MAX = 16;
 
   private final Path file;
-  private final String cluster;
+  private final List<Path> kubeconfigs;
   private final List<String> unverified;
   private final LearnedServers learned = new LearnedServers();
+  private String cluster;
+  /** The same cluster with its CAs before a rotation, which the kubeconfig files have if the agent is killed then. */
+  private String former = "";
   private List<String> present = List.of();
   private List<String> departed = List.of();
 
-  private KnownServers(Path file, String cluster, List<String> unverified) {
+  private KnownServers(Path file, List<Path> kubeconfigs, List<String> unverified) throws IOException {
     this.file = file;
-    this.cluster = cluster;
+    this.kubeconfigs = List.copyOf(kubeconfigs);
+    this.cluster = cluster(Kubeconfig.authorities(kubeconfigs.getFirst()));
     this.unverified = List.copyOf(unverified);
   }
 
@@ -56,10 +61,11 @@ public final class KnownServers {
    */
   public static KnownServers open(Path dataDirectory, List<Path> kubeconfigs, List<String> unverified)
       throws IOException {
-    var known = new KnownServers(dataDirectory.resolve(FILE), cluster(kubeconfigs), unverified);
+    var known = new KnownServers(dataDirectory.resolve(FILE), kubeconfigs, unverified);
     try {
       var stored = JSON.readTree(known.file.toFile());
-      if (stored.path("cluster").asText().equals(known.cluster)) {
+      if (stored.path("cluster").asText().equals(known.cluster)
+          || (!known.cluster.isEmpty() && stored.path("former").asText().equals(known.cluster))) {
         known.present = urls(stored.path("present"));
         known.departed = urls(stored.path("departed"));
       }
@@ -71,8 +77,7 @@ public final class KnownServers {
   }
 
   /** Empty without a CA of the cluster's own: a public CA would also certify servers of somebody else. */
-  private static String cluster(List<Path> kubeconfigs) throws IOException {
-    var authorities = Kubeconfig.authorities(kubeconfigs.getFirst());
+  private String cluster(List<X509Certificate> authorities) throws IOException {
     if (authorities.isEmpty()) {
       return "";
     }
@@ -108,7 +113,21 @@ public final class KnownServers {
     present = now;
     publish();
     LOG.info("The cluster's API servers are {}", String.join(", ", now));
-    var stored = JSON.createObjectNode().put("cluster", cluster);
+    store();
+  }
+
+  /** Keeps the servers for a start with these CAs. Call it before they are written to the kubeconfig files. */
+  synchronized void expect(List<X509Certificate> authorities) throws IOException {
+    var next = cluster(authorities);
+    if (!next.equals(cluster)) {
+      former = cluster;
+      cluster = next;
+      store();
+    }
+  }
+
+  private void store() {
+    var stored = JSON.createObjectNode().put("cluster", cluster).put("former", former);
     present.forEach(stored.putArray("present")::add);
     departed.forEach(stored.putArray("departed")::add);
     try {

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.client.https.LearnedServers;
 import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -90,16 +91,14 @@ public final class MemberTransport implements Transport, AutoCloseable {
   }
 
   /** Returns when to look again. */
-  private Duration renewIfDue() throws InterruptedException {
+  private synchronized Duration renewIfDue() throws InterruptedException {
     try {
       var due = membership.renewalDue();
       if (clock.instant().isBefore(due)) {
         return until(due);
       }
       membership.renew(new RestClient(this));
-      var old = servers;
-      servers = ServerRing.read(membership.kubeconfigs(), learned, "kubelet");
-      old.close();
+      reconnect();
       LOG.info("Renewed this node's client certificate");
       return until(membership.renewalDue());
     } catch (IOException | Refusal | Unreachable failed) {
@@ -107,6 +106,19 @@ public final class MemberTransport implements Transport, AutoCloseable {
       boolean outage = failed instanceof Unreachable || (failed instanceof Refusal refusal && refusal.code() >= 500);
       return outage ? OUTAGE_PAUSE : RETRY_PERIOD;
     }
+  }
+
+  /** Uses the cluster's rotated CAs from now on. */
+  synchronized void adopt(List<X509Certificate> authorities) throws IOException, InterruptedException {
+    if (membership.adopt(authorities, new RestClient(this))) {
+      reconnect();
+    }
+  }
+
+  private void reconnect() throws IOException {
+    var old = servers;
+    servers = ServerRing.read(membership.kubeconfigs(), learned, "kubelet");
+    old.close();
   }
 
   private Duration until(Instant due) {

@@ -3,6 +3,7 @@ package dev.keelson.agent.node.join;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.join.DiscoveredCluster;
+import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.Kubeconfig;
 import dev.keelson.orchestrator.pki.WholeFile;
@@ -125,6 +126,26 @@ public final class Membership {
     var old = credentials();
     keep(old.stream().map(Kubeconfig::server).toList(), old.getFirst().authorities(),
         new CertificateRequester(client, clock).identity(nodeName));
+  }
+
+  /** Trusts these CAs, and gets a certificate from the first. Returns false if there was nothing to do. */
+  boolean adopt(List<X509Certificate> authorities, ApiClient client) throws IOException, InterruptedException {
+    var old = credentials();
+    if (old.stream().allMatch(each -> each.authorities().equals(authorities) && isOf(authorities, each.identity()))) {
+      return false;
+    }
+    var identity = isOf(authorities, old.getFirst().identity())
+        ? old.getFirst().identity() : new CertificateRequester(client, clock).identity(nodeName);
+    if (!isOf(authorities, identity)) {
+      throw new IOException("the cluster's controllers still sign with the old CA: restart \"keelson controllers\"");
+    }
+    keep(old.stream().map(Kubeconfig::server).toList(), authorities, identity);
+    return true;
+  }
+
+  /** Whether the first of these CAs has signed the certificate. */
+  static boolean isOf(List<X509Certificate> authorities, Identity identity) {
+    return Certificates.isSignedBy(identity.certificate(), authorities.getFirst());
   }
 
   private List<Kubeconfig> credentials() throws IOException {

@@ -26,6 +26,8 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,8 +49,11 @@ public final class ServingCertificate implements AutoCloseable {
   private final Settings settings;
   private final ApiClient client;
   private final InstantSource clock;
-  /** Owned by the thread, once it runs. */
-  private Optional<Identity> signed;
+  private final Semaphore rotations = new Semaphore(0);
+  /** Written only by the thread, once it runs. */
+  private volatile Optional<Identity> signed;
+  /** The cluster's CAs after a rotation, the one that signs first; empty before. */
+  private volatile List<X509Certificate> rotated = List.of();
   private Optional<Thread> thread = Optional.empty();
 
   /** When the agent requests a certificate. */
@@ -88,7 +93,21 @@ public final class ServingCertificate implements AutoCloseable {
   }
 
   private boolean isVerifiable(Identity identity) {
-    return NodeCredentials.serves(identity, settings.names(), settings.authorities(), clock.instant());
+    var authorities = rotated.isEmpty() ? settings.authorities() : rotated;
+    return NodeCredentials.serves(identity, settings.names(), authorities, clock.instant());
+  }
+
+  /** Requests a certificate of the first of these CAs if necessary, and returns whether no other one is in use. */
+  boolean adopt(List<X509Certificate> authorities) {
+    if (!authorities.equals(rotated)) {
+      rotated = authorities;
+      rotations.release();
+    }
+    return signed.map(this::isOfPresentAuthority).orElse(true);
+  }
+
+  private boolean isOfPresentAuthority(Identity identity) {
+    return rotated.isEmpty() || Membership.isOf(rotated, identity);
   }
 
   /** The identity with which the server starts. Call it before {@link #start}. */
@@ -106,7 +125,7 @@ public final class ServingCertificate implements AutoCloseable {
     thread = Optional.of(Worker.thread("serving certificate", () -> {
       try {
         while (true) {
-          Thread.sleep(attempt(server));
+          var _ = rotations.tryAcquire(attempt(server).toMillis(), TimeUnit.MILLISECONDS);
         }
       } catch (InterruptedException ending) {
         Thread.currentThread().interrupt();
@@ -133,8 +152,8 @@ public final class ServingCertificate implements AutoCloseable {
       server.present(selfSigned());
     }
     annotate();
-    if (signed.filter(identity -> clock.instant().isBefore(Membership.renewalDue(identity.certificate()))).isEmpty()
-        && mayRequest()) {
+    if (signed.filter(identity -> clock.instant().isBefore(Membership.renewalDue(identity.certificate())))
+        .filter(this::isOfPresentAuthority).isEmpty() && mayRequest()) {
       var identity = new CertificateRequester(client, clock)
           .serving(settings.nodeName(), settings.names(), untilExpiry(APPROVAL_MAX));
       server.present(identity);

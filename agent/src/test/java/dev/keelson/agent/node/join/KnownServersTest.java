@@ -89,6 +89,14 @@ final class KnownServersTest {
   }
 
   @Test
+  void a_kubeconfig_with_a_token_is_enough() throws IOException {
+    Files.writeString(kubeconfig(), Files.readString(kubeconfig()).replaceAll(".*client-certificate-data.*\n", "")
+        .replaceAll("client-key-data.*", "token: secret"));
+    start().update(slice("kubernetes", "10.0.0.1"));
+    assertEquals(List.of("https://10.0.0.1:6443"), start().learned().urls());
+  }
+
+  @Test
   void a_damaged_file_does_not_prevent_the_start() throws IOException {
     Files.writeString(data.resolve(KnownServers.FILE), "{\"clu");
     assertEquals(List.of(), start().learned().urls());

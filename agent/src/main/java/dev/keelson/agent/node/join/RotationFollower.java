@@ -1,0 +1,102 @@
+package dev.keelson.agent.node.join;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.pki.NodeRotation;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.value.Backoff;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes up rotated keys when the node's annotation asks for it, and reports when that is done. Any thread. */
+public final class RotationFollower implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RotationFollower.class);
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(1));
+
+  private final NodeRotation rotation;
+  private final ObjectKey node;
+  private final ApiClient client;
+  private final Adoption adoption;
+  private final Semaphore changes = new Semaphore(0);
+  private final Thread thread = Worker.thread("key rotation", this::run);
+  private volatile Annotations annotations = new Annotations("", "");
+
+  private record Annotations(String wanted, String used) {}
+
+  /** Puts keys to use. It may be repeated. */
+  @FunctionalInterface
+  public interface Adoption {
+    /** Returns what to report, or nothing if the work goes on in the background. */
+    Optional<String> adopt(String wanted) throws IOException, InterruptedException;
+  }
+
+  private RotationFollower(NodeRotation rotation, String nodeName, ApiClient client, Adoption adoption) {
+    this.rotation = rotation;
+    this.node = ObjectKey.of(nodeName);
+    this.client = client;
+    this.adoption = adoption;
+  }
+
+  public static RotationFollower start(NodeRotation rotation, String nodeName, ApiClient client, Adoption adoption) {
+    var follower = new RotationFollower(rotation, nodeName, client, adoption);
+    follower.thread.start();
+    return follower;
+  }
+
+  /** Takes each version of any Node. */
+  public void nodeChanged(ObjectNode object) {
+    var now = new Annotations(rotation.wanted(object), rotation.used(object));
+    if (ObjectKey.of(object).equals(node) && !now.equals(annotations)) {
+      annotations = now;
+      changes.release();
+    }
+  }
+
+  private void run() {
+    try {
+      for (int failures = 0; ; failures = attempt() ? 0 : failures + 1) {
+        var _ = changes.tryAcquire(
+            failures == 0 ? Long.MAX_VALUE : BACKOFF.after(failures).toMillis(), TimeUnit.MILLISECONDS);
+        changes.drainPermits();
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean attempt() throws InterruptedException {
+    var now = annotations;
+    if (now.wanted().isEmpty() || now.wanted().equals(now.used())) {
+      return true;
+    }
+    try {
+      var used = adoption.adopt(now.wanted());
+      if (used.isPresent() && !used.get().equals(now.used())) {
+        var patch = JsonNodeFactory.instance.objectNode();
+        patch.withObject("/metadata/annotations").put(rotation.usedAnnotation(), used.get());
+        client.patch(ResourceTypes.NODES, node, Patch.merge(patch));
+        LOG.info("Followed the cluster's key rotation: {}={}", rotation.usedAnnotation(), used.get());
+      }
+      return used.isPresent();
+    } catch (IOException | Refusal | Unreachable failed) {
+      LOG.warn("Failed to follow the cluster's key rotation; will retry: {}", failed.getMessage());
+      return false;
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

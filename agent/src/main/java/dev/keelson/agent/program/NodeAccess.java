@@ -1,0 +1,45 @@
+package dev.keelson.agent.program;
+
+import dev.keelson.agent.node.join.AuthorityAdoption;
+import dev.keelson.agent.node.join.MemberTransport;
+import dev.keelson.agent.node.join.RotationFollower;
+import dev.keelson.agent.node.join.ServingCertificate;
+import dev.keelson.agent.server.NodeServer;
+import dev.keelson.agent.volume.Volumes;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.client.account.AccountTransport;
+import dev.keelson.orchestrator.pki.NodeRotation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An agent's connections to the API, whose credentials a rotation of the cluster's keys replaces.
+ *
+ * @param own reads this node and its pods
+ * @param cluster reads the network objects of all nodes
+ */
+record NodeAccess(Transport own, Transport cluster) {
+  List<RotationFollower> followRotations(
+      AgentSettings settings, NodeServer server, ServingCertificate serving, Volumes volumes) {
+    RotationFollower.Adoption authorities = own instanceof MemberTransport member
+        ? new AuthorityAdoption(member, settings.cluster().servers(), serving, trusted -> {
+          server.trust(trusted);
+          renewAccount();
+        })
+        : _ -> Optional.of(NodeRotation.UNMANAGED);
+    var client = new RestClient(own);
+    return List.of(RotationFollower.start(NodeRotation.AUTHORITIES, settings.name(), client, authorities),
+        RotationFollower.start(NodeRotation.TOKENS, settings.name(), client, wanted -> {
+          renewAccount();
+          volumes.renewTokens();
+          return Optional.of(wanted);
+        }));
+  }
+
+  private void renewAccount() {
+    if (cluster instanceof AccountTransport account) {
+      account.renewAtNextRequest();
+    }
+  }
+}
