@@ -10,6 +10,9 @@ import java.util.List;
 
 /** How the containers of an image run, in the terms of a Dockerfile. */
 public final class ImageSettings {
+  /** The usual time of reproducible images. */
+  private static final String CREATED = "1970-01-01T00:00:00Z";
+
   private final ObjectNode settings = Json.object();
 
   public ImageSettings() {
@@ -63,6 +66,10 @@ public final class ImageSettings {
     config.set("config", settings);
     var diffIds = config.putObject("rootfs").put("type", "layers").putArray("diff_ids");
     layers.forEach(layer -> diffIds.add(layer.diffId()));
+    var history = config.putArray("history"); // "docker image history" lists these entries, not the layers
+    for (int i = 1; i <= layers.size(); i++) {
+      history.addObject().put("created", CREATED).put("created_by", "keelson: layer " + i + " of " + layers.size());
+    }
     return Image.of(scratch.write(Blob.CONFIG, Json.bytes(config)), layers.stream().map(Layer::blob).toList(), scratch);
   }
 }

@@ -13,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.security.DigestOutputStream;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -31,6 +32,9 @@ public final class RootDirectory {
 
   private static final List<String> LINKED_TO_USR = List.of("bin", "sbin", "lib", "lib64");
   private static final int BUFFER_BYTES = 64 << 10;
+
+  /** What "setcap cap_net_bind_service=ep" writes: a struct vfs_cap_data of revision 2 with bit 10 permitted. */
+  private static final String NET_BIND_SERVICE = "\1\0\0\2" + "\0\4\0\0" + "\0".repeat(12);
 
   private interface Entry {
     void writeTo(Tar tar, String path) throws IOException;
@@ -60,7 +64,11 @@ public final class RootDirectory {
   }
 
   public RootDirectory text(String path, int mode, String content) {
-    return add(path, (tar, name) -> tar.file(name, mode, content.getBytes(UTF_8)));
+    return bytes(path, mode, content.getBytes(UTF_8));
+  }
+
+  public RootDirectory bytes(String path, int mode, byte[] content) {
+    return add(path, (tar, name) -> tar.file(name, mode, content));
   }
 
   /** Copies a file, or a directory with all that it contains. Links are followed. */
@@ -78,6 +86,12 @@ public final class RootDirectory {
   /** Copies a program and its shared libraries. */
   public RootDirectory program(String path, Path source) throws IOException {
     return copy(path, source).copyInPlace(Machine.libraries(List.of(source)));
+  }
+
+  /** Copies a program, without its libraries, that may listen on ports below 1024 whichever user runs it. */
+  public RootDirectory programForLowPorts(String path, Path source) {
+    sources.add(source);
+    return add(path, (tar, name) -> tar.file(name, PROGRAM, source, Map.of("security.capability", NET_BIND_SERVICE)));
   }
 
   /** Copies files to the paths that they have on this machine. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -36,7 +37,14 @@ public final class Tar implements AutoCloseable {
   }
 
   public void file(String path, int mode, Path source) throws IOException {
-    put(new TarArchiveEntry(path, TarConstants.LF_NORMAL), mode, Files.size(source), to -> Files.copy(source, to));
+    file(path, mode, source, Map.of());
+  }
+
+  /** Writes a file with extended attributes, whose values are encoded in UTF-8. */
+  public void file(String path, int mode, Path source, Map<String, String> attributes) throws IOException {
+    var entry = new TarArchiveEntry(path, TarConstants.LF_NORMAL);
+    attributes.forEach((name, value) -> entry.addPaxHeader("SCHILY.xattr." + name, value));
+    put(entry, mode, Files.size(source), to -> Files.copy(source, to));
   }
 
   private void put(TarArchiveEntry entry, int mode, long size, Scratch.Content content) throws IOException {

@@ -12,6 +12,7 @@ import dev.keelson.images.build.RootDirectory;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.Scratch;
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,15 +33,21 @@ final class EtcdImage {
       + "|grpc-(core|netty|util)|gson|perfmark-api|netty-(codec-socks|handler-proxy)"
       + ")-[0-9].*\\.jar");
 
+  /** The parts of a full JDK that a server does not use. Those for desktops would bring dozens of libraries along. */
+  private static final Pattern NOT_FOR_SERVERS = Pattern.compile("src\\.zip|ct\\.sym|classes_nocoops.*|lib("
+      + "atk-wrapper|awt.*|fontmanager|freetype|javajpeg|jawt|jsound|lcms|mlib_image|splashscreen|j2pcsc|sctp)\\.so");
+
   private final Path tree;
+  private final Path javaHome;
   private final Scratch scratch;
 
-  /** The tree is an installed Keelson, with its Java runtime. */
-  EtcdImage(Path tree, Scratch scratch) throws IOException {
-    if (!Files.isExecutable(tree.resolve("runtime/bin/java"))) {
-      throw new UserError(tree + " has no runtime/bin/java: build the etcd image from the tree of a package");
+  /** The Java is the tree's own runtime, or a JDK. */
+  EtcdImage(Path tree, Path javaHome, Scratch scratch) throws IOException {
+    if (!Files.isExecutable(javaHome.resolve("bin/java"))) {
+      throw new UserError(javaHome + " has no bin/java: build the etcd image from the tree of a package");
     }
     this.tree = tree.toRealPath();
+    this.javaHome = javaHome.toRealPath();
     this.scratch = scratch;
   }
 
@@ -48,21 +55,47 @@ final class EtcdImage {
     return !NOT_FOR_THE_STORE.matcher(jar).matches();
   }
 
+  static ImageSettings settings() {
+    return new ImageSettings().cmd("/usr/local/bin/etcd").workdir("/var/lib/etcd").expose(2379).expose(2380)
+        .label("org.opencontainers.image.title", "Keelson etcd");
+  }
+
   Image build(String version) throws IOException {
-    var runtime = new RootDirectory().copy(HOME + "/runtime", tree.resolve("runtime"));
+    return settings().label("org.opencontainers.image.version", version).build(layers(true), scratch);
+  }
+
+  /** An image that is distributed needs the licence notices of the system's packages. */
+  List<Layer> layers(boolean isDistributed) throws IOException {
+    var runtime = runtime();
     var store = store();
     var binaries = Stream.concat(runtime.sources().stream(), store.sources().stream())
         .filter(file -> file.toString().endsWith(".so") || Files.isExecutable(file)).toList();
-    return new ImageSettings().cmd("/usr/local/bin/etcd").workdir("/var/lib/etcd").expose(2379).expose(2380)
-        .label("org.opencontainers.image.title", "Keelson etcd").label("org.opencontainers.image.version", version)
-        .build(List.of(system(binaries), runtime.toLayer(scratch), store.toLayer(scratch)), scratch);
+    return List.of(system(binaries, isDistributed), runtime.toLayer(scratch), store.toLayer(scratch));
+  }
+
+  private RootDirectory runtime() throws IOException {
+    var root = new RootDirectory();
+    if (javaHome.startsWith(tree)) {
+      return root.copy(HOME + "/runtime", javaHome);
+    }
+    for (var part : List.of("bin/java", "conf", "lib", "release")) {
+      try (var files = Files.walk(javaHome.resolve(part), FileVisitOption.FOLLOW_LINKS)) {
+        for (var file : files.filter(Files::isRegularFile).toList()) {
+          if (!NOT_FOR_SERVERS.matcher(file.getFileName().toString()).matches()) {
+            root.copy(HOME + "/runtime/" + javaHome.relativize(file), file);
+          }
+        }
+      }
+    }
+    return root;
   }
 
   /** A shell for the launchers, and the libraries that the binaries load. */
-  private Layer system(List<Path> binaries) throws IOException {
+  private Layer system(List<Path> binaries, boolean isDistributed) throws IOException {
     var busybox = Machine.program("busybox").orElseThrow(
         () -> new UserError("the etcd image needs a shell: install the package busybox-static"));
-    var libraries = Machine.libraries(binaries).stream().filter(library -> !library.startsWith(tree)).toList();
+    var libraries = Machine.libraries(binaries).stream()
+        .filter(library -> !library.startsWith(tree) && !library.startsWith(javaHome)).toList();
     var root = RootDirectory.debian().busybox(busybox).copyInPlace(libraries)
         .directory("/var/etcd", RootDirectory.WRITABLE_BY_ALL).directory("/var/lib/etcd", RootDirectory.WRITABLE_BY_ALL)
         .text("/etc/nsswitch.conf", RootDirectory.DATA, "passwd: files\ngroup: files\nhosts: files dns\n")
@@ -71,7 +104,7 @@ final class EtcdImage {
     // The launchers select this locale. Without it, Java refuses paths that are not ASCII.
     root.copyInPlace(Stream.of("/usr/lib/locale/C.utf8", "/usr/lib/locale/C.UTF-8").map(Path::of)
         .filter(Files::isDirectory).toList());
-    if (!Licences.add(root, root.sources())) {
+    if (isDistributed && !Licences.add(root, root.sources())) {
       System.err.println("warning: the etcd image has no licence notices for busybox and the system libraries, because"
           + " dpkg finds no package for them");
     }

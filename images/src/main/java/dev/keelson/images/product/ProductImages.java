@@ -38,7 +38,8 @@ public final class ProductImages {
     // Debian's versions may contain ~ and +, which tags may not.
     var name = new ImageName("keelson.dev", "etcd", version.replaceAll("[^\\w.-]", "-"));
     try (var scratch = Scratch.temporary()) {
-      ArchiveWriter.write(Map.of(name, new EtcdImage(tree, scratch).build(version)), archive);
+      var image = new EtcdImage(tree, tree.resolve("runtime"), scratch).build(version);
+      ArchiveWriter.write(Map.of(name, image), archive);
     }
   }
 }

@@ -1,5 +1,5 @@
 /**
- * The images that are built with the packages: pause and etcd.
+ * The images that are built with the packages: pause and etcd; and the variant of etcd for tutorials.
  *
  * <p>Must not know: nodes and clusters.
  */

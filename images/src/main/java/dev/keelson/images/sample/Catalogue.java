@@ -20,10 +20,11 @@ final class Catalogue {
   /** The programs that layers need, and the Debian package of each. */
   static final Map<String, String> PACKAGES = Map.of("catatonit", "catatonit", "busybox", "busybox-static",
       "nginx", "nginx-light", "bash", "bash", "redis-server", "redis-server", "redis-cli", "redis-tools",
-      "curl", "curl", "stress", "stress");
+      "curl", "curl", "perl", "perl-base", "docker-registry", "docker-registry");
 
   /** The resources that define the images. */
-  static final List<String> DEFINITION = List.of("Catalogue.class", "wget", "nginx.conf", "serve-redis", "hog");
+  static final List<String> DEFINITION = Stream.concat(Applications.definition(),
+      Stream.of("Catalogue.class", "BusyboxLayer.class", "wget", "nginx.conf", "serve-redis")).toList();
 
   interface Files {
     RootDirectory collect() throws IOException;
@@ -44,13 +45,12 @@ final class Catalogue {
 
   List<Sample> samples() {
     var pause = new Part(List.of("catatonit"), () -> RootDirectory.debian().copy("/pause", path("catatonit")));
-    var busybox = new Part(List.of("busybox"), this::busybox);
+    var busybox = new Part(List.of("busybox"), () -> BusyboxLayer.collect(path("busybox")));
     var nginx = new Part(List.of("nginx", "bash"), this::nginx);
     var redis = new Part(List.of("redis-server", "redis-cli"), () -> withPrograms("redis-server", "redis-cli")
         .directory("/data").text("/usr/bin/serve-redis", PROGRAM, resource("serve-redis")));
     var curl = new Part(List.of("curl"), () -> withPrograms("curl"));
-    var stress = new Part(List.of("stress"),
-        () -> withPrograms("stress").text("/usr/bin/hog", PROGRAM, resource("hog")));
+    var registry = new Part(List.of("docker-registry"), this::registry);
     var web = List.of(busybox, nginx);
     var samples = new ArrayList<>(List.of(
         new Sample(tags("registry.k8s.io/pause", "3.1 3.2 3.4.1 3.5 3.6 3.7 3.8 3.9 3.10 3.10.1"), List.of(pause),
@@ -58,32 +58,36 @@ final class Catalogue {
         new Sample(tags("busybox", "1 1.28 1.29 1.30 1.31 1.32 1.33 1.34 1.35 1.36 1.37 stable"), List.of(busybox),
             new ImageSettings().cmd("sh")),
         new Sample(tags("alpine", "3 3.18 3.19 3.20"), List.of(busybox), new ImageSettings().cmd("sh")),
-        new Sample(tags("nginx", "1 1.7.9 1.9.1 1.14 1.14.2 1.15 1.15.3-alpine 1.16 1.16.1 1.17 1.19 1.21 1.25 1.27"
-            + " alpine stable"), web, serving(80)),
-        page(tags("johscheuer/go-webserver", ""), web, 8000, "text/plain", "Hello from $hostname"),
+        new Sample(tags("nginx", "1 1.7.9 1.9.1 1.14 1.14.2 1.15 1.15.3-alpine 1.16 1.16.0 1.16.1 1.17 1.19 1.21"
+            + " 1.25 1.27 alpine stable"), web, serving(80)),
+        page(tags("johscheuer/go-webserver", ""), web, 8000, "text/plain", "Hello from $hostname ($server_addr)"),
         page(List.of(ImageName.of("elasticsearch:2")), web, 9200, "application/json",
             "{\"name\": \"$hostname\", \"tagline\": \"You Know, for Search\"}"),
         new Sample(tags("redis", "5 6 7 alpine"), List.of(busybox, redis),
             new ImageSettings().entrypoint("serve-redis").cmd("redis-server").workdir("/data").expose(6379)),
         new Sample(tags("curlimages/curl", ""), List.of(busybox, curl), new ImageSettings().entrypoint("curl")),
-        new Sample(tags("vish/stress", ""), List.of(busybox, stress), new ImageSettings().entrypoint("hog"))));
+        new Sample(tags("registry", "2 2.8 2.8.3"), List.of(busybox, registry),
+            new ImageSettings().cmd("registry", "serve", "/etc/docker/registry/config.yml").expose(5000))));
     for (var version : List.of(1, 2)) {
       var names = Stream.of("jocatalin", "gcr.io/google-samples")
           .map(owner -> ImageName.of(owner + "/kubernetes-bootcamp:v" + version)).toList();
       samples.add(
           page(names, web, 8080, "text/plain", "Hello Kubernetes bootcamp! | Running on: $hostname | v=" + version));
     }
+    for (var name : List.of("atseashop/api:v1.3", "atseashop/webfront:v1.3", "atseashop/webfront:v1.4")) {
+      samples.add(page(List.of(ImageName.of(name)), web, 80, "text/plain", "Stand-in for " + name + " on $hostname"));
+    }
+    samples.addAll(new Applications(busybox, redis, () -> path("perl")).samples());
     return samples;
   }
 
-  private RootDirectory busybox() throws IOException {
-    return RootDirectory.debian().busybox(path("busybox")).text("/bin/wget", PROGRAM, resource("wget"))
-        .text("/etc/passwd", DATA, """
-            root:x:0:0:root:/root:/bin/sh
-            www-data:x:33:33::/var/www:/bin/false
-            nobody:x:65534:65534::/:/bin/false
-            """)
-        .text("/etc/group", DATA, "root:x:0:\nwww-data:x:33:\nnogroup:x:65534:\n");
+  private RootDirectory registry() throws IOException {
+    return RootDirectory.debian().program("/bin/registry", path("docker-registry")).directory("/var/lib/registry")
+        .text("/etc/docker/registry/config.yml", DATA, """
+            version: 0.1
+            storage: {filesystem: {rootdirectory: /var/lib/registry}}
+            http: {addr: ':5000'}
+            """);
   }
 
   private RootDirectory nginx() throws IOException {
@@ -131,11 +135,11 @@ final class Catalogue {
   }
 
   /** The given tags, and latest. */
-  private static List<ImageName> tags(String name, String tags) {
+  static List<ImageName> tags(String name, String tags) {
     return Stream.of(("latest " + tags).strip().split(" ", -1)).map(tag -> ImageName.of(name + ":" + tag)).toList();
   }
 
-  private static String resource(String name) throws IOException {
+  static String resource(String name) throws IOException {
     return new String(bytes(name), UTF_8);
   }
 

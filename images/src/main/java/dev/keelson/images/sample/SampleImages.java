@@ -131,7 +131,9 @@ public final class SampleImages {
       }
       layers.add(layer);
     }
-    return sample.settings().build(layers, scratch);
+    return sample.settings().label("dev.keelson.stand-in", "true")
+        .label("org.opencontainers.image.description", "Keelson's stand-in for tutorials, not the original image")
+        .build(layers, scratch);
   }
 
   private List<Catalogue.Sample> available() {

@@ -1,5 +1,5 @@
 /**
- * Sample images made of Debian's programs, under the names that tutorials use.
+ * Sample images made of Debian's programs and our own scripts, under the names that tutorials use.
  *
  * <p>Must not know: nodes and clusters.
  */

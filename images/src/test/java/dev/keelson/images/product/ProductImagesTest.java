@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,5 +92,33 @@ final class ProductImagesTest {
     var settings = Json.read(image.config().file()).path("config");
     assertEquals("[\"/usr/local/bin/etcd\"] {\"2379/tcp\":{},\"2380/tcp\":{}}",
         settings.path("Cmd") + " " + settings.path("ExposedPorts"));
+  }
+
+  @Test
+  void the_etcd_image_for_tutorials_takes_only_the_server_parts_of_a_jdk_and_uses_the_v2_api() throws IOException {
+    assumeTrue(Machine.program("busybox").isPresent(), "needs busybox");
+    var kept = List.of("bin/java", "release", "conf/net.properties", "lib/modules", "lib/server/libjvm.so");
+    var omitted = List.of("bin/javac", "jmods/java.base.jmod", "lib/src.zip", "lib/libawt_xawt.so");
+    var tree = Stream.of("bin/etcd", "bin/etcdctl", "bin/etcdutl", "lib/native/none").map(file -> "tree/" + file);
+    var jdk = Stream.concat(kept.stream(), omitted.stream()).map(file -> "jdk/" + file);
+    for (var file : Stream.concat(tree, jdk).map(directory::resolve).toList()) {
+      Files.createDirectories(file.getParent());
+      assertTrue(Files.createFile(file).toFile().setExecutable(true));
+    }
+    var image = TutorialEtcdImage.build(
+        directory.resolve("tree"), directory.resolve("jdk"), Scratch.at(directory.resolve("scratch")));
+
+    var files = TestImages.files(image.layers());
+    kept.forEach(file -> assertTrue(files.containsKey("usr/local/lib/keelson/runtime/" + file), file));
+    omitted.forEach(file -> assertFalse(files.containsKey("usr/local/lib/keelson/runtime/" + file), file));
+    var config = Json.read(image.config().file());
+    assertEquals("ETCDCTL_API=2", config.at("/config/Env/1").asText());
+    assertEquals(image.layers().size(), config.path("history").size());
+
+    var apk = requireNonNull(files.get("usr/sbin/apk")).content();
+    assertEquals(new Machine.Outcome(0, "sh is already installed\n"),
+        Machine.run(List.of("sh", "-c", apk, "apk", "--no-cache", "add", "sh")));
+    assertEquals(1, Machine.run(List.of("sh", "-c", apk, "apk", "add", "sh", "no-such-program")).status());
+    assertEquals(1, Machine.run(List.of("sh", "-c", apk, "apk", "del", "sh")).status());
   }
 }

@@ -59,8 +59,8 @@ final class SampleImagesTest {
     assertTrue(file("library/busybox", "1.36", "usr/bin/wget").contains("--timeout"));
 
     var samples = new SampleImages(programs, true);
-    assertEquals(List.of("bash", "catatonit", "curl", "nginx-light", "redis-server", "redis-tools", "stress"),
-        samples.packagesLacking(Catalogue.PACKAGES.keySet()));
+    assertEquals(List.of("bash", "catatonit", "curl", "docker-registry", "nginx-light", "perl-base", "redis-server",
+        "redis-tools"), samples.packagesLacking(Catalogue.PACKAGES.keySet()));
     var refusal = assertThrows(UserError.class,
         () -> samples.image(ImageName.of("redis"), Scratch.at(directory.resolve("scratch"))));
     assertTrue(requireNonNull(refusal.getMessage()).contains("install redis-server redis-tools"));
@@ -73,6 +73,7 @@ final class SampleImagesTest {
     install("bash", "");
     make();
     assertTrue(file("library/nginx", "1.15.3-alpine", "etc/nginx/conf.d/default.conf").contains("listen [::]:80;"));
+    assertTrue(storage.names().contains("library/nginx:1.16.0"), "the image of helm create");
     assertTrue(file("google-samples/kubernetes-bootcamp", "v2", "etc/nginx/conf.d/default.conf").contains("v=2\\n'"));
   }
 
