@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.client.join.JoinTokens;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -75,9 +76,13 @@ final class Readiness implements AutoCloseable {
 
   /** An agent that starts earlier finds no signature for its token, and has to start again. */
   void token(String id) {
-    await("the token for the nodes", serviceLog(0, "member"),
-        () -> find(ResourceTypes.CONFIG_MAPS, "kube-public", "cluster-info")
-            .filter(info -> info.path("data").has("jws-kubeconfig-" + id)).isPresent());
+    await("the token for the nodes", serviceLog(0, "member"), () -> {
+      try {
+        return JoinTokens.isRegistered(new RestClient(server(0)), id);
+      } catch (Refusal | Unreachable _) {
+        return false;
+      }
+    });
   }
 
   /** Returns the pod ranges of each node. */

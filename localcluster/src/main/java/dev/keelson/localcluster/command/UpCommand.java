@@ -11,6 +11,7 @@ import dev.keelson.localcluster.plan.Layout;
 import dev.keelson.localcluster.plan.Setting;
 import dev.keelson.localcluster.plan.Settings;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
@@ -121,6 +122,15 @@ public final class UpCommand implements Callable<Integer> {
       Welcome.missingClients().forEach(executor::say);
     }
     return 0;
+  }
+
+  /** For {@code keelson lab}, which has a kubeconfig and a welcome text of its own. Needs root. */
+  public Layout startWithoutContext(PrintWriter progress) throws IOException {
+    var given = given(System.getenv());
+    var executor = new Executor(new Layout(target.directory(), Settings.DEFAULT), progress);
+    try (var _ = target.lock(executor)) {
+      return new Up(target.directory(), target.caller(), executor, acceptsHollow).run(given);
+    }
   }
 
   /** The settings that flags or variables name; a flag wins. */

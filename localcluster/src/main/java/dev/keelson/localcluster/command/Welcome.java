@@ -4,6 +4,7 @@ import static dev.keelson.localcluster.plan.Scripts.word;
 
 import dev.keelson.localcluster.LocalCluster;
 import dev.keelson.localcluster.kubeconfig.UserContext;
+import dev.keelson.localcluster.kubectl.KubectlCommand;
 import dev.keelson.localcluster.machine.Programs;
 import dev.keelson.localcluster.plan.Caller;
 import dev.keelson.localcluster.plan.Layout;
@@ -53,7 +54,7 @@ final class Welcome {
       hints.add("(etcdctl is in " + LocalCluster.home().resolve("bin") + ")");
     }
     if (Programs.find("kubectl").isEmpty()) {
-      hints.add("(kubectl: https://kubernetes.io/docs/tasks/tools/)");
+      hints.add("(kubectl is not installed: " + KubectlCommand.HOW_TO_INSTALL + ")");
     }
     return hints;
   }

@@ -5,10 +5,13 @@ import dev.keelson.images.archive.ArchiveReader;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
 import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.product.TutorialEtcdImage;
 import dev.keelson.images.sample.SampleImages;
+import dev.keelson.localcluster.LocalCluster;
 import dev.keelson.localcluster.images.ImageTarget.Mirror;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +28,20 @@ public final class ImageSaver {
     for (var name : names) {
       Optional<Image> image = target.isPresent() ? find(name, target.get(), scratch) : Optional.empty();
       if (image.isEmpty()) {
-        image = Optional.of(SampleImages.build(name, scratch).orElseThrow(() -> new UserError(name.familiar()
+        image = Optional.of(sample(name, scratch).orElseThrow(() -> new UserError(name.familiar()
             + " is neither a loaded image nor a sample: \"keelson images\" lists what can be saved")));
         notes.accept("note: " + name.familiar() + " is a sample made of this machine's programs, not the real image");
       }
       images.put(name, image.get());
     }
     return images;
+  }
+
+  /** The etcd image is too large to build for every cluster, so it is in no registry. */
+  private static Optional<Image> sample(ImageName name, Scratch scratch) throws IOException {
+    return name.equals(TutorialEtcdImage.NAME)
+        ? Optional.of(TutorialEtcdImage.build(LocalCluster.home(), Path.of(System.getProperty("java.home")), scratch))
+        : SampleImages.build(name, scratch);
   }
 
   private static Optional<Image> find(ImageName name, ImageTarget target, Scratch scratch) throws IOException {

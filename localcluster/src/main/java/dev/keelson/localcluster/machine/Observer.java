@@ -13,6 +13,7 @@ import dev.keelson.localcluster.plan.Running;
 import dev.keelson.localcluster.plan.Setting;
 import dev.keelson.localcluster.plan.UpPlan;
 import dev.keelson.orchestrator.client.join.JoinToken;
+import dev.keelson.orchestrator.pki.EncryptionKeys;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -116,6 +117,7 @@ public final class Observer {
     var random = new SecureRandom();
     var key = Processes.text(layout.file("registry.key")).strip();
     return new UpPlan.Secrets(key.isEmpty() ? HexFormat.of().formatHex(random.generateSeed(16)) : key,
-        JoinToken.read(layout.serverToken()).orElseGet(() -> JoinToken.forServers(random)));
+        JoinToken.read(layout.serverToken()).orElseGet(() -> JoinToken.forServers(random)),
+        EncryptionKeys.first(random));
   }
 }

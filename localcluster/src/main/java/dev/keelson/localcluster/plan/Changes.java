@@ -15,7 +15,7 @@ public final class Changes {
       List.of(Setting.PROXY_MODE, Setting.CLASSIC_NAMES, Setting.EGRESS, Setting.DNS);
 
   /** Files that {@code up} would overwrite, and {@code down --wipe} delete, whoever made them. */
-  private static final Set<String> TELLING_FILES = Set.of("pki", "images", "join", "network", "node.sh");
+  private static final Set<String> TELLING_FILES = Set.of("pki", "images", "join", "network", "node.sh", "node-bin");
 
   private Changes() {}
 

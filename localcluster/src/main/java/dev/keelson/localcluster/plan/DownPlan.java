@@ -61,7 +61,8 @@ public final class DownPlan {
         Running.MEMBERS.stream().flatMap(member -> Stream.of(member + ".etcd", member + ".kubeconfig")),
         processes().map(process -> process + ".log"),
         Stream.of("pki", "images", "join", "join.new", "node.sh", "registry.key", "registry.yml", "forwarder.conf",
-            "contexts", ".draft", "network", "port-base", "up.conf", WIPING)).flatMap(names -> names);
+            "node-bin", "lab.kubeconfig", "contexts", ".draft", "network", "port-base", "up.conf", WIPING))
+        .flatMap(names -> names);
     return List.of(mark(layout, WIPING), new Delete(data.map(layout::file).toList()),
         new Say("deleted the cluster's data"));
   }

@@ -128,6 +128,15 @@ public record Layout(Path directory, Settings settings) {
     return file(member(index) + ".kubeconfig");
   }
 
+  public Path labKubeconfig() {
+    return file("lab.kubeconfig");
+  }
+
+  /** The directory of the programs that exist only in nodes, such as their sudo. enter.sh knows this name too. */
+  Path nodePrograms() {
+    return file("node-bin");
+  }
+
   public Path serverToken() {
     return file("pki").resolve(JoinToken.SERVER_FILE);
   }

@@ -46,7 +46,7 @@ final class NetworkPlan {
     return List.of(
         ip("netns add " + name, "link add " + node + " netns " + hub + " type veth peer name eth0 netns " + name),
         in(hub, ip("link set " + node + " master bridge up")), in(name, ip(inside.toArray(String[]::new))),
-        in(name, nft(storeRules(layout))));
+        in(name, nft(storeRules(layout) + machineRules(layout, hasIpv6))));
   }
 
   /**
@@ -67,6 +67,25 @@ final class NetworkPlan {
           }
         }
         """.formatted(layout.four().machine(), Services.list(layout.indexes(), layout.four()::node));
+  }
+
+  /**
+   * With the classic chains, the proxy does not masquerade connections from outside to a cluster IP. An endpoint on
+   * another node would then answer the machine directly, from an address that it has not asked.
+   */
+  private static String machineRules(Layout layout, boolean hasIpv6) {
+    if (!layout.settings().is(Setting.CLASSIC_NAMES)) {
+      return "";
+    }
+    return layout.families(hasIpv6).stream().map(family -> """
+        table %1$s machine {
+          chain postrouting {
+            type nat hook postrouting priority srcnat + 10
+            %1$s saddr %2$s ct original %1$s daddr %3$s masquerade
+          }
+        }
+        """.formatted(family.isSix() ? "ip6" : "ip", family.machine(), family.services()))
+        .collect(Collectors.joining());
   }
 
   /** The machine reaches pods through their node, and services through any node. It may have IPv6 turned off. */

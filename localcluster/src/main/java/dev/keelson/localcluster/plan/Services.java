@@ -42,7 +42,7 @@ final class Services {
     var mirror = layout.hasDockerRegistry() ? four.hub() + ":5000" : four.machine() + ":" + layout.registryPort();
     return """
         #!/bin/sh
-        until [ -s %1$s ]; do sleep 0.1; done
+        until [ -s %1$s ]; do sleep 0.3; done
         export KEELSON_JOIN="$(cat %1$s)"
         # For containerd, which asks the registry of an image for what the mirror does not have.
         export HTTPS_PROXY="http://node:$(cat %2$s)@%3$s"

@@ -10,6 +10,8 @@ import dev.keelson.localcluster.plan.Step.Start;
 import dev.keelson.localcluster.plan.Step.Stop;
 import dev.keelson.localcluster.plan.Step.Write;
 import dev.keelson.orchestrator.client.join.JoinToken;
+import dev.keelson.orchestrator.pki.EncryptionKeys;
+import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
 /** Starts what is missing of a local cluster. Between its parts, the caller waits for members and nodes. */
 public record UpPlan(Layout layout, Host host) {
   /** The cluster's secrets: those in its files, or new ones. */
-  public record Secrets(String proxyKey, JoinToken serverToken) {}
+  public record Secrets(String proxyKey, JoinToken serverToken, EncryptionKeys firstEncryptionKey) {}
 
   /**
    * Stops what cannot stay as it is. Afterwards, everything that still exists is complete and has the new settings.
@@ -53,6 +55,10 @@ public record UpPlan(Layout layout, Host host) {
     var steps = new ArrayList<Step>();
     steps.add(Write.readable(layout.file("up.conf"), layout.settings().text()));
     steps.add(saved(Setting.PORT_BASE));
+    if (!running.files().contains("pki")) { // a new cluster
+      var file = layout.file("pki").resolve(SharedKeyFiles.ENCRYPTION);
+      steps.add(Write.secret(file, secrets.firstEncryptionKey().text()));
+    }
     if (layout.hasContainers()) {
       steps.addAll(prepare(running, secrets));
     }
@@ -83,6 +89,8 @@ public record UpPlan(Layout layout, Host host) {
     var steps = new ArrayList<Step>(List.of(saved(Setting.NETWORK),
         Write.secret(layout.file("registry.key"), secrets.proxyKey()),
         Write.readable(layout.file("node.sh"), Scripts.text("node.sh")), new BuildImages(layout.samples())));
+    steps.add(Write.program(layout.nodePrograms().resolve("sudo"), Scripts.text("sudo.sh")));
+    steps.addAll(NodePrograms.write(layout, host, layout.nodePrograms()));
     if (!running.files().contains("join")) {
       // The servers publish it as soon as they are ready.
       steps.add(Write.secret(layout.serverToken(), secrets.serverToken().text() + "\n"));

@@ -22,7 +22,9 @@ for group in "/sys/fs/cgroup/$cluster-$node" /sys/fs/cgroup/*/"$cluster-$node"; 
 done
 
 [ $# -gt 0 ] || set -- bash --norc
-export KUBECONFIG="$directory/m${node#node}.kubeconfig" PATH="$PATH:/usr/sbin:/sbin:$product/bin" PS1="$node# "
+# The node's own sudo, crictl and docker take precedence over the machine's only in `keelson lab`.
+PATH="${KEELSON_LAB:+$directory/node-bin:}$PATH:/usr/sbin:/sbin:$product/bin:$directory/node-bin"
+export KUBECONFIG="$directory/m${node#node}.kubeconfig" PATH PS1="$node# "
 export CONTAINERD_ADDRESS=/run/keelson/containerd/containerd.sock CONTAINERD_NAMESPACE=k8s.io
 # nsenter waits for the command, but forwards no signal to it.
 exec nsenter --target "$init" --net --mount --pid --uts --ipc --cgroup --wd=/ -- setpriv --pdeathsig TERM -- "$@"

@@ -2,7 +2,9 @@ package dev.keelson.localcluster.plan;
 
 import dev.keelson.localcluster.plan.Host.Firewall;
 import dev.keelson.orchestrator.client.join.JoinToken;
+import dev.keelson.orchestrator.pki.EncryptionKeys;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,8 @@ final class Examples {
       List.of("nameserver 192.168.1.1"));
   static final Host HOST = host(NETWORK);
   static final UpPlan.Secrets SECRETS =
-      new UpPlan.Secrets("key", new JoinToken("abcdef", "0123456789abcdef", Optional.of("k".repeat(32))));
+      new UpPlan.Secrets("key", new JoinToken("abcdef", "0123456789abcdef", Optional.of("k".repeat(32))),
+          EncryptionKeys.first(new SecureRandom()));
 
   private Examples() {}
 

@@ -1,0 +1,54 @@
+package dev.keelson.localcluster.lab;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.UserError;
+import dev.keelson.localcluster.LocalCluster;
+import dev.keelson.orchestrator.client.ResourceType;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.https.HttpsTransport;
+import dev.keelson.orchestrator.client.https.Kubeconfig;
+import java.io.IOException;
+import java.util.List;
+
+/** Calls the API servers of the local cluster, whatever context the learner has selected. */
+record ClusterApi(LocalCluster cluster) {
+  boolean isReady(int index) throws IOException {
+    try (var server = connect(index)) {
+      return server.send(new Transport.Request("GET", "/readyz", "", new byte[0])).status() == 200;
+    } catch (Unreachable _) {
+      return false;
+    }
+  }
+
+  /** From the first node that is running. */
+  List<ObjectNode> list(ResourceType type) throws IOException {
+    var nodes = cluster.nodes();
+    return list(type, nodes.indexOf(firstRunning(nodes)));
+  }
+
+  List<ObjectNode> list(ResourceType type, int index) throws IOException {
+    try (var server = connect(index)) {
+      return new RestClient(server).list(type, Selection.ALL).items();
+    }
+  }
+
+  /** On a cluster whose nodes are all running. */
+  void createAdminUser() throws IOException {
+    try (var server = connect(0)) {
+      AdminUser.create(new RestClient(server));
+    }
+  }
+
+  static LocalCluster.Node firstRunning(List<LocalCluster.Node> nodes) {
+    return nodes.stream().filter(LocalCluster.Node::isRunning).findFirst()
+        .orElseThrow(() -> new UserError("the cluster is not running: start it with \"minikube start\""));
+  }
+
+  private HttpsTransport connect(int index) throws IOException {
+    var file = Kubeconfig.read(cluster.layout().kubeconfig(index));
+    return new HttpsTransport(new Kubeconfig(cluster.layout().apiUrl(index), file.tls(), file.token()), "keelson");
+  }
+}

@@ -1,0 +1,40 @@
+package dev.keelson.localcluster.plan;
+
+import static dev.keelson.localcluster.plan.Scripts.word;
+
+import dev.keelson.images.product.TutorialEtcdImage;
+import dev.keelson.localcluster.plan.Step.Write;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The container tools that tutorials expect in a node. */
+final class NodePrograms {
+  private NodePrograms() {}
+
+  static List<Step> write(Layout layout, Host host, Path bin) {
+    return List.of(Write.program(bin.resolve("crictl"), crictl(host)),
+        Write.program(bin.resolve("docker"), docker(layout, host, Path.of("/run"), Path.of("/var/log/docker.log"))));
+  }
+
+  /** The machine's /etc/crictl.yaml is visible in a node, and may name the machine's runtime. */
+  private static String crictl(Host host) {
+    return """
+        #!/bin/sh
+        export CONTAINER_RUNTIME_ENDPOINT=unix:///run/keelson/containerd/containerd.sock
+        exec %s crictl "$@"
+        """.formatted(word(host.product().program()));
+  }
+
+  /** The daemon pulls as the agent's containerd does: from the local registry, or else through the proxy. */
+  static String docker(Layout layout, Host host, Path run, Path log) {
+    var four = layout.four();
+    var mirror = layout.hasDockerRegistry() ? four.hub() + ":5000" : four.machine() + ":" + layout.registryPort();
+    return """
+        #!/bin/sh
+        keelson=%s cluster=%s run=%s log=%s
+        mirror=%s proxy=%s no_proxy_for=%s etcd_image=%s
+        """.formatted(word(host.product().program()), word(layout.directory()), word(run), word(log), mirror,
+        four.machine() + ":" + layout.proxyPort(), String.join(",", four.nodes(), four.pods(), four.services()),
+        TutorialEtcdImage.NAME) + Scripts.text("docker.sh").substring("#!/bin/sh\n".length());
+  }
+}
