@@ -1,0 +1,113 @@
+package dev.keelson.setup.backup;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.keelson.agent.program.DurationConverter;
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.program.backup.file.BackupSecret;
+import dev.keelson.serving.log.Logs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code keelson backup} and its subcommands. */
+@Command(
+    name = "backup",
+    mixinStandardHelpOptions = true,
+    description = {
+        "Saves, lists, verifies and prunes backups of the cluster.",
+        "Run it as root on a server. A backup is one encrypted file with the store and the cluster's keys. To restore"
+            + " it, you need the server token (\"keelson token --as=server\") or the passphrase: keep that elsewhere."
+    },
+    footer = {"", "Example: sudo keelson backup save"})
+public final class BackupCommand implements Callable<Integer> {
+  @Spec
+  private @Nullable CommandSpec spec;
+
+  /** For the subcommands that exclude each other. */
+  static final class Waiting {
+    @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "30m", converter = DurationConverter.class,
+        description = "How long to wait for a backup that is already running (default: ${DEFAULT-VALUE}).")
+    private Duration timeout = Duration.ZERO;
+  }
+
+  @Override
+  public Integer call() {
+    throw new ParameterException(command(), "missing subcommand: save, list, verify or prune");
+  }
+
+  @Command(name = "save", mixinStandardHelpOptions = true, sortOptions = false, abbreviateSynopsis = true,
+      description = "Saves a backup and reads it back. Without FILE, it also uploads it and deletes old ones, as for a"
+          + " scheduled backup.")
+  void save(@Mixin ServerOptions options, @Mixin Waiting waiting,
+      @Option(names = "--before-upgrade", description = "Label the backup as taken before an upgrade, and do nothing"
+          + " on a machine that is not a server.") boolean beforeUpgrade,
+      @Parameters(paramLabel = "FILE", arity = "0..1", description = "A new file, a directory or an s3:// URL. Such a"
+          + " backup is never deleted automatically.") @Nullable String file) throws IOException, InterruptedException {
+    if (file != null && (options.givenTargets().namesTarget() || beforeUpgrade)) {
+      throw new ParameterException(command(),
+          "FILE cannot be combined with --backup-dir, --backup-keep, --backup-s3-url or --before-upgrade");
+    }
+    var saving = saving(options);
+    if (file != null) {
+      saving.saveAs(file, waiting.timeout);
+    } else if (!beforeUpgrade || saving.hasServer()) {
+      boolean asConfigured = !options.givenTargets().isGiven() && !options.givesPassphrase();
+      saving.save(beforeUpgrade ? "upgrade" : "manual", asConfigured, waiting.timeout);
+    }
+  }
+
+  @Command(name = "list", aliases = "ls", mixinStandardHelpOptions = true, sortOptions = false,
+      abbreviateSynopsis = true, description = "Lists the backups in the backup directory and in S3.")
+  void list(@Mixin ServerOptions options, @Parameters(paramLabel = "DIR", arity = "0..1",
+      description = "Another directory, or the s3:// URL of a folder.") @Nullable String place) throws IOException {
+    new Inspecting(options.server(), this::print).list(Optional.ofNullable(place));
+  }
+
+  @Command(name = "verify", mixinStandardHelpOptions = true, sortOptions = false, abbreviateSynopsis = true,
+      description = "Checks a backup's checksum, and decrypts it if its token or passphrase is at hand.")
+  void verify(@Mixin ServerOptions options,
+      @Option(names = "--token-file", paramLabel = "FILE", description = "File with the server token that encrypts the"
+          + " backup (default: this server's token).") @Nullable Path token,
+      @Parameters(paramLabel = "FILE", arity = "0..1", description = "A file or an s3:// URL (default: the newest"
+          + " backup in the backup directory, and that in S3).") @Nullable String file) throws IOException {
+    if (token != null && options.givesPassphrase()) {
+      throw new UserError("a backup has either a token or a passphrase: remove --token-file or --passphrase-file");
+    }
+    var server = options.server();
+    var given = options.givesPassphrase() ? server.files().secret()
+        : Optional.ofNullable(token).map(BackupSecret::ofTokenFile);
+    new Inspecting(server, this::print).verify(Optional.ofNullable(file), given);
+  }
+
+  @Command(name = "prune", mixinStandardHelpOptions = true, sortOptions = false, abbreviateSynopsis = true,
+      description = "Deletes this server's oldest backups, down to --backup-keep. An intact one always stays.")
+  void prune(@Mixin ServerOptions options, @Mixin Waiting waiting) throws IOException, InterruptedException {
+    saving(options).prune(waiting.timeout);
+  }
+
+  private Saving saving(ServerOptions options) {
+    Logs.start("off", List.of(), false); // the store and the API client log
+    return new Saving(options.server(), this::print);
+  }
+
+  private void print(String line) {
+    command().getOut().println(line);
+  }
+
+  private CommandLine command() {
+    return requireNonNull(spec).commandLine();
+  }
+}

@@ -1,0 +1,105 @@
+package dev.keelson.setup.backup;
+
+import dev.keelson.api.etcd.backup.StoreState;
+import dev.keelson.api.etcd.offline.MemberCopy;
+import dev.keelson.api.etcd.offline.StoppedMember;
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.https.HttpsTransport;
+import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.program.backup.BackupState;
+import dev.keelson.orchestrator.program.backup.DiskSpace;
+import dev.keelson.orchestrator.program.backup.Saver;
+import dev.keelson.orchestrator.program.status.MemberRoutes;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.setup.status.Servers;
+import dev.keelson.setup.status.SystemTime;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** {@code keelson backup save} and {@code prune}. */
+final class Saving {
+  private final ServerOptions.Server server;
+  private final Consumer<String> out;
+  private final Path data;
+  private final Saver saver;
+
+  Saving(ServerOptions.Server server, Consumer<String> out) {
+    this.server = server;
+    this.out = out;
+    this.data = server.files().dataDirectory();
+    this.saver = new Saver(server.files(), this::copy, new DiskSpace(data), SystemTime.CLOCK, out);
+  }
+
+  boolean hasServer() {
+    return new StoppedMember(data).isOurs();
+  }
+
+  void save(String reason, boolean asConfigured, Duration timeout) throws IOException, InterruptedException {
+    server.targets().check();
+    try (var _ = lock(timeout)) {
+      catchUp();
+      report(saver.save(server.targets(), reason, asConfigured));
+    }
+  }
+
+  void saveAs(String location, Duration timeout) throws IOException, InterruptedException {
+    try (var _ = lock(timeout)) {
+      catchUp();
+      report(saver.saveAs(location, server.targets().s3()));
+    }
+  }
+
+  void prune(Duration timeout) throws IOException, InterruptedException {
+    server.targets().check();
+    try (var _ = lock(timeout)) {
+      if (saver.prune(server.targets(), Inspecting.DOWNLOADS) == 0) {
+        out.accept("There is no backup to delete.");
+      }
+    }
+  }
+
+  private Closeable lock(Duration timeout) throws IOException, InterruptedException {
+    if (!hasServer()) {
+      throw new UserError(Files.exists(data) && !Files.isReadable(data)
+          ? "cannot read " + data + ": run the command as root (sudo)"
+          : "there is no server in " + data + ": run this on a server, or name its --data-dir");
+    }
+    return saver.lock(timeout);
+  }
+
+  /** A server that confirms its quorum has applied every write that was acknowledged before. */
+  private void catchUp() {
+    boolean isCurrent;
+    try (var transport = HttpsTransport.patient(Kubeconfig.read(server.kubeconfig()), "keelson", Servers.PATIENT)) {
+      var client = new RestClient(transport);
+      server.files().ensureSecret(client);
+      isCurrent = client.read(MemberRoutes.STATUS).path("quorum").asBoolean();
+    } catch (IOException | Refusal | Unreachable silent) {
+      isCurrent = false;
+    }
+    if (!isCurrent) {
+      out.accept("This server does not respond or has no quorum, so other servers may have newer data than it saves.");
+    }
+  }
+
+  private StoreState copy() throws IOException {
+    var copy = new MemberCopy(data, server.log());
+    long bytes = copy.bytes();
+    new DiskSpace(data).require(data, bytes);
+    out.accept("Reading the store in " + data + " (" + Inspecting.size(bytes) + " with its log)");
+    return copy.open(new BackupState(data).scratch());
+  }
+
+  /** Scripts take the last word for the file. */
+  private void report(Saver.Saved saved) {
+    out.accept("To restore this backup, you need " + saved.manifest().protection() + "; keep it on another machine.");
+    out.accept("Saved and read back revision " + saved.manifest().revision() + " (" + Inspecting.size(saved.bytes())
+        + ") in " + saved.location());
+  }
+}

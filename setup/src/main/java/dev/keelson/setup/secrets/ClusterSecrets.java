@@ -1,0 +1,184 @@
+package dev.keelson.setup.secrets;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.gotext.GoDuration;
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.encryption.Prefix;
+import dev.keelson.orchestrator.program.encryption.KeyRotation.Progress;
+import dev.keelson.orchestrator.program.encryption.KeyRotation.Stage;
+import dev.keelson.orchestrator.program.encryption.ServerEncryption;
+import dev.keelson.orchestrator.program.shared.Records;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.setup.status.ClusterMember;
+import dev.keelson.setup.status.ServerView;
+import dev.keelson.setup.status.Servers;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The encryption of a cluster's Secrets, through whichever server responds. One thread. */
+public final class ClusterSecrets {
+  private static final Duration PAUSE = Duration.ofMillis(200);
+  /** A confirmation takes a moment; only a longer wait is worth a line. So often, progress is printed too. */
+  private static final Duration QUIET = Duration.ofSeconds(3);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Servers servers;
+  private final InstantSource clock;
+  private final Consumer<String> out;
+
+  public ClusterSecrets(Servers servers, InstantSource clock, Consumer<String> out) {
+    this.servers = servers;
+    this.clock = clock;
+    this.out = out;
+  }
+
+  public void status() throws InterruptedException {
+    var view = view();
+    JsonNode status;
+    try {
+      status = servers.client(view.url()).read(ServerEncryption.STATUS);
+    } catch (Refusal | Unreachable failed) {
+      throw explain(view.url(), failed);
+    }
+    int width = view.members().stream().mapToInt(member -> member.name().length()).max().orElse(0);
+    out.accept("Servers:");
+    view.members().forEach(member -> out.accept(("  %-" + width + "s  %s").formatted(member.name(), describe(member))));
+    out.accept("Secrets:" + (status.path("secrets").isEmpty() ? " none" : ""));
+    status.path("secrets").propertyStream().sorted(Map.Entry.comparingByKey())
+        .forEach(count -> out.accept("  " + count.getValue().asLong() + " stored with " + count.getKey()));
+    if (status.path("rotating").asBoolean()) {
+      out.accept("A rotation is running or was interrupted; \"keelson secrets rotate\" finishes it.");
+    } else if (status.path("secrets").has(Prefix.PLAIN.toString()) && view.members().stream().allMatch(
+        member -> encryption(member).path("managed").asBoolean(true))) {
+      out.accept("\"keelson secrets rotate\" encrypts all Secrets.");
+    }
+  }
+
+  private static JsonNode encryption(ClusterMember member) {
+    return member.entry().path("report").path("encryption");
+  }
+
+  private static String describe(ClusterMember member) {
+    var providers = encryption(member).path("providers").valueStream().map(JsonNode::asText).toList();
+    if (providers.isEmpty()) {
+      return member.responds() ? "reports no keys: it is starting, or runs an older release" : "does not respond";
+    }
+    return "writes with " + providers.getFirst()
+        + (providers.size() == 1 ? "" : "; also reads " + String.join(", ", providers.subList(1, providers.size())))
+        + (encryption(member).path("managed").asBoolean() ? "" : " (--encryption-provider-config)");
+  }
+
+  /** Returns when all servers have only the new key. */
+  public void rotate(Duration timeout) throws InterruptedException {
+    var end = clock.instant().plus(timeout);
+    var view = view();
+    view.members().forEach(ClusterSecrets::requireManaged);
+    var url = view.url();
+    var lines = new Lines();
+    for (var progress = Progress.START; progress.stage() != Stage.DONE; ) {
+      var obstacle = Optional.<String>empty();
+      try {
+        progress = step(url, progress);
+        lines.progress(progress);
+        obstacle = Optional.of(progress.waitingFor()).filter(names -> !names.isEmpty()).map(names ->
+            String.join(", ", names) + " to confirm the keys; start or remove a server that is down");
+      } catch (Refusal | Unreachable failed) {
+        if (failed instanceof Refusal refusal && !isTransient(refusal)) {
+          throw explain(url, failed);
+        }
+        obstacle = Optional.of("a server (" + url + ": " + failed.getMessage() + ")");
+        url = servers.ask(ServerView::hasQuorum).view().map(ServerView::url).orElse(url);
+      }
+      if (progress.stage() != Stage.DONE && !clock.instant().isBefore(end)) {
+        throw new UserError("the rotation has not finished within " + GoDuration.format(timeout)
+            + obstacle.map(" and waits for "::concat).orElse("")
+            + "; all Secrets stay readable, and \"keelson secrets rotate\" continues it");
+      }
+      if (obstacle.isPresent()) {
+        lines.atLeisure("Waiting for " + obstacle.get());
+        Thread.sleep(PAUSE);
+      }
+    }
+  }
+
+  private static boolean isTransient(Refusal refusal) {
+    return refusal.code() == 429 || (refusal.code() >= 500 && refusal.reason() != Reason.INTERNAL_ERROR);
+  }
+
+  private static void requireManaged(ClusterMember member) {
+    if (!member.responds()) {
+      throw new UserError("the server " + member.name() + " does not respond, but has to confirm the new key: start it,"
+          + " or remove it with \"keelson remove " + member.name() + "\"");
+    }
+    if (!encryption(member).path("managed").asBoolean(true)) {
+      throw new UserError("the server " + member.name() + " has its own --encryption-provider-config: change the keys"
+          + " in that file on every server, then rewrite the Secrets with kubectl replace");
+    }
+  }
+
+  private Progress step(String url, Progress last) {
+    var answer = new RestClient(servers.transport(url)).post(ServerEncryption.ROTATION, JSON.valueToTree(last));
+    return Records.decode(Records.encode(answer), Progress.class).orElseThrow(() -> new UserError(
+        url + " has sent an unknown response: use the same version of keelson as the servers"));
+  }
+
+  private ServerView view() throws InterruptedException {
+    var answer = servers.ask(ServerView::hasQuorum);
+    var view = answer.view().filter(ServerView::hasQuorum).orElseThrow(() -> new UserError((answer.view().isEmpty()
+        ? "no server responds (" + String.join("; ", answer.failures()) + ")" : "the cluster has no quorum")
+        + ": see \"keelson status\""));
+    servers.learn(view);
+    return view;
+  }
+
+  private static UserError explain(String url, RuntimeException failed) {
+    return new UserError(failed instanceof Refusal refusal && refusal.code() == 404
+        ? url + " runs an older release, which cannot encrypt Secrets: upgrade all servers first"
+        : String.valueOf(failed.getMessage()), failed);
+  }
+
+  /** Prints each stage once, and what lies between them at most every few seconds. */
+  private final class Lines {
+    private Stage stage = Stage.START;
+    private String last = "";
+    private Instant lastAt = clock.instant();
+
+    void progress(Progress now) {
+      var line = switch (now.stage()) {
+        case START, ADD -> "Adding " + now.key() + " to all servers";
+        case SWITCH -> "Switching all servers to write with " + now.key();
+        case REWRITE -> "Rewriting Secrets: " + now.visited() + " of " + now.total();
+        case REMOVE -> "Removing earlier keys and earlier versions of objects";
+        case DONE -> "All Secrets are encrypted with " + now.key() + ".";
+      };
+      if (now.stage() != stage || (stage == Stage.REWRITE && now.next().isEmpty())) {
+        stage = now.stage();
+        print(line);
+      } else if (now.waitingFor().isEmpty()) {
+        atLeisure(line);
+      }
+    }
+
+    void atLeisure(String line) {
+      if (clock.instant().isAfter(lastAt.plus(QUIET))) {
+        print(line);
+      }
+    }
+
+    private void print(String line) {
+      if (!line.equals(last)) {
+        out.accept(line);
+        last = line;
+        lastAt = clock.instant();
+      }
+    }
+  }
+}
