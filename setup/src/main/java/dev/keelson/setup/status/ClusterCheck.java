@@ -47,6 +47,7 @@ final class ClusterCheck {
       } catch (CompletionException failed) {
         report.problem(Health.DEGRADED, "Cannot list the nodes: " + Servers.failure(failed) + ".");
       }
+      Topic.all().forEach(topic -> topic.check(report, view));
     }, () -> report.problem(Health.DOWN, "No server responds (" + String.join("; ", answer.failures())
         + "); " + remedy + ". A server that starts waits for a quorum."));
     // The reader takes the first user of a file, who may be of another cluster if there are several.

@@ -42,7 +42,7 @@ public record ClusterMember(JsonNode entry) {
   }
 
   /** Empty unless it serves the API. */
-  Optional<String> apiUrl() {
+  public Optional<String> apiUrl() {
     // Servers that share a machine listen on loopback, whatever they advertise.
     var address = peerHost().startsWith("127.") ? peerHost() : address();
     var host = address.contains(":") ? "[" + address + "]" : address;

@@ -33,6 +33,10 @@ final class Report {
     return document;
   }
 
+  Instant now() {
+    return now;
+  }
+
   Health health() {
     return health;
   }
@@ -78,7 +82,8 @@ final class Report {
       }
       list("nodes").addObject().put("name", name).put("ready", ready).put("status", String.join(",", words))
           .put("address", node.at("/status/addresses/0/address").asText())
-          .put("version", node.at("/status/nodeInfo/kubeletVersion").asText());
+          .put("version", node.at("/status/nodeInfo/kubeletVersion").asText())
+          .put("release", VersionFindings.ofAgent(node.at("/status/nodeInfo")).orElse(null));
       if (!ready) {
         notReady.add(name);
       } else if (!pressures.isEmpty()) {

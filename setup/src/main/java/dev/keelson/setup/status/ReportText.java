@@ -59,6 +59,8 @@ final class ReportText {
           .valueStream().map(alarm -> cell(alarm, "type") + " on " + cell(alarm, "member"))
           .collect(Collectors.joining(", "))).append('\n');
     }
+    Topic.all().forEach(topic -> topic.summary(report)
+        .ifPresent(line -> text.append("%-15s%s\n".formatted(topic.label() + ":", line))));
     if (report.has("servers")) {
       text.append("This machine is not a server; \"keelson status\" on a server shows the whole cluster.\n");
     }

@@ -29,6 +29,8 @@ import picocli.CommandLine.Spec;
     },
     footer = {"", "Exit code: 0 healthy, 3 degraded, 4 down or unreachable, 1 could not check."})
 public abstract class StatusCommand implements Callable<Integer> {
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
   @Spec
   private @Nullable CommandSpec spec;
 
@@ -43,6 +45,11 @@ public abstract class StatusCommand implements Callable<Integer> {
   @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "10s", converter = DurationConverter.class,
       description = "How long to wait for a server's response (default: ${DEFAULT-VALUE}).")
   private Duration timeout = Duration.ZERO;
+
+  @Option(names = "--wait", paramLabel = "TIME", defaultValue = "0s", converter = DurationConverter.class,
+      description = "Repeat the check for this long until the cluster is healthy, for example after a restart (default:"
+          + " ${DEFAULT-VALUE}).")
+  private Duration patience = Duration.ZERO;
 
   /** The cluster of {@code keelson up}, if there is one. */
   protected abstract Optional<Target.Kubeconfigs> localCluster();
@@ -59,16 +66,31 @@ public abstract class StatusCommand implements Callable<Integer> {
     if (kubeconfig != null && isLocalClusterNamed()) {
       throw new ParameterException(command, "give either --kubeconfig or --dir");
     }
+    var end = SystemTime.CLOCK.instant().plus(patience);
+    var report = check();
+    for (var shown = ""; report.health() != Health.HEALTHY && SystemTime.CLOCK.instant().isBefore(end); ) {
+      var problem = report.list("problems").path(0).asText();
+      if (!problem.equals(shown)) {
+        command.getErr().println("Waiting: " + problem);
+        shown = problem;
+      }
+      Thread.sleep(PAUSE);
+      report = check();
+    }
+    command.getOut().print(
+        format.equals("json") ? report.document().toPrettyString() + "\n" : ReportText.of(report.document()));
+    command.getOut().flush();
+    return report.health().exitCode;
+  }
+
+  private Report check() throws IOException, InterruptedException {
     var report = new Report(SystemTime.CLOCK.instant());
     switch (target()) {
       case Target.Kubeconfigs cluster -> ClusterCheck.run(report, cluster, timeout);
       case Target.Server server -> ClusterCheck.run(report, server, timeout);
       case Target.Node(var installation) -> NodeCheck.run(report, installation, timeout);
     }
-    command.getOut().print(
-        format.equals("json") ? report.document().toPrettyString() + "\n" : ReportText.of(report.document()));
-    command.getOut().flush();
-    return report.health().exitCode;
+    return report;
   }
 
   private Target target() throws IOException {

@@ -103,6 +103,35 @@ final class ReportTest {
   }
 
   @Test
+  void mixed_versions_are_shown_and_are_no_problem() {
+    at("0/report").put("version", "1.1").put("format", 1);
+    at("2").putObject("report");
+    report.nodes(List.of(agent("v1.32.0+keelson.1.1", "containerd://1.6"), agent("v1.32.0", "containerd://1.6"),
+        agent("v1.32.0", "hollow://0.1.0"), agent("v1.33.1", "containerd://1.6")));
+    assertEquals("Versions:      mixed: servers 1.0 (1), 1.1 (1), an earlier release (1); agents 1.1 (1), an earlier"
+        + " release (1); data format 1", versionsLine());
+    assertEquals(Health.HEALTHY, report.health());
+  }
+
+  @Test
+  void one_version_is_shown_with_the_data_format() {
+    at("0/report").put("format", 3);
+    report.nodes(List.of(agent("v1.32.0+keelson.1.0", "containerd://1.6")));
+    assertEquals("Versions:      all 1.0; data format 3", versionsLine());
+  }
+
+  private static ObjectNode agent(String kubelet, String runtime) {
+    var node = node("n", "True");
+    node.withObject("/status/nodeInfo").put("kubeletVersion", kubelet).put("containerRuntimeVersion", runtime);
+    return node;
+  }
+
+  private String versionsLine() {
+    new VersionFindings().check(report, new ServerView("https://10.0.0.1:6443", status));
+    return text().lines().filter(line -> line.startsWith("Versions:")).findFirst().orElseThrow();
+  }
+
+  @Test
   void five_hundred_nodes_fit_on_a_screen_with_the_broken_one() {
     report.nodes(IntStream.range(0, 500).mapToObj(i -> node("n" + i, i == 333 ? "Unknown" : "True")).toList());
     var text = text();
