@@ -1,0 +1,10 @@
+/**
+ * {@code keelson support-bundle}: collects logs, status, configuration and metrics, and removes secrets from them.
+ *
+ * <p>No shared state; each part is read on a virtual thread, and one thread writes the archive. Must not know: the
+ * store, the local cluster.
+ */
+@NullMarked
+package dev.keelson.setup.support;
+
+import org.jspecify.annotations.NullMarked;
