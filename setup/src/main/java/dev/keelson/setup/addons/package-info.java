@@ -1,0 +1,10 @@
+/**
+ * Add-ons: manifests that come with the product, and their installation through the API. Whether an add-on is enabled
+ * is read from its objects in the cluster, and stored nowhere else.
+ *
+ * <p>One thread. Must not know: the files and processes of the machine.
+ */
+@NullMarked
+package dev.keelson.setup.addons;
+
+import org.jspecify.annotations.NullMarked;

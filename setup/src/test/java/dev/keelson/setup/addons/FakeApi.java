@@ -1,0 +1,81 @@
+package dev.keelson.setup.addons;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.fixture.Yaml;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** An API server that stores what is applied, by path. */
+final class FakeApi implements Transport {
+  final Map<String, ObjectNode> objects = new TreeMap<>();
+
+  /** The status that every applied object gets. */
+  String status = "{observedGeneration: 1, replicas: 1, updatedReplicas: 1, availableReplicas: 1}";
+  String pods = "[]";
+  String invalidKind = "";
+  String unansweredKind = "";
+  boolean hasDefaultClass = true;
+  boolean finishesDeletions = true;
+
+  List<String> kinds() {
+    return objects.values().stream().map(object -> object.path("kind").asText()).sorted().toList();
+  }
+
+  @Override
+  public Answer send(Request request) {
+    var path = request.target().replaceFirst("\\?.*", "");
+    if (request.method().equals("PATCH")) {
+      return apply(path, request);
+    }
+    if (path.endsWith("/pods")) {
+      return answer(200, Yaml.object("{items: " + pods + "}"));
+    }
+    if (!objects.containsKey(path)) {
+      return answer(404, Yaml.object("{kind: Status, code: 404, reason: NotFound, message: not found}"));
+    }
+    var object = requireNonNull(objects.get(path));
+    if (request.method().equals("DELETE")) {
+      object.withObjectProperty("metadata").put("deletionTimestamp", "2025-01-01T00:00:00Z");
+      if (finishesDeletions) {
+        objects.remove(path);
+      }
+    }
+    return answer(200, object);
+  }
+
+  private Answer apply(String path, Request request) {
+    assertEquals("application/apply-patch+yaml", request.contentType());
+    var object = Yaml.object(new String(request.body(), UTF_8));
+    var kind = object.path("kind").asText();
+    if (kind.equals(unansweredKind)) {
+      throw new Unreachable("connection lost", new IOException("reset"));
+    }
+    if (kind.equals(invalidKind)) {
+      return answer(422, Yaml.object("{kind: Status, code: 422, reason: Invalid, message: " + kind + " is invalid}"));
+    }
+    object.withObjectProperty("metadata").put("uid", path).put("generation", 1);
+    if (hasDefaultClass && kind.equals("PersistentVolumeClaim")) {
+      object.withObjectProperty("spec").put("storageClassName", "local");
+    }
+    object.set("status", Yaml.object(status));
+    objects.put(path, object);
+    return answer(200, object);
+  }
+
+  private static Answer answer(int code, ObjectNode body) {
+    return new Answer(code, body.toString().getBytes(UTF_8));
+  }
+
+  @Override
+  public Flow open(Request request) {
+    throw new AssertionError("unexpected watch: " + request.target());
+  }
+}
