@@ -43,8 +43,28 @@ final class ConfigEditor {
     var wanted = new ArrayList<>(file.settings());
     wanted.removeIf(setting::collidesWith);
     wanted.add(setting);
+    return withLines(file, lines(file, setting), wanted);
+  }
+
+  static ConfigFile remove(ConfigFile file, Setting setting) {
+    var lines = new ArrayList<>(file.source().lines());
+    file.entries().stream().filter(entry -> entry.setting().equals(setting)).findFirst()
+        .ifPresent(entry -> clear(lines, entry));
     try {
-      var edited = parse(file, lines(file, setting));
+      return withLines(file, lines, file.settings().stream().filter(each -> !each.equals(setting)).toList());
+    } catch (IOException invalid) {
+      throw new UserError(String.valueOf(invalid.getMessage()), invalid);
+    }
+  }
+
+  private static void clear(List<String> lines, ConfigFile.Entry entry) {
+    lines.subList(entry.line() - 1, Math.clamp(entry.lastLine(), entry.line(), lines.size())).clear();
+  }
+
+  /** The file with these lines if they mean the wanted settings, and otherwise with new ones that do. */
+  private static ConfigFile withLines(ConfigFile file, List<String> lines, List<Setting> wanted) throws IOException {
+    try {
+      var edited = parse(file, lines);
       if (new HashSet<>(edited.settings()).equals(new HashSet<>(wanted))) {
         return edited;
       }
@@ -67,7 +87,7 @@ final class ConfigEditor {
     Optional<Integer> heading = setting.section().map(file.sectionLines()::get);
     if (replaced.isPresent()) {
       var entry = replaced.get();
-      lines.subList(entry.line() - 1, Math.clamp(entry.lastLine(), entry.line(), lines.size())).clear();
+      clear(lines, entry);
       lines.addAll(entry.line() - 1, render(setting, entry.indentation()));
     } else if (lastSibling.isPresent()) {
       lines.addAll(Math.min(lastSibling.get().lastLine(), lines.size()),

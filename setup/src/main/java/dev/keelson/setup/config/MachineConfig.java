@@ -3,8 +3,10 @@ package dev.keelson.setup.config;
 import dev.keelson.agent.program.AgentCommand;
 import dev.keelson.api.etcd.config.ConfigException;
 import dev.keelson.api.etcd.config.Settings;
+import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.TextFile;
 import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.program.ServerCommand;
 import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -33,6 +36,8 @@ public final class MachineConfig {
   private final List<ConfigFile> dropIns;
   private final Map<String, Value> server;
   private final Map<String, Value> agent;
+  /** Several checks ask for it, and parsing is slow. */
+  private @Nullable Settings member;
 
   /** @param stored the configuration on disk, if this is an edit of it */
   private MachineConfig(ConfigFile main, List<ConfigFile> dropIns, Optional<MachineConfig> stored) {
@@ -161,6 +166,20 @@ public final class MachineConfig {
     return new MachineConfig(ConfigEditor.edit(main, header, settings), dropIns, Optional.of(this));
   }
 
+  /** The same without a setting of the main file. */
+  public MachineConfig without(Setting setting) {
+    return new MachineConfig(ConfigEditor.remove(main, setting), dropIns, Optional.of(this));
+  }
+
+  /** A configuration from the texts of its main file and its drop-ins, in that order. */
+  public static MachineConfig parse(List<TextFile> files) throws IOException {
+    var parsed = new ArrayList<ConfigFile>();
+    for (var file : files) {
+      parsed.add(ConfigParser.parse(file));
+    }
+    return new MachineConfig(parsed.getFirst(), parsed.subList(1, parsed.size()), Optional.empty());
+  }
+
   /** Checks the program's values as far as that is possible without starting it. */
   public void check(Program program) {
     checkRules(values(program).values());
@@ -178,6 +197,17 @@ public final class MachineConfig {
     }
   }
 
+  /** Checks the server's settings for single sign-on, with their files. Call {@link #check} first. */
+  public void checkSingleSignOn() {
+    var parser = Program.SERVER.parser();
+    parser.parseArgs(flags(Program.SERVER).toArray(String[]::new));
+    try {
+      parser.<ServerCommand>getCommand().checkSingleSignOn();
+    } catch (IOException invalid) {
+      throw new UserError(Causes.of(invalid), invalid);
+    }
+  }
+
   static void checkRules(Collection<Value> values) {
     for (var value : values) {
       ValueRules.remedy(value.key(), value.items()).ifPresent(remedy -> {
@@ -188,6 +218,13 @@ public final class MachineConfig {
 
   /** The settings of the server's member of the store, as the server will read them. */
   public Settings member() {
+    if (member == null) {
+      member = parseMember();
+    }
+    return member;
+  }
+
+  private Settings parseMember() {
     var flags = flags(server.values().stream().filter(value -> value.key().isEtcd()).toList());
     try {
       // The server creates these keys. Here it only matters that there are some, so that https:// URLs are valid.

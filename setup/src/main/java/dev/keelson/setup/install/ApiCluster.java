@@ -3,6 +3,7 @@ package dev.keelson.setup.install;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.node.join.KnownServers;
 import dev.keelson.gotext.Causes;
+import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
@@ -15,9 +16,15 @@ import dev.keelson.orchestrator.client.join.DiscoveredCluster;
 import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.client.join.JoinTokens;
+import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.client.join.ServerJoinClient;
+import dev.keelson.orchestrator.program.join.ReturningServer;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.setup.status.Installation;
+import dev.keelson.setup.status.ServerView;
+import dev.keelson.setup.status.Servers;
+import dev.keelson.setup.status.Target;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -54,12 +61,12 @@ final class ApiCluster implements Cluster, AutoCloseable {
   }
 
   @Override
-  public Optional<List<String>> nodeAddresses(Verified cluster, String name) {
-    try (var transport = new DiscoveredCluster(cluster.token(), cluster.server(), cluster.authorities()).connect()) {
+  public Optional<Node> node(Verified cluster, String name) {
+    try (var transport = discovered(cluster).connect()) {
       return new RestClient(transport).find(ResourceTypes.NODES, ObjectKey.of(name))
-          .map(node -> node.path("status").path("addresses").valueStream()
+          .map(node -> new Node(node.at("/metadata/uid").asText(), node.path("status").path("addresses").valueStream()
               .filter(address -> address.path("type").asText().equals("InternalIP"))
-              .map(address -> address.path("address").asText()).toList());
+              .map(address -> address.path("address").asText()).toList(), RestoreNotice.isUnclaimed(node)));
     } catch (Refusal refused) {
       if (refused.reason() == Reason.FORBIDDEN) {
         return Optional.empty(); // a token that an earlier release has made
@@ -68,9 +75,44 @@ final class ApiCluster implements Cluster, AutoCloseable {
     }
   }
 
+  private static DiscoveredCluster discovered(Verified cluster) {
+    return new DiscoveredCluster(cluster.token(), cluster.server(), cluster.authorities());
+  }
+
+  @Override
+  public boolean lacksMember(Verified cluster, String id) {
+    try {
+      return !new ReturningServer(id, List.of()).send(discovered(cluster));
+    } catch (Refusal | Unreachable _) {
+      return false; // a server of an earlier release, or one without a majority
+    }
+  }
+
+  @Override
+  public void moveMember(Verified cluster, String id, List<String> peerUrls) {
+    try {
+      var _ = new ReturningServer(id, peerUrls).send(discovered(cluster));
+    } catch (Refusal | Unreachable failed) {
+      throw new UserError(cluster.server() + " cannot record this server's address (" + failed.getMessage()
+          + "): check the cluster with \"keelson status\" there, and run the command again", failed);
+    }
+  }
+
+  @Override
+  public Optional<Integer> majority(MachineFiles files) throws IOException, InterruptedException {
+    if (!Files.exists(files.adminKubeconfig())) {
+      return Optional.empty();
+    }
+    var installation =
+        new Installation(files.serverData(), files.pki(), Optional.empty(), files.adminKubeconfig(), files.agentData());
+    try (var servers = new Target.Server(installation).open(Servers.PATIENT)) {
+      return servers.ask(ServerView::hasQuorum).view().filter(ServerView::hasQuorum).map(view -> view.members().size());
+    }
+  }
+
   @Override
   public List<String> servers(Verified cluster) {
-    try (var transport = new DiscoveredCluster(cluster.token(), cluster.server(), cluster.authorities()).connect()) {
+    try (var transport = discovered(cluster).connect()) {
       return new RestClient(transport).get(ResourceTypes.ENDPOINTS, new ObjectKey("default", "kubernetes"))
           .path("subsets").valueStream().flatMap(subset -> subset.path("addresses").valueStream()
               .map(address -> Identity.url(address.path("ip").asText(), subset.at("/ports/0/port").asText())))
@@ -86,6 +128,12 @@ final class ApiCluster implements Cluster, AutoCloseable {
       int status = transport.send(new Transport.Request("GET", "/readyz", "", new byte[0])).status();
       return status == 200 ? Optional.empty() : Optional.of("/readyz returns status " + status);
     });
+  }
+
+  @Override
+  public Optional<String> tokenPending(MachineFiles files, JoinToken token) {
+    return pending(files, transport -> JoinTokens.isRegistered(new RestClient(transport), token.id())
+        ? Optional.empty() : Optional.of("the join token is not registered yet"));
   }
 
   @Override

@@ -75,8 +75,7 @@ public final class CheckCommand implements Callable<Integer> {
       throw new ParameterException(command.commandLine(), "--as takes node or server"); // it may be a misplaced token
     }
     var checks = Check.ignored(ignored);
-    var given = Optional.ofNullable(target)
-        .or(() -> Optional.ofNullable(environment.get("KEELSON_JOIN")).filter(text -> !text.isEmpty()));
+    var given = JoinCommand.ticket(target, environment);
     var findings = inspection.run(
         Optional.ofNullable(as).map(role -> role.equals("server") ? Needs.Use.SERVER : Needs.Use.NODE), given,
         SetupFlags.keys(command)).ignoring(checks);

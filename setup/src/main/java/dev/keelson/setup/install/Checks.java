@@ -4,11 +4,15 @@ import dev.keelson.agent.runtime.containerd.DropIns;
 import dev.keelson.agent.runtime.registry.Registries;
 import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.encryption.EncryptionConfig;
+import dev.keelson.orchestrator.program.shared.SharedSettings;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.setup.check.Check;
 import dev.keelson.setup.check.Finding;
 import dev.keelson.setup.check.MachineChecks;
 import dev.keelson.setup.check.Needs;
+import dev.keelson.setup.config.Key;
+import dev.keelson.setup.config.Keys;
 import dev.keelson.setup.config.Program;
 import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;
@@ -46,7 +50,7 @@ final class Checks {
   List<Finding> problems() throws IOException {
     var problems = new ArrayList<Finding>();
     for (var rule : List.<Rule>of(this::settings, this::ranges, this::directories, this::registries, this::dropIns,
-        this::nodeName, this::sharedSettings, this::virtualAddress)) {
+        this::encryption, this::nodeName, this::sharedSettings, this::virtualAddress)) {
       try {
         rule.run();
       } catch (UserError problem) {
@@ -60,6 +64,10 @@ final class Checks {
     plan.role().programs().forEach(plan.config()::check);
     if (plan.role().isServer()) {
       var _ = plan.config().member();
+      // A restore may still have to write a file that these settings name.
+      if (plan.action() == Action.SET_UP) {
+        plan.config().checkSingleSignOn();
+      }
       if (IpSyntax.parse(plan.identity().advertised()).orElseThrow().isLoopbackAddress()) {
         throw new UserError("other machines and pods cannot reach " + plan.identity().advertised()
             + ": give another --advertise-address");
@@ -114,13 +122,27 @@ final class Checks {
     }
   }
 
+  /** Not for a restore, which may bring the file. */
+  private void encryption() {
+    var file = plan.config().server("encryption-provider-config");
+    if (file.isPresent() && plan.role().isServer() && plan.replacement().isEmpty()) {
+      try {
+        var _ = EncryptionConfig.read(Path.of(file.get()));
+      } catch (IOException invalid) {
+        throw new UserError(Causes.of(invalid), invalid);
+      }
+    }
+  }
+
   /** A node with this machine's address is this machine, after a reset or a join that was killed. */
   private void nodeName() throws IOException {
     if (plan.cluster().isEmpty() || plan.files().nodeCredentials().isPresent()) {
       return;
     }
     var name = plan.identity().name();
-    var addresses = cluster.nodeAddresses(plan.cluster().get(), name);
+    var uid = plan.files().nodeUid();
+    var addresses = cluster.node(plan.cluster().get(), name)
+        .filter(node -> !node.unclaimed() && !uid.equals(Optional.of(node.uid()))).map(Cluster.Node::addresses);
     if (addresses.isPresent() && !addresses.get().contains(plan.identity().address())) {
       throw new UserError("the cluster already has a node named " + name + " (" + String.join(", ", addresses.get())
           + "): choose another name with --node-name=NAME, or if that machine is gone, run \"keelson remove " + name
@@ -129,10 +151,14 @@ final class Checks {
   }
 
   private void sharedSettings() {
-    if (plan.role() != Role.JOINING_SERVER || plan.files().hasMember()) {
+    if (plan.role() != Role.JOINING_SERVER || plan.keepsMember()) {
       return;
     }
     var shared = plan.cluster().map(Cluster.Verified::settings).orElse(Map.of());
+    shared.forEach((name, value) -> Keys.find(Program.SERVER, name).filter(Key::isPath)
+        .flatMap(_ -> SharedSettings.missingFile(name, value)).ifPresent(problem -> {
+          throw new UserError(problem);
+        }));
     for (var own : plan.config().values(Program.SERVER).values()) {
       var theirs = shared.get(own.key().name());
       // The server decides whether the order of a list matters.
@@ -147,7 +173,8 @@ final class Checks {
   private void virtualAddress() {
     var address = plan.config().server(Plan.VIRTUAL_ADDRESS);
     if (plan.role() == Role.FIRST_SERVER && address.isPresent()
-        && !(plan.files().isServer() && address.equals(plan.stored().server(Plan.VIRTUAL_ADDRESS)))) {
+        && !(plan.files().isServer()
+            && (plan.action() != Action.SET_UP || address.equals(plan.stored().server(Plan.VIRTUAL_ADDRESS))))) {
       host.checkUnused(address.get(), plan.identity().advertised());
     }
   }

@@ -22,14 +22,29 @@ interface Cluster {
   /** Changes nothing. Throws a UserError for a wrong token, a server that does not answer, or a clock that is off. */
   Verified verify(JoinTicket ticket) throws InterruptedException;
 
-  /** The addresses of the node of that name; empty if there is none, or if the token may not see it. */
-  Optional<List<String>> nodeAddresses(Verified cluster, String name);
+  /** {@code unclaimed}: no agent has reported for it since the cluster was restored. */
+  record Node(String uid, List<String> addresses, boolean unclaimed) {}
+
+  /** The node of that name; empty if there is none, or if the token may not see it. */
+  Optional<Node> node(Verified cluster, String name);
+
+  /** Whether the cluster confirms that the member is not, or no longer, one of its own. Needs a server token. */
+  boolean lacksMember(Verified cluster, String id);
+
+  /** Makes these the member's peer URLs. Throws a UserError if the cluster cannot do that. */
+  void moveMember(Verified cluster, String id, List<String> peerUrls);
+
+  /** The number of members, if this machine's server or one that it knows has a majority. */
+  Optional<Integer> majority(MachineFiles files) throws IOException, InterruptedException;
 
   /** The URLs of the cluster's API servers; none if the token may not see them. */
   List<String> servers(Verified cluster);
 
   /** What this machine's server is waiting for; empty when it is a voting member and serves the API. */
   Optional<String> serverPending(MachineFiles files);
+
+  /** Why an agent could not join through this machine's server with that token; empty if it could. */
+  Optional<String> tokenPending(MachineFiles files, JoinToken token);
 
   /** What the node is waiting for; empty when its agent has reported Ready at or after {@code since}. */
   Optional<String> nodePending(MachineFiles files, String name, Instant since);

@@ -4,6 +4,7 @@ import static dev.keelson.setup.config.Program.AGENT;
 import static dev.keelson.setup.config.Program.SERVER;
 
 import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.value.IpNumber;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.setup.config.Key;
@@ -13,6 +14,7 @@ import dev.keelson.setup.config.Program;
 import dev.keelson.setup.config.Setting;
 import dev.keelson.setup.config.Value;
 import dev.keelson.setup.machine.MachineLayout;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +30,7 @@ final class ConfigPlan {
   static final String SERVICE_RANGE = "service-cluster-ip-range";
 
   private static final String MARK = "# Written by keelson init or keelson join.";
-  private static final String HEADER = MARK + """
+  static final String HEADER = MARK + """
 
       # Keys are the flags of "keelson server" and "keelson agent". A key at the top goes to each program that has it.
       # Files in config.yaml.d/ override this one. After a change: systemctl restart keelson-server keelson-agent
@@ -181,7 +183,8 @@ final class ConfigPlan {
   }
 
   /** Makes the agent of a server join through that server. */
-  MachineConfig withOwnServer(MachineConfig config, String ticket) {
+  MachineConfig withOwnServer(MachineConfig config, JoinToken token, Identity identity) {
+    var ticket = token.bearer() + "@" + Identity.url(identity.advertised(), Plan.apiPort(config));
     return config.with(HEADER, List.of(inSection(AGENT, Keys.JOIN, ticket)));
   }
 

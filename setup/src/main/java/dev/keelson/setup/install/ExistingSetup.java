@@ -35,7 +35,7 @@ final class ExistingSetup {
     this.files = MachineFiles.of(layout, config);
   }
 
-  void checkRole(Role role) throws IOException {
+  void checkRole(Role role, Action action) throws IOException {
     if (files.wasRemoved()) {
       throw new UserError("this machine was removed from its cluster: run \"keelson reset\", then \""
           + role.command() + "\" again");
@@ -47,7 +47,7 @@ final class ExistingSetup {
       throw new UserError(files.serverData() + " has the data of a server that was started by hand: to keep it, write"
           + " its flags into " + layout.config() + "; otherwise " + RESET);
     }
-    if (role == Role.FIRST_SERVER && hasJoined()) {
+    if (role == Role.FIRST_SERVER && action == Action.SET_UP && hasJoined()) {
       throw new UserError("this machine has joined a cluster, or is configured to: to finish that, run \"keelson join"
           + (files.isServer() ? " --as=server" : "") + "\"; to create a new cluster, " + RESET);
     }
@@ -64,15 +64,19 @@ final class ExistingSetup {
   }
 
   void checkCluster(Cluster.Verified cluster) throws IOException {
+    if (hasOtherKeys(cluster)) {
+      throw new UserError("this machine belongs to another cluster than " + cluster.server() + ": " + RESET);
+    }
+  }
+
+  boolean hasOtherKeys(Cluster.Verified cluster) throws IOException {
     var server = files.serverAuthorities();
     // A first server that has not yet made its keys cannot be the one that has just answered.
     boolean other = server.isEmpty() && Files.exists(files.serverToken()) && config.server(Keys.JOIN).isEmpty();
     for (var own : List.of(files.isServer() ? server : List.<X509Certificate>of(), nodeAuthorities())) {
       other |= !own.isEmpty() && Collections.disjoint(own, cluster.authorities());
     }
-    if (other) {
-      throw new UserError("this machine belongs to another cluster than " + cluster.server() + ": " + RESET);
-    }
+    return other;
   }
 
   /** With another directory, a program would start empty and leave its data behind. */

@@ -53,7 +53,9 @@ record Identity(String name, String address, String advertised) {
     var chosen = address.isPresent() ? address.get() : detect(host, own, server);
     if (!isOwn(own, chosen)) {
       throw new UserError(chosen + " is not an address of this machine that others can reach (it has "
-          + (own.isEmpty() ? "none" : String.join(", ", own)) + "): give one with --node-ip=ADDRESS");
+          + (own.isEmpty() ? "none" : String.join(", ", own)) + "): give one with --node-ip=ADDRESS"
+          + (nodeIp(config).filter(chosen::equals).isPresent() ? ", or, if it has changed, run \"keelson rejoin\""
+              : ""));
     }
     return new Identity(name, chosen, advertised.orElse(chosen));
   }
@@ -67,7 +69,7 @@ record Identity(String name, String address, String advertised) {
   }
 
   /** The route to the cluster comes first: the default route of a virtual machine often leads to a private NAT. */
-  private static String detect(Host host, List<String> own, Optional<String> server) {
+  static String detect(Host host, List<String> own, Optional<String> server) {
     var routed = server.flatMap(url -> host.addressTowards(Optional.of(URI.create(url).getHost())))
         .or(() -> host.addressTowards(Optional.empty()));
     if (routed.isPresent()) {
@@ -86,6 +88,11 @@ record Identity(String name, String address, String advertised) {
   }
 
   static String url(String address, String port) {
-    return "https://" + (address.contains(":") ? "[" + address + "]" : address) + ":" + port;
+    return "https:" + authority(address) + port;
+  }
+
+  /** As it stands in a URL, between the scheme and the port. */
+  static String authority(String address) {
+    return "//" + (address.contains(":") ? "[" + address + "]" : address) + ":";
   }
 }

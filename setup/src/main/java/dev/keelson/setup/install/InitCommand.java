@@ -59,11 +59,11 @@ public final class InitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Installer.runOnThisMachine(request(), requireNonNull(spec).commandLine().getOut());
+    Installer.onThisMachine(requireNonNull(spec).commandLine().getOut(), installer -> installer.run(request()));
     return 0;
   }
 
   Request request() {
-    return flags.request(requireNonNull(spec), Role.FIRST_SERVER, Optional.empty());
+    return flags.request(requireNonNull(spec), Action.SET_UP, Role.FIRST_SERVER, Optional.empty());
   }
 }

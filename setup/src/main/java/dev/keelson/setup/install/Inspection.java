@@ -66,7 +66,8 @@ final class Inspection {
     boolean joins = stored.server(Keys.JOIN).isPresent()
         || (target.isPresent() && !configured.contains(Program.SERVER));
     var role = use == Needs.Use.NODE ? Role.NODE : joins ? Role.JOINING_SERVER : Role.FIRST_SERVER;
-    var request = new Request(role, target.filter(text -> text.contains("@")), flags, Duration.ZERO, Set.of());
+    var request = new Request(
+        Action.SET_UP, role, target.filter(text -> text.contains("@")), flags, Duration.ZERO, Set.of());
     var editor = new ConfigPlan(layout, request, stored);
     var valid = attempt(Check.CONFIGURATION, () -> validated(role, editor.withFlags()));
     var flagged = valid.orElse(empty);
@@ -80,7 +81,8 @@ final class Inspection {
         + (use == Needs.Use.UNDECIDED ? "" : use == Needs.Use.SERVER ? ", as server" : ", as node"))));
     var config = identity.isEmpty() || valid.isEmpty() ? flagged : attempt(Check.CONFIGURATION, () -> {
       var complete = editor.complete(flagged, identity.get(), shared, host.addresses());
-      var plan = new Plan(role, identity.get(), stored, complete, files, joined, Optional.empty());
+      var plan = new Plan(Action.SET_UP, role, identity.get(), stored, complete, files, joined, Optional.empty(),
+          Optional.empty());
       for (var problem : new Checks(layout, host, cluster, plan).problems()) {
         findings.add(finding(problem.check(), problem.message()));
       }

@@ -2,15 +2,19 @@ package dev.keelson.setup.install;
 
 import dev.keelson.gotext.TextFile;
 import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.pki.EncryptionKeys;
+import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import dev.keelson.serving.log.Logs;
 import dev.keelson.setup.check.Findings;
 import dev.keelson.setup.check.MachineChecks;
 import dev.keelson.setup.check.Needs;
+import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.config.Program;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.machine.MachineLock;
 import dev.keelson.setup.machine.Systemctl;
 import dev.keelson.setup.machine.Systemd;
+import dev.keelson.setup.status.Installation;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -28,9 +33,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The steps of init and join: plan, check, write, start, wait. Nothing is changed before all checks have passed. A
- * program with outdated settings is stopped before its fingerprint is written, so after a kill at any point it either
- * runs with the settings of its fingerprint or is stopped, and the next run can finish.
+ * The steps of init, join, rejoin and restore: plan, check, write, start, wait. Nothing is changed before all checks
+ * have passed. A program with outdated settings is stopped before its fingerprint is written, so after a kill at any
+ * point it either runs with the settings of its fingerprint or is stopped, and the next run can finish.
  */
 final class Installer {
   private final MachineLayout layout;
@@ -47,27 +52,105 @@ final class Installer {
     this.progress = new Progress(out, host);
   }
 
-  static void runOnThisMachine(Request request, PrintWriter out) throws IOException, InterruptedException {
+  /** A command's work. */
+  @FunctionalInterface
+  interface Job {
+    void run(Installer installer) throws IOException, InterruptedException;
+  }
+
+  static void onThisMachine(PrintWriter out, Job job) throws IOException, InterruptedException {
     Logs.start("off", List.of(), false); // the API client logs its retries, which are expected here
     try (var cluster = new ApiCluster()) {
-      new Installer(MachineLayout.SYSTEM, new LinuxHost(), new Systemctl(), cluster, out).run(request);
+      job.run(new Installer(MachineLayout.SYSTEM, new LinuxHost(), new Systemctl(), cluster, out));
     }
   }
 
+  /** init and join. */
   void run(Request request) throws IOException, InterruptedException {
+    try (var _ = lock()) {
+      install(new Planner(layout, host, cluster, progress).plan(request), request);
+    }
+  }
+
+  /** @param request has the role of a node unless the user has named one */
+  void rejoin(Request request) throws IOException, InterruptedException {
+    try (var _ = lock()) {
+      var stored = MachineConfig.read(layout);
+      if (Identity.in(stored).isEmpty()) {
+        throw new UserError("this machine has not been set up by \"keelson init\" or \"keelson join\": run \"keelson"
+            + " join TOKEN@URL\"");
+      }
+      var files = MachineFiles.of(layout, stored);
+      var planner = new Planner(layout, host, cluster, progress);
+      if (!files.isServer() || request.ticket().isPresent()) {
+        var own = files.isServer() ? request.as(Role.JOINING_SERVER) : request;
+        install(planner.plan(own), own);
+      } else if (new AddressChange(stored, request, host).apply().text().equals(stored.text())) {
+        var own = request.as(files.hasMember() ? Role.FIRST_SERVER : Role.JOINING_SERVER);
+        install(planner.plan(own), own);
+      } else {
+        restoring(request.as(Role.FIRST_SERVER), RestorePlanner::fromOwnData);
+      }
+    }
+  }
+
+  /** Makes the plan of a restore. */
+  @FunctionalInterface
+  interface RestoreSource {
+    Plan plan(RestorePlanner planner) throws IOException, InterruptedException;
+  }
+
+  void restore(Request request, RestoreSource source) throws IOException, InterruptedException {
+    try (var _ = lock()) {
+      restoring(request, source);
+    }
+  }
+
+  private void restoring(Request request, RestoreSource source) throws IOException, InterruptedException {
+    try (var planner = new RestorePlanner(layout, cluster, progress, request)) {
+      install(source.plan(planner), request, planner::catchUp);
+    }
+  }
+
+  private MachineLock lock() throws IOException {
     if (!host.isRoot()) {
       throw new UserError("only root can set up this machine: run the command with sudo");
     }
-    try (var _ = MachineLock.acquire(layout, () -> progress.step("Waiting for another init, join or reset to end"))) {
-      progress.step("Checking this machine");
-      var plan = new Planner(layout, host, cluster, progress).plan(request);
-      check(plan, request);
-      if (systemd.isRunning()) {
-        start(plan, request);
-      } else {
-        prepare(plan);
-      }
+    var lock = MachineLock.acquire(layout, () -> progress.step("Waiting for another init, join or reset to end"));
+    progress.step("Checking this machine");
+    return lock;
+  }
+
+  /** Runs when the programs have stopped, before any file is replaced. */
+  @FunctionalInterface
+  private interface WhenStopped {
+    void run(Plan plan) throws IOException;
+  }
+
+  private void install(Plan plan, Request request) throws IOException, InterruptedException {
+    install(plan, request, _ -> { });
+  }
+
+  private void install(Plan plan, Request request, WhenStopped whenStopped) throws IOException, InterruptedException {
+    check(plan, request);
+    if (!systemd.isRunning() && plan.replacement().isPresent() && isRunByHand(plan)) {
+      throw new UserError("the server or the agent is running, and there is no systemd to stop it: stop both, and run"
+          + " the command again");
     }
+    if (plan.action() == Action.REJOIN && plan.role().isServer() && plan.keepsMember() && plan.cluster().isPresent()) {
+      cluster.moveMember(plan.cluster().get(), plan.files().memberId().orElse(""), plan.peerUrls());
+    }
+    if (systemd.isRunning()) {
+      start(plan, request, whenStopped);
+    } else {
+      prepare(plan);
+    }
+  }
+
+  private boolean isRunByHand(Plan plan) {
+    return (plan.role().isServer() && host.listener(plan.apiListener()).isPresent())
+        || !Installation.holders(plan.files().serverData().resolve("member/lock")).isEmpty()
+        || !Installation.holders(plan.files().agentData().resolve("lock")).isEmpty();
   }
 
   private void check(Plan plan, Request request) throws IOException, InterruptedException {
@@ -81,15 +164,20 @@ final class Installer {
         Optional.of(plan.identity().address()), peers.orElse(Needs.Peers.NONE))));
     var findings = new Findings(all).ignoring(request.ignored());
     findings.warnings().forEach(progress::step);
-    findings.requireNoErrors(plan.role().command());
+    findings.requireNoErrors(plan.command());
   }
 
-  private void start(Plan plan, Request request) throws IOException, InterruptedException {
+  private void start(Plan plan, Request request, WhenStopped whenStopped) throws IOException, InterruptedException {
     var units = new Units(systemd, progress);
     for (var program : plan.role().programs().reversed()) {
-      units.stopIfStale(program, hasChanged(plan, program));
+      if (plan.replacement().isPresent()) {
+        units.suspend(program);
+      } else {
+        units.stopIfStale(program, hasChanged(plan, program));
+      }
     }
-    write(plan, !plan.files().hasMember() && systemd.state(Program.SERVER.unit()).isStopped());
+    whenStopped.run(plan);
+    replaceAndWrite(plan, !plan.files().hasMember() && systemd.state(Program.SERVER.unit()).isStopped());
     if (plan.role().isServer()) {
       var _ = units.start(Program.SERVER);
     }
@@ -102,7 +190,7 @@ final class Installer {
   /** Without systemd, the user starts the programs. */
   private void prepare(Plan plan) throws IOException, InterruptedException {
     boolean serverRuns = plan.role().isServer() && host.listener(plan.apiListener()).isPresent();
-    write(plan, !serverRuns);
+    replaceAndWrite(plan, !serverRuns);
     progress.print("\nsystemd is not running, so nothing was started. Unless already running with these settings, run "
         + (plan.role().isServer() ? "both commands, each in its own terminal or" : "this command in a terminal or")
         + " as a service:\n");
@@ -110,6 +198,16 @@ final class Installer {
       progress.print("  sudo keelson " + program.command() + " --config=" + layout.config());
     }
     summarize(plan, serverRuns);
+  }
+
+  private void replaceAndWrite(Plan plan, boolean withNodeToken) throws IOException {
+    if (plan.replacement().isPresent()) {
+      plan.replacement().get().apply(layout, plan, progress);
+    }
+    write(plan, withNodeToken);
+    if (plan.replacement().isPresent() && plan.role().isServer()) {
+      new Staging(plan.files().serverData()).finish();
+    }
   }
 
   /** @param withNodeToken whether the next start of the server must register a node token */
@@ -123,6 +221,7 @@ final class Installer {
     if (plan.role() == Role.FIRST_SERVER) {
       createPrivate(files.pki());
       new JoinLines(plan, host, cluster).writeTokens(withNodeToken);
+      writeEncryptionKey(plan);
     }
     if (plan.config().text().equals(plan.stored().text())) {
       progress.step(layout.config() + " is up to date");
@@ -138,11 +237,24 @@ final class Installer {
     }
   }
 
-  private static void createPrivate(Path directory) throws IOException {
+  static void createPrivate(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory.resolveSibling("."));
       Files.createDirectory(
           directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+  }
+
+  /**
+   * Only for a new cluster, before its first Secret; one that exists has "keelson secrets rotate". Servers that found a
+   * cluster together would each get another key.
+   */
+  private void writeEncryptionKey(Plan plan) throws IOException {
+    var file = plan.files().pki().resolve(SharedKeyFiles.ENCRYPTION);
+    boolean isAlone = plan.config().server("initial-cluster").filter(members -> members.contains(",")).isEmpty();
+    if (isAlone && !plan.files().hasMember() && !Files.exists(file)
+        && plan.config().server("encryption-provider-config").isEmpty()) {
+      host.write(file, EncryptionKeys.first(new SecureRandom()).text());
     }
   }
 

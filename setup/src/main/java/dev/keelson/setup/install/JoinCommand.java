@@ -46,18 +46,25 @@ public final class JoinCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Installer.runOnThisMachine(request(System.getenv()), requireNonNull(spec).commandLine().getOut());
+    Installer.onThisMachine(
+        requireNonNull(spec).commandLine().getOut(), installer -> installer.run(request(System.getenv())));
     return 0;
   }
 
   Request request(Map<String, String> environment) {
-    var role = switch (as) {
+    return flags.request(requireNonNull(spec), Action.SET_UP, role(as), ticket(ticket, environment));
+  }
+
+  static Role role(String as) {
+    return switch (as) {
       case "node" -> Role.NODE;
       case "server" -> Role.JOINING_SERVER;
       default -> throw new UserError("--as takes node or server"); // the value may be a misplaced token
     };
-    var given = Optional.ofNullable(ticket)
+  }
+
+  static Optional<String> ticket(@Nullable String argument, Map<String, String> environment) {
+    return Optional.ofNullable(argument)
         .or(() -> Optional.ofNullable(environment.get("KEELSON_JOIN")).filter(text -> !text.isEmpty()));
-    return flags.request(requireNonNull(spec), role, given);
   }
 }

@@ -71,6 +71,8 @@ final class JoinLines {
 
           sudo keelson join --as=server %s@%s%s
 
+        Keep a copy of that token on another machine: the cluster's backups cannot be restored without it.
+
         To add a node (this token is valid %s; "keelson token" prints a new one):
 
           sudo keelson join %s@%s%s

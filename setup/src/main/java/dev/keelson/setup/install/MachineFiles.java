@@ -1,6 +1,10 @@
 package dev.keelson.setup.install;
 
+import dev.keelson.agent.node.StoredRegistration;
 import dev.keelson.agent.node.join.Membership;
+import dev.keelson.api.etcd.member.DataDirectory;
+import dev.keelson.api.etcd.member.DirectoryException;
+import dev.keelson.gotext.TextFile;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Kubeconfig;
@@ -56,6 +60,21 @@ record MachineFiles(Path serverData, Path pki, Path adminKubeconfig, Path agentD
   /** Whether a member of the store has been created here. */
   boolean hasMember() {
     return Files.exists(serverData.resolve("member"));
+  }
+
+  /** In hexadecimal; empty if there is no member, or its identity is damaged. */
+  Optional<String> memberId() {
+    try {
+      return DataDirectory.unlocked(serverData).identity().map(identity -> Long.toHexString(identity.memberId()));
+    } catch (DirectoryException damaged) {
+      return Optional.empty();
+    }
+  }
+
+  /** The UID of the Node that the agent has registered last. */
+  Optional<String> nodeUid() throws IOException {
+    return Optional.of(TextFile.textIfExists(agentData.resolve(StoredRegistration.UID_FILE)).strip())
+        .filter(uid -> !uid.isEmpty());
   }
 
   /** Whether this machine is a server, or has begun to become one. */

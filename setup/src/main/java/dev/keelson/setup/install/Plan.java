@@ -3,6 +3,7 @@ package dev.keelson.setup.install;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.setup.config.MachineConfig;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,13 +13,27 @@ import java.util.Optional;
  * @param config the configuration to write
  * @param cluster the cluster to join; empty for init, and when the same join is repeated
  * @param serverToken of a server
+ * @param replacement what is moved aside first; the programs are then restarted in any case
  */
-record Plan(Role role, Identity identity, MachineConfig stored, MachineConfig config, MachineFiles files,
-    Optional<Cluster.Verified> cluster, Optional<JoinToken> serverToken) {
+record Plan(Action action, Role role, Identity identity, MachineConfig stored, MachineConfig config, MachineFiles files,
+    Optional<Cluster.Verified> cluster, Optional<JoinToken> serverToken, Optional<Replacement> replacement) {
   static final String VIRTUAL_ADDRESS = "api-virtual-address";
 
   static String apiPort(MachineConfig config) {
     return config.server("secure-port").orElse("6443");
+  }
+
+  String command() {
+    return action.command(role);
+  }
+
+  /** Whether the machine has a member of the store, and keeps it. */
+  boolean keepsMember() {
+    return files.hasMember() && replacement.filter(each -> each.parts().contains(Replacement.Part.MEMBER)).isEmpty();
+  }
+
+  List<String> peerUrls() {
+    return config.member().cluster().peerUrls();
   }
 
   InetSocketAddress apiListener() {

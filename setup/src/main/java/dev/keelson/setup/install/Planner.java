@@ -6,13 +6,16 @@ import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.setup.config.Keys;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.config.Program;
+import dev.keelson.setup.install.Replacement.Part;
 import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.SecureRandom;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Makes the {@link Plan} from the request, the machine and the cluster. It changes nothing. */
 final class Planner {
@@ -30,42 +33,89 @@ final class Planner {
 
   Plan plan(Request request) throws IOException, InterruptedException {
     var role = request.role();
-    var stored = MachineConfig.read(layout);
+    boolean rejoins = request.action() == Action.REJOIN;
+    var onDisk = MachineConfig.read(layout);
+    var stored = rejoins ? new AddressChange(onDisk, request, host).apply() : onDisk;
     var editor = new ConfigPlan(layout, request, stored);
     var config = editor.withFlags();
     role.programs().forEach(config::check);
     var files = MachineFiles.of(layout, config);
     var existing = new ExistingSetup(layout, stored);
-    existing.checkRole(role);
+    existing.checkRole(role, request.action());
     existing.checkDirectories(files);
-    new ExistingSetup(layout, config).checkRole(role); // a flag may name another directory that has data
+    new ExistingSetup(layout, config).checkRole(role, request.action()); // a flag may name another directory with data
 
     var ticket = role == Role.FIRST_SERVER ? Optional.<JoinTicket>empty() : Optional.of(ticket(request, config));
-    Optional<Cluster.Verified> joined = Optional.empty();
-    // A repeated join must work although its token has expired, or its server is gone.
-    if (ticket.isPresent() && !(isConfigured(role, ticket.get(), stored) && hasJoined(role, files))) {
-      progress.step("Contacting " + String.join(", ", ticket.get().servers()));
-      joined = Optional.of(cluster.verify(ticket.get()));
-      new ExistingSetup(layout, config).checkCluster(joined.get());
-    }
+    var joined = ticket.isEmpty() ? Optional.<Cluster.Verified>empty() : contact(request, ticket.get(), stored, files);
+    var outdated = joined.isEmpty() ? Set.<Part>of() : outdated(request, joined.get(), config, files);
+    boolean joinsAgain = outdated.contains(Part.MEMBER);
 
     var identity = Identity.choose(request, stored, host, files.joinedName(), joined.map(Cluster.Verified::server));
     config = editor.complete(
         config, identity, joined.map(Cluster.Verified::settings).orElse(Map.of()), host.addresses());
-    if (ticket.isPresent() && takesTicket(role, stored, files)) {
+    if (ticket.isPresent() && (joinsAgain || takesTicket(role, stored, files))) {
       config = editor.withTicket(config, ticketReader(role), ticket.get().text());
     }
     Optional<JoinToken> serverToken = Optional.empty();
     if (role.isServer()) {
       serverToken = Optional.of(JoinToken.read(files.serverToken()).filter(_ -> ticket.isEmpty())
           .or(() -> ticket.map(JoinTicket::token)).orElseGet(() -> JoinToken.forServers(new SecureRandom())));
-      if (ticket.isEmpty() || !hasJoined(role, files) || config.agent(Keys.JOIN).isEmpty()) {
-        config = editor.withOwnServer(config,
-            serverToken.get().bearer() + "@" + Identity.url(identity.advertised(), Plan.apiPort(config)));
+      if (ticket.isEmpty() || !outdated.isEmpty() || !hasJoined(role, files) || config.agent(Keys.JOIN).isEmpty()) {
+        config = editor.withOwnServer(config, serverToken.get(), identity);
       }
     }
     existing.checkUnchanged(role, config);
-    return new Plan(role, identity, stored, config, files, joined, serverToken);
+    return new Plan(request.action(), role, identity, onDisk, config, files, joined, serverToken,
+        Optional.of(Replacement.of(outdated)).filter(_ -> rejoins || !outdated.isEmpty()));
+  }
+
+  /** Empty for a repeated join, which must work although its token has expired, or its server is gone. */
+  private Optional<Cluster.Verified> contact(Request request, JoinTicket ticket, MachineConfig stored,
+      MachineFiles files) throws IOException, InterruptedException {
+    boolean isRepeated = isConfigured(request.role(), ticket, stored) && hasJoined(request.role(), files)
+        && (request.action() == Action.SET_UP || request.ticket().isEmpty());
+    if (!isRepeated) {
+      progress.step("Contacting " + String.join(", ", ticket.servers()));
+      return Optional.of(cluster.verify(ticket));
+    }
+    // After a restore, the join line of a server can be the same as before.
+    try {
+      return request.role().isServer() && files.memberId().isPresent()
+          ? Optional.of(cluster.verify(ticket)).filter(verified -> lacksMember(verified, files)) : Optional.empty();
+    } catch (UserError unavailable) {
+      return Optional.empty();
+    }
+  }
+
+  private boolean lacksMember(Cluster.Verified joined, MachineFiles files) {
+    return files.memberId().filter(id -> cluster.lacksMember(joined, id)).isPresent();
+  }
+
+  /** What the cluster no longer accepts of this machine. Refuses a machine of another cluster. */
+  private Set<Part> outdated(Request request, Cluster.Verified joined, MachineConfig config, MachineFiles files)
+      throws IOException {
+    var existing = new ExistingSetup(layout, config);
+    boolean isServer = request.role().isServer();
+    boolean superseded = isServer && lacksMember(joined, files);
+    boolean hasOtherKeys = existing.hasOtherKeys(joined);
+    // The Node shows that it is the same cluster if the CA was rotated, or restored to an earlier one.
+    if (hasOtherKeys && !((superseded || !files.hasMember()) && hasOwnNode(joined, config, files))) {
+      existing.checkCluster(joined);
+    }
+    if (superseded || (isServer && hasOtherKeys)) {
+      return EnumSet.allOf(Part.class);
+    }
+    if (!hasOtherKeys && request.action() != Action.REJOIN) {
+      return Set.of();
+    }
+    // Soon after a reboot the Node is still Ready, and the cluster would refuse a second certificate for its name.
+    return Set.of(hasOtherKeys || !hasValidCertificate(files) ? Part.NODE_CREDENTIALS : Part.KNOWN_SERVERS);
+  }
+
+  private boolean hasOwnNode(Cluster.Verified joined, MachineConfig config, MachineFiles files) throws IOException {
+    var uid = files.nodeUid();
+    return uid.isPresent()
+        && config.agent("node-name").flatMap(name -> cluster.node(joined, name)).map(Cluster.Node::uid).equals(uid);
   }
 
   private static Program ticketReader(Role role) {
@@ -78,9 +128,13 @@ final class Planner {
   }
 
   private boolean hasJoined(Role role, MachineFiles files) throws IOException {
-    return files.nodeCredentials()
-        .filter(node -> node.identity().certificate().getNotAfter().toInstant().isAfter(host.now())).isPresent()
+    return hasValidCertificate(files)
         && (role == Role.NODE || (files.hasMember() && Files.exists(files.adminKubeconfig())));
+  }
+
+  private boolean hasValidCertificate(MachineFiles files) throws IOException {
+    return files.nodeCredentials()
+        .filter(node -> node.identity().certificate().getNotAfter().toInstant().isAfter(host.now())).isPresent();
   }
 
   private static boolean isConfigured(Role role, JoinTicket ticket, MachineConfig config) {
@@ -106,8 +160,9 @@ final class Planner {
     }
     var token = ticket.token();
     if (request.role().isServer() && !token.isForServers()) {
-      throw new UserError("this is a node token, which cannot add a server: remove --as=server, or run"
-          + " \"keelson token --as=server\" on a server for a server token");
+      throw new UserError("this is a node token, which cannot add a server: "
+          + (request.action() == Action.SET_UP ? "remove --as=server, or " : "")
+          + "run \"keelson token --as=server\" on a server for a server token");
     }
     return request.role().isServer() || request.ticket().isEmpty() ? ticket
         : new JoinTicket(new JoinToken(token.id(), token.secret(), Optional.empty()), List.copyOf(ticket.servers()));

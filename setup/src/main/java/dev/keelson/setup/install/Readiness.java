@@ -42,6 +42,11 @@ final class Readiness {
     var name = plan.identity().name();
     if (plan.role().isServer()) {
       await("the server", List.of(Program.SERVER), () -> cluster.serverPending(files));
+      if (plan.role() == Role.FIRST_SERVER && files.nodeKubeconfigs().isEmpty()) {
+        // The server registers its token in the background, and until then the agent's failures mean nothing.
+        var token = plan.serverToken().orElseThrow();
+        await("the server", List.of(Program.SERVER), () -> cluster.tokenPending(files, token));
+      }
       progress.step(plan.role() == Role.FIRST_SERVER ? "The server is ready"
           : "The server is ready, and is a voting member");
       units.forgetFailures(Program.AGENT); // it may have given up on a server that was slow to start
@@ -61,7 +66,7 @@ final class Readiness {
       var now = host.elapsed();
       if (now.compareTo(unitsDue) >= 0) {
         for (var program : needed) {
-          units.check(program, plan.role());
+          units.check(program, plan.command());
         }
         unitsDue = host.elapsed().plus(UNIT_POLL);
       }
@@ -69,7 +74,7 @@ final class Readiness {
       if (now.compareTo(deadline) >= 0) {
         throw new UserError("timed out after " + GoDuration.format(timeout) + " waiting for " + what + ": "
             + explain(reason.get(), program) + "; see \"journalctl -u " + program.unit() + "\", or run \""
-            + plan.role().command() + "\" again to keep waiting");
+            + plan.command() + "\" again to keep waiting");
       }
       if (now.compareTo(reminderDue) >= 0) {
         progress.step("Still waiting for " + what + ": " + explain(reason.get(), program));

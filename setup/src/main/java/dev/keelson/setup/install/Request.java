@@ -2,6 +2,7 @@ package dev.keelson.setup.install;
 
 import dev.keelson.setup.check.Check;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,8 +15,20 @@ import java.util.Set;
  * @param flags values for the configuration file, by key
  * @param ignored the checks whose errors are only warnings
  */
-record Request(Role role, Optional<String> ticket, Map<String, List<String>> flags, Duration timeout,
+record Request(Action action, Role role, Optional<String> ticket, Map<String, List<String>> flags, Duration timeout,
     Set<Check> ignored) {
+
+  Request as(Role other) {
+    return new Request(action, other, ticket, flags, timeout, ignored);
+  }
+
+  /** The same without the flags whose keys begin with {@code prefix}. */
+  Request without(String prefix) {
+    var rest = new LinkedHashMap<>(flags);
+    rest.keySet().removeIf(key -> key.startsWith(prefix));
+    return new Request(action, role, ticket, rest, timeout, ignored);
+  }
+
   /** The first value of a flag. */
   Optional<String> flag(String key) {
     return flags.getOrDefault(key, List.of()).stream().findFirst();

@@ -72,14 +72,16 @@ final class SetupFlags {
       description = IGNORE_HELP)
   List<String> ignored = List.of();
 
-  /** Adds the remaining keys as hidden options, only when the command is run: every start builds all commands. */
+  /** Adds those of the remaining keys that are given as hidden options. Picocli takes long to add hundreds. */
   static final class AllKeys implements IParameterPreprocessor {
     @Override
     public boolean preprocess(Stack<String> words, CommandSpec command, @Nullable ArgSpec argument,
         Map<String, Object> info) {
+      var given = words.stream().map(word -> word.split("=", 2)[0]).toList();
       for (var program : Program.values()) {
         for (var key : Keys.of(program)) {
-          if (!key.name().equals(Keys.JOIN) && command.findOption("--" + key.name()) == null) {
+          if (given.contains("--" + key.name()) && !key.name().equals(Keys.JOIN)
+              && command.findOption("--" + key.name()) == null) {
             command.addOption(option(key));
           }
         }
@@ -97,10 +99,10 @@ final class SetupFlags {
     }
   }
 
-  Request request(CommandSpec command, Role role, Optional<String> ticket) {
-    return new Request(role, ticket, keys(command), GoDuration.find(timeout).filter(Duration::isPositive).orElseThrow(
-        () -> new UserError("invalid value " + GoQuote.quote(timeout) + " for --timeout: give a duration such as 90s or"
-            + " 20m")), Check.ignored(ignored));
+  Request request(CommandSpec command, Action action, Role role, Optional<String> ticket) {
+    var limit = GoDuration.find(timeout).filter(Duration::isPositive).orElseThrow(() -> new UserError(
+        "invalid value " + GoQuote.quote(timeout) + " for --timeout: give a duration such as 90s or 20m"));
+    return new Request(action, role, ticket, keys(command), limit, Check.ignored(ignored));
   }
 
   /** The values of all flags that are keys of the configuration file. */
@@ -119,7 +121,8 @@ final class SetupFlags {
       throw new UserError("--" + key.name() + " is empty or has a control character: give a value on one line");
     }
     // The programs run in another directory. --resolv-conf is declared as text, because it may be empty.
-    boolean isPath = key.isPath() || (key.name().equals("resolv-conf") && !texts.contains(""));
+    boolean isPath = (key.isPath() && !(key.name().equals("audit-log-path") && texts.contains("-")))
+        || (key.name().equals("resolv-conf") && !texts.contains(""));
     return key.items(texts).stream()
         .map(item -> isPath ? Path.of(item).toAbsolutePath().normalize().toString() : item).toList();
   }

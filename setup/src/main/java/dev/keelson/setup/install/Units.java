@@ -44,6 +44,19 @@ final class Units {
     }
   }
 
+  /** Stops the unit until {@link #start}, also across a reboot: a server without its data would start a new cluster. */
+  void suspend(Program program) throws IOException, InterruptedException {
+    var state = systemd.state(program.unit());
+    if (state.enabled()) {
+      systemd.disable(program.unit());
+    }
+    if (!state.isStopped()) {
+      progress.step("Stopping " + program.unit());
+      systemd.stop(program.unit());
+      since = progress.host().now().plusSeconds(1);
+    }
+  }
+
   /** Returns false if the unit was running already. */
   boolean start(Program program) throws IOException, InterruptedException {
     var state = systemd.state(program.unit());
@@ -66,18 +79,18 @@ final class Units {
   }
 
   /** Throws a UserError with the program's own error if it keeps failing, or was stopped. */
-  void check(Program program, Role role) throws IOException, InterruptedException {
+  void check(Program program, String command) throws IOException, InterruptedException {
     var unit = program.unit();
     var state = systemd.state(unit);
     int failures = state.restarts() - restartsBefore.getOrDefault(program, 0) + (state.hasFailed() ? 1 : 0);
     if (failures >= FAILURES_MAX || state.active().equals("failed")) {
       throw new UserError(unit + " failed: " + lastMessage(program, Set.of("error", "fatal"), true)
-          .orElse("it has logged no error") + " (its log: journalctl -u " + unit + "; then run \"" + role.command()
+          .orElse("it has logged no error") + " (its log: journalctl -u " + unit + "; then run \"" + command
           + "\" again, or \"keelson reset\")");
     }
     // Before that, it may be waiting for the network.
     if (state.isStopped() && seenRunning.contains(program)) {
-      throw new UserError(unit + " was stopped: run \"" + role.command() + "\" again");
+      throw new UserError(unit + " was stopped: run \"" + command + "\" again");
     }
     if (!state.isStopped()) {
       seenRunning.add(program);

@@ -1,5 +1,5 @@
 /**
- * {@code keelson init} and {@code keelson join}, and {@code keelson check}, which runs only their checks. {@link
+ * {@code keelson init}, {@code join}, {@code rejoin} and {@code restore}; {@code check} runs only their checks. {@link
  * dev.keelson.setup.install.Installer} has the steps. They keep no record of their progress: each run compares the
  * machine with what it should be. One thread.
  *

@@ -89,7 +89,7 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
       var silent = view.members().stream().filter(each -> !each.responds()).map(ClusterMember::name).toList();
       throw new UserError("the cluster has no quorum, so its members cannot be changed; "
           + (silent.isEmpty() ? "see \"keelson status\"" : "start " + String.join(", ", silent)
-              + ", or recover from the lost majority with --force-new-cluster"));
+              + ", or recover from the lost majority with \"keelson restore\""));
     }
     return view;
   }

@@ -19,15 +19,19 @@ import java.util.regex.Pattern;
  * @param notices gets a sentence for each directory that is not empty afterwards
  */
 record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> notices) {
-  private static final List<String> SERVER_ENTRIES = List.of("member", "fixtures");
+  private static final List<String> SERVER_ENTRIES = List.of("member", "fixtures", "restoring");
   /** Directories that may be on a disk of their own, and hold no data of users. */
   private static final List<String> MOUNTABLE = List.of("member", "containerd", "pods");
   /** With the drafts that a killed process leaves. */
   private static final Pattern KEYS = Pattern.compile("((ca|apiserver|peer|front-proxy-ca|front-proxy-client)"
-      + "\\.(crt|key)|sa\\.(key|pub)|(admin|controller-manager|scheduler)\\.conf|server-token|initial-node-token"
+      + "(-next|-previous|-cross)?\\.(crt|key)|sa(-next|-previous)?\\.(key|pub)|encryption-config\\.yaml"
+      + "|keys-generation|\\.pending-keys|(admin|controller-manager|scheduler)\\.conf|server-token|initial-node-token"
       + "|join-state\\.json|\\.lock)(\\.new)?");
   /** Ratis names the directory of a log after the group's UUID. */
   private static final Pattern LOG = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+  /** What a restore or a join has moved aside. It has the cluster's keys. */
+  private static final Pattern REPLACED = Pattern.compile("replaced-\\d{8}-\\d{6}(-\\d+)?");
 
   void deleteServer(Installation installation) throws IOException {
     var data = installation.serverData();
@@ -37,7 +41,13 @@ record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> 
       return;
     }
     if (installation.walDirectory().isPresent()) {
-      files.empty(installation.walDirectory().get(), entry -> matches(LOG, entry));
+      files.empty(installation.walDirectory().get(), entry -> matches(LOG, entry) || matches(REPLACED, entry)
+          || entry.endsWith("ratis") || (entry.endsWith("member") && Files.isRegularFile(entry)));
+    }
+    for (var entry : OwnedFiles.entries(data)) {
+      if (matches(REPLACED, entry)) {
+        files.delete(entry);
+      }
     }
     deleteEntries(data, SERVER_ENTRIES);
     if (Files.isRegularFile(installation.adminKubeconfig(), LinkOption.NOFOLLOW_LINKS)) {

@@ -1,6 +1,7 @@
 package dev.keelson.setup.install;
 
 import dev.keelson.orchestrator.client.join.JoinToken;
+import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.pki.CertificateForm;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.ClusterKeys;
@@ -18,8 +19,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What a cluster knows: its keys, which are real, its tokens and its nodes. */
 final class FakeCluster {
@@ -28,6 +31,12 @@ final class FakeCluster {
   /** By {@link JoinToken#bearer}, with their expiry. */
   final Map<String, Instant> tokens = new HashMap<>();
   final Map<String, List<String>> nodes = new HashMap<>();
+  final Set<String> unclaimed = new HashSet<>();
+
+  /** Peer URLs by member id. */
+  final Map<String, List<String>> members = new HashMap<>();
+
+  boolean hasMajority = true;
   final Map<String, String> settings = new HashMap<>();
   final List<String> servers = new ArrayList<>(List.of("https://10.0.0.1:6443"));
 
@@ -37,9 +46,13 @@ final class FakeCluster {
 
   FakeCluster(Path directory) throws IOException {
     var clock = InstantSource.fixed(START);
-    pki = new PkiDirectory(directory, new Issuer(clock, new SecureRandom()), clock);
+    pki = new PkiDirectory(TokenKeyFiles.in(directory), new Issuer(clock, new SecureRandom()), clock);
     keys = pki.ensure(KeyFlags.NONE, ServingNames.ofApiServer("server", List.of()));
     caFile = directory.resolve("ca.crt");
+  }
+
+  String uid(String node) {
+    return "uid-of-" + node;
   }
 
   List<X509Certificate> authorities() throws IOException {

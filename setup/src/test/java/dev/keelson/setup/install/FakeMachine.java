@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 
 /** A machine under a temporary root. Its units act on the files as the real programs do, and its time is simulated. */
@@ -46,12 +48,15 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
   boolean hasSystemd = true;
   boolean hasUnits = true;
   boolean becomesReady = true;
+  /** The time at which the server has registered its tokens. Until then, the agent exits after each start. */
+  Duration tokensRegistered = Duration.ZERO;
   String hostName = "M2";
   List<String> addresses = List.of("10.0.0.2");
   Optional<String> defaultRoute = Optional.of("10.0.0.2");
   Optional<String> clusterRoute = Optional.empty();
   /** The command is killed after so many further changes. */
   int changesUntilKill = Integer.MAX_VALUE;
+  Consumer<Unit> whileStopping = _ -> { };
 
   private final Map<Unit, Duration> startedAt = new EnumMap<>(Unit.class);
   private Duration elapsed = Duration.ZERO;
@@ -70,13 +75,13 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
           .run(new Inspection(layout, this, this, this), Map.of(), new PrintWriter(printed));
       return printed + "exit " + code;
     }
-    Request request;
-    if (words[0].equals("init")) {
-      request = CommandLine.populateCommand(new InitCommand(), arguments).request();
-    } else {
-      request = CommandLine.populateCommand(new JoinCommand(), arguments).request(Map.of());
+    var installer = new Installer(layout, this, this, this, new PrintWriter(printed));
+    switch (words[0]) {
+      case "init" -> installer.run(CommandLine.populateCommand(new InitCommand(), arguments).request());
+      case "restore" -> CommandLine.populateCommand(new RestoreCommand(), arguments).run(installer);
+      case "rejoin" -> installer.rejoin(CommandLine.populateCommand(new RejoinCommand(), arguments).request(Map.of()));
+      default -> installer.run(CommandLine.populateCommand(new JoinCommand(), arguments).request(Map.of()));
     }
-    new Installer(layout, this, this, this, new PrintWriter(printed)).run(request);
     return printed.toString();
   }
 
@@ -89,7 +94,7 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
     var contents = new TreeMap<Path, String>();
     try (var paths = Files.walk(layout.root())) {
       for (var path : paths.filter(each -> !each.equals(layout.lock().getParent())).toList()) {
-        contents.put(path, Files.isDirectory(path) ? "" : Files.readString(path));
+        contents.put(path, Files.isDirectory(path) ? "" : Files.readString(path, StandardCharsets.ISO_8859_1));
       }
     }
     return contents;
@@ -159,6 +164,10 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
       int restarts = (int) elapsed.minus(startedAt.getOrDefault(unit, elapsed)).dividedBy(Duration.ofSeconds(3));
       return new UnitState(hasUnits, enabled.contains(unit), "activating", "auto-restart", restarts);
     }
+    if (unit == Unit.AGENT && running.containsKey(unit) && !tokensRegistered.isZero()) {
+      int restarts = (int) Math.min(elapsed.toSeconds(), tokensRegistered.toSeconds()) / 3;
+      return new UnitState(hasUnits, enabled.contains(unit), "active", "", restarts);
+    }
     return new UnitState(hasUnits, enabled.contains(unit), running.containsKey(unit) ? "active" : "inactive", "", 0);
   }
 
@@ -186,7 +195,7 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
       JoinToken.read(files.serverToken()).ifPresent(token -> cluster.tokens.put(token.bearer(), Instant.MAX));
       JoinToken.read(files.initialNodeToken()).ifPresent(this::register);
       Files.deleteIfExists(files.initialNodeToken());
-    } else if (!failing.containsKey(unit) && !failing.containsKey(Unit.SERVER)) {
+    } else if (!failing.containsKey(unit) && !failing.containsKey(Unit.SERVER) && tokensRegistered.isZero()) {
       var name = config.agent("node-name").orElseThrow();
       cluster.writeKubeconfig(files.agentData().resolve("pki/server-0.kubeconfig"), "system:node:" + name);
       cluster.nodes.put(name, List.of(config.agent("node-ip").orElseThrow()));
@@ -200,6 +209,7 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
 
   @Override
   public void stop(Unit unit) {
+    whileStopping.accept(unit);
     running.remove(unit);
     changed("stop " + unit);
   }
@@ -226,8 +236,25 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
   }
 
   @Override
-  public Optional<List<String>> nodeAddresses(Verified verified, String name) {
-    return Optional.ofNullable(cluster.nodes.get(name));
+  public Optional<Node> node(Verified verified, String name) {
+    return Optional.ofNullable(cluster.nodes.get(name))
+        .map(addresses -> new Node(cluster.uid(name), addresses, cluster.unclaimed.contains(name)));
+  }
+
+  @Override
+  public boolean lacksMember(Verified verified, String id) {
+    return !cluster.members.containsKey(id);
+  }
+
+  @Override
+  public void moveMember(Verified verified, String id, List<String> peerUrls) {
+    cluster.members.replace(id, peerUrls);
+    changed("move member");
+  }
+
+  @Override
+  public Optional<Integer> majority(MachineFiles files) {
+    return Optional.of(cluster.members.size()).filter(_ -> cluster.hasMajority);
   }
 
   @Override
@@ -247,7 +274,15 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
   }
 
   @Override
+  public Optional<String> tokenPending(MachineFiles files, JoinToken token) {
+    return elapsed.compareTo(tokensRegistered) >= 0 ? pending(Unit.SERVER) : Optional.of("no token");
+  }
+
+  @Override
   public Optional<String> nodePending(MachineFiles files, String name, Instant since) {
+    if (elapsed.compareTo(tokensRegistered) < 0) {
+      return Optional.of("the node is not registered yet");
+    }
     return becomesReady ? pending(Unit.AGENT) : Optional.of("the runtime is down");
   }
 

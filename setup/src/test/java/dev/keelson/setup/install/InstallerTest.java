@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.client.join.JoinToken;
+import dev.keelson.orchestrator.pki.EncryptionKeys;
+import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import dev.keelson.setup.config.Program;
 import dev.keelson.setup.machine.Unit;
 import java.io.IOException;
@@ -137,6 +139,20 @@ final class InstallerTest {
     machine.listeners.clear();
     assertEquals(first, joinLines(machine.run("init")));
     assertEquals(List.of("start " + Unit.SERVER, "start " + Unit.AGENT), machine.changes);
+  }
+
+  @Test
+  void only_a_new_cluster_gets_an_encryption_key() throws Exception {
+    var file = machine.layout.pki().resolve(SharedKeyFiles.ENCRYPTION);
+    machine.run("init");
+    assertEquals("key-1", EncryptionKeys.parse(Files.readString(file)).orElseThrow().providers().getFirst().name());
+    assertTrue(machine.changes.indexOf("write " + file.getFileName())
+        < machine.changes.indexOf("start " + Unit.SERVER));
+
+    Files.delete(file); // like a cluster of an earlier release
+    machine.changes.clear();
+    machine.run("init");
+    assertEquals(List.of(), machine.changes);
   }
 
   @Test
@@ -329,7 +345,9 @@ final class InstallerTest {
     refused("must be less than --image-gc-high-threshold", "init", "--image-gc-high-threshold=50");
     refused("cannot be longer", "init", "--shutdown-grace-period-critical-pods=2m");
     refused("missing", "init", "--containerd-config-dir=" + directory.resolve("missing"));
+    refused("missing.yaml", "init", "--encryption-provider-config=" + directory.resolve("missing.yaml"));
     refused("overlaps", "init", "--cluster-cidr=10.96.0.0/16");
+    refused("needs a value for --oidc-client-id", "init", "--oidc-issuer-url=https://login.example.com");
     refused("at least 16 addresses", "init", "--service-cluster-ip-range=10.43.0.0/29");
     refused("for --timeout", "init", "--timeout=soon");
     refused("--secure-port applies only to servers", "join", nodeTicket, "--secure-port=1");
@@ -440,6 +458,16 @@ final class InstallerTest {
     machine.failing.put(Unit.AGENT, List.of("keelson agent: no cgroups", "\tat Main"));
     message = String.valueOf(assertThrows(UserError.class, () -> machine.run("init")).getMessage());
     assertTrue(message.startsWith("keelson-agent.service failed: no cgroups"), message);
+  }
+
+  @Test
+  void an_agent_that_exits_before_the_server_has_registered_its_token_does_not_fail_init() throws Exception {
+    machine.tokensRegistered = Duration.ofSeconds(40);
+
+    var printed = machine.run("init");
+
+    assertTrue(printed.contains("Still waiting for the server: no token"), printed);
+    assertTrue(printed.contains("Node m2 is Ready"), printed);
   }
 
   @Test

@@ -1,0 +1,102 @@
+package dev.keelson.setup.install;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.program.backup.file.BackupFile;
+import dev.keelson.orchestrator.program.backup.file.BackupSecret;
+import dev.keelson.orchestrator.program.backup.s3.S3Flags;
+import dev.keelson.orchestrator.program.backup.s3.S3Url;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code keelson restore}: a cluster from a backup, or from the data of a server that has lost the others. */
+@Command(
+    name = "restore",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    preprocessor = SetupFlags.AllKeys.class,
+    description = {
+        "Restores the cluster on this machine, from a backup or after the loss of the majority.",
+        "Makes this machine the cluster's only server, waits until its node is Ready, and prints the command with which"
+            + " the other servers join again. Data that it replaces is moved aside. It is safe to run it again."
+    },
+    footer = {"", SetupFlags.FOOTER, "", "Example: sudo keelson restore BACKUP --token-file=server-token"})
+public final class RestoreCommand implements Callable<Integer> {
+  @Spec
+  private @Nullable CommandSpec spec;
+
+  @Parameters(paramLabel = "FILE", arity = "0..1",
+      description = "Backup to restore: a file or an s3:// URL (default: this server's own data, if the majority of the"
+          + " servers is lost).")
+  private @Nullable String file;
+
+  @Option(names = "--token-file", paramLabel = "PATH",
+      description = "File with the server token that encrypts the backup (default: this server's token).")
+  private @Nullable Path tokenFile;
+
+  @Option(names = "--passphrase-file", paramLabel = "PATH",
+      description = "File with the passphrase that encrypts the backup (default: this server's).")
+  private @Nullable Path passphraseFile;
+
+  @Option(names = "--replace-cluster",
+      description = "Restore the backup although this machine belongs to another cluster.")
+  private boolean replacesCluster;
+
+  @Mixin
+  private S3Flags s3 = new S3Flags();
+
+  @Mixin
+  SetupFlags flags = new SetupFlags();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Installer.onThisMachine(requireNonNull(spec).commandLine().getOut(), this::run);
+    return 0;
+  }
+
+  void run(Installer installer) throws IOException, InterruptedException {
+    if (tokenFile != null && passphraseFile != null) {
+      throw new UserError("a backup has one secret: give either --token-file or --passphrase-file");
+    }
+    if (file == null && (tokenFile != null || passphraseFile != null || replacesCluster)) {
+      throw new UserError("--token-file, --passphrase-file and --replace-cluster are for a backup: name its file");
+    }
+    var request = flags.request(requireNonNull(spec), Action.RESTORE, Role.FIRST_SERVER, Optional.empty());
+    // These flags are settings too, and a server refuses them without a bucket for its own backups.
+    boolean onlyDownloads = file != null && S3Url.isOne(file) && request.flag("backup-s3-url").isEmpty();
+    installer.restore(onlyDownloads ? request.without("backup-s3-") : request, this::plan);
+  }
+
+  private Plan plan(RestorePlanner planner) throws IOException, InterruptedException {
+    if (file == null) {
+      return planner.fromOwnData();
+    }
+    try (var backup = planner.open(file, s3.or(planner.backupSettings().targets().s3()))) {
+      return planner.fromBackup(backup, secret(backup, planner), replacesCluster);
+    }
+  }
+
+  private BackupSecret secret(BackupFile backup, RestorePlanner planner) throws IOException {
+    if (passphraseFile != null) {
+      return BackupSecret.ofPassphraseFile(passphraseFile);
+    }
+    if (tokenFile != null) {
+      return BackupSecret.ofTokenFile(tokenFile);
+    }
+    var own = backup.manifest().needsPassphrase()
+        ? planner.backupSettings().passphrase().filter(Files::exists).map(BackupSecret::ofPassphraseFile)
+        : planner.serverToken().map(BackupSecret::ofToken);
+    return own.orElseThrow(backup::needsItsSecret);
+  }
+}
