@@ -109,6 +109,11 @@ install() {
     die "cannot write to $prefix; run this with sudo, or choose another --prefix"
   event=installed
   [ ! -d "$home" ] && [ ! -d "$home.old" ] || event=upgraded
+  if [ $event = upgraded ] && [ "$source" != "$home" ]; then
+    # The installed release saves the backup if it can, so that it can also restore it.
+    if grep -qs 'upgrading)' "$home/lib/system.sh"; then saver=$home; else saver=$source; fi
+    "$saver/lib/system.sh" upgrading
+  fi
   [ "$source" = "$home" ] || copy_tree
   links | while read -r target link; do
     mkdir -p "$prefix/${link%/*}"

@@ -10,7 +10,7 @@ purge() {
   if [ ! -e /var/lib/keelson-etcd ] && getent passwd keelson-etcd >/dev/null; then
     userdel keelson-etcd || true
   fi
-  for kept in /etc/keelson /var/lib/keelson /var/lib/keelson-agent /var/lib/keelson-etcd; do
+  for kept in /etc/keelson /var/lib/keelson /var/lib/keelson-agent /var/lib/keelson-backups /var/lib/keelson-etcd; do
     [ ! -e $kept ] || echo "keelson: kept $kept, which holds data or settings of a cluster; delete it if you no longer need it" >&2
   done
 }

@@ -1,9 +1,10 @@
 #!/bin/sh
 # What the .deb's maintainer scripts and install.sh do to the machine besides copying files.
 #
-#   system.sh installed|upgraded|removing
+#   system.sh upgrading|installed|upgraded|removing
 #
 #   KEELSON_AOT=off    do not start the training of the AOT caches
+#   KEELSON_BACKUP=off do not save a backup before an upgrade
 #   KEELSON_UNITS=no   leave systemd and the user database alone
 set -eu
 
@@ -51,8 +52,33 @@ stop_training() {
   "$home/lib/train.sh" --stop || true
 }
 
+# Tells "upgraded" that "upgrading" has run. The .deb of a release without backups does not run it.
+backed_up=/run/keelson-upgrade-backed-up
+
+back_up() {
+  [ "${KEELSON_BACKUP:-}" != off ] && manages_system && [ -e /etc/keelson/config.yaml ] || return 0
+  "$home/bin/keelson" backup save --before-upgrade
+}
+
+# The server still runs the old release, so the new one has not touched its data.
+back_up_late() {
+  [ -e $backed_up ] || back_up ||
+    echo "keelson: the backup before the upgrade failed, and the files are already replaced;" \
+      "correct the cause above, and run: keelson backup save" >&2
+  ! manages_system || rm -f $backed_up
+}
+
 case ${1:-} in
+  upgrading)
+    if ! back_up; then
+      echo "keelson: the backup before the upgrade failed, so nothing was upgraded; correct the cause above," \
+        "or set KEELSON_BACKUP=off to upgrade without a backup" >&2
+      exit 1
+    fi
+    ! manages_system || touch $backed_up 2>/dev/null || true
+    ;;
   installed | upgraded)
+    [ "$1" = installed ] || back_up_late
     ! manages_system || add_user
     if has_systemd; then
       systemctl daemon-reload || true
@@ -77,7 +103,7 @@ case ${1:-} in
     rm -f "$home"/lib/*.aot "$home"/lib/*.aot.id
     ;;
   *)
-    echo "usage: system.sh installed|upgraded|removing" >&2
+    echo "usage: system.sh upgrading|installed|upgraded|removing" >&2
     exit 2
     ;;
 esac
