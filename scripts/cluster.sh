@@ -1,15 +1,17 @@
 # shellcheck shell=bash
-# ./dev up, status, node, images and down. Sourced by ./dev, in the root of the checkout.
+# ./dev up, lab, status, node, images and down. Sourced by ./dev, in the root of the checkout.
 # `keelson up` and `keelson down` do the work. This file installs and builds first, and has what must work without a build.
 
 : "${product:?is set by ./dev}"
-# Tests set KEELSON_RUN to another directory inside the checkout.
-readonly run=${KEELSON_RUN:-run}
+# Tests set KEELSON_RUN to another directory inside the checkout. In the shell of ./dev lab, it is an absolute path.
+run=${KEELSON_RUN:-run}
+readonly run=${run#"$PWD"/}
 readonly nodes=(node1 node2 node3)
 readonly images=dist/target/images
 readonly node_packages=(containerd:containerd runc:runc docker-registry:docker-registry nft:nftables ip:iproute2
-  iptables:iptables conntrack:conntrack nginx:nginx-light busybox:busybox-static catatonit:catatonit stress:stress
+  iptables:iptables conntrack:conntrack nginx:nginx-light busybox:busybox-static catatonit:catatonit
   redis-server:redis-server redis-cli:redis-tools /usr/lib/cni/bridge:containernetworking-plugins)
+readonly lab_packages=(dockerd:docker.io jq:jq brctl:bridge-utils ping:iputils-ping watch:procps)
 # Part of the name of every namespace, cgroup and interface of the cluster.
 cluster=k$(printf %s "$PWD/$run" | sha256sum | head -c 5)
 readonly cluster
@@ -55,6 +57,13 @@ nodes_possible() {
   (need_packages crun:crun) >&2 || say "crun is not available; nodes will use runc, which starts containers more slowly"
 }
 
+# Debian 12 calls the package kubernetes-client. A cluster also runs without it, so a failure is only reported.
+need_kubectl() {
+  local package=kubectl
+  ! grep -qs '^VERSION_CODENAME=bookworm$' /etc/os-release || package=kubernetes-client
+  (need_packages kubectl:$package) || say "continuing without kubectl"
+}
+
 # Starts three real nodes or, if that is not possible, three members and hollow nodes.
 cluster_up() {
   if [[ $* =~ ^(--hollow\ [1-9][0-9]*)?$ ]] && { all_run m1 m2 m3 || { all_run "${nodes[@]}" forwarder && [[ -s $run/join ]]; }; } &&
@@ -67,11 +76,30 @@ cluster_up() {
 # Uses exec, so that killing this process also stops `keelson up`.
 nodes_up() {
   need_packages curl:curl
+  need_kubectl
   [[ $* =~ (^| )--hollow[=\ ][1-9] ]] || any_runs m1 m2 m3 || nodes_possible >/dev/null || true # up reports what is missing
   is_built || build
   need_jdk
   [[ $* == *kubeconfig* ]] || set -- --no-kubeconfig "$@"
   exec "$product/bin/keelson" up --checkout --dir "$PWD/$run" --registry-storage "$PWD/$images" "$@"
+}
+
+# cluster_lab [FLAG...] [-- COMMAND...]: the flags are those of up.
+cluster_lab() {
+  local flags=() printed
+  while (($#)) && [[ $1 != -- ]]; do
+    flags+=("$1")
+    shift
+  done
+  ((EUID == 0)) || die "the nodes of the lab require root: run sudo ./dev lab"
+  # Debian 13 has Docker's client in a package of its own.
+  (need_packages "${lab_packages[@]}" && need_packages /usr/bin/docker:docker-cli) ||
+    say "continuing without these packages; some exercises need them"
+  (nodes_up --proxy-mode=iptables --classic-names=true "${flags[@]}" >/dev/null)
+  need_jdk
+  # The lab's own start finds the nodes running, and would list them again.
+  printed=$("$product/bin/keelson" lab --dir "$PWD/$run" -- true 2>&1) || die "$printed"
+  exec "$product/bin/keelson" lab --no-start --dir "$PWD/$run" "$@"
 }
 
 cluster_status() {
@@ -106,7 +134,7 @@ cluster_down() {
 
 wipe() {
   rm -rf "${run:?}"/{m,node}[123]{,.etcd,.log,.pid,.kubeconfig} "${run:?}"/{registry,forwarder,hollow}.* \
-    "${run:?}"/{pki,images,join,node.sh,contexts,network,port-base,up.conf,.lock,.draft,.stopping,.wiping}
+    "${run:?}"/{pki,images,join,node.sh,node-bin,lab.kubeconfig,contexts,network,port-base,up.conf,.lock,.draft,.stopping,.wiping}
   rmdir "$run" 2>/dev/null || true
   say "removed the cluster's data"
 }

@@ -51,11 +51,13 @@ run_program() {
 
 # AOT caches stay behind: they are trained on the machine that uses them.
 copy_programs() {
-  mkdir -p "$tree"/{bin,lib/native,share/{systemd,doc}}
+  mkdir -p "$tree"/{bin,lib/{native,lab/bin},share/{systemd,doc}}
   install -m 644 "$home/LICENSE" "$tree"
   install -m 755 "$home"/bin/* "$tree/bin"
   install -m 644 "$home"/lib/*.jar "$home/lib/java.sh" "$tree/lib"
   install -m 755 "$home/lib/train.sh" $sources/system.sh "$tree/lib"
+  install -m 644 "$home/lib/lab/bashrc" "$tree/lib/lab"
+  install -m 755 "$home"/lib/lab/bin/* "$tree/lib/lab/bin"
   cp "$home"/lib/native/* "$tree/lib/native"
   chmod 644 "$tree"/lib/native/*.so
   (cd "$tree/lib/native" && rm -f "${foreign[@]}")

@@ -26,6 +26,21 @@
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
+      <directory>src/main/lab</directory>
+      <outputDirectory>lib/lab</outputDirectory>
+      <includes>
+        <include>bashrc</include>
+      </includes>
+    </fileSet>
+    <fileSet>
+      <directory>src/main/lab</directory>
+      <outputDirectory>lib/lab</outputDirectory>
+      <excludes>
+        <exclude>bashrc</exclude>
+      </excludes>
+      <fileMode>0755</fileMode>
+    </fileSet>
+    <fileSet>
       <directory>..</directory>
       <outputDirectory>.</outputDirectory>
       <includes>

@@ -9,8 +9,11 @@ import picocli.CommandLine.Help;
 final class CommandGroups {
   private static final List<Group> GROUPS = List.of(
       new Group("Start a cluster", List.of("init", "join", "check", "up")),
-      new Group("Operate a cluster", List.of("status", "token", "remove", "reset")),
+      new Group("Operate a cluster",
+          List.of("status", "token", "backup", "certs", "secrets", "addons", "crictl", "remove", "reset")),
+      new Group("Recover from a failure", List.of("restore", "rejoin", "support-bundle")),
       new Group("Use the local cluster of \"keelson up\"", List.of("down", "ssh", "ip", "images")),
+      new Group("Follow a tutorial", List.of("lab", "kubectl")),
       new Group("Run one component",
           List.of("server", "agent", "apiserver", "controllers", "scheduler", "hollow")));
 

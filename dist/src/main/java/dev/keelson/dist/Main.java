@@ -4,27 +4,39 @@ import static java.util.Objects.requireNonNull;
 
 import dev.keelson.agent.program.AgentClasses;
 import dev.keelson.agent.program.AgentCommand;
+import dev.keelson.agent.program.CrictlCommand;
 import dev.keelson.agent.program.HollowCommand;
 import dev.keelson.agent.program.TokenCommand;
 import dev.keelson.discovery.NameCache;
+import dev.keelson.dist.addons.AddonsCommand;
 import dev.keelson.dist.images.ImagesCommand;
 import dev.keelson.localcluster.command.DownCommand;
 import dev.keelson.localcluster.command.IpCommand;
 import dev.keelson.localcluster.command.SshCommand;
 import dev.keelson.localcluster.command.UpCommand;
+import dev.keelson.localcluster.kubectl.KubectlCommand;
+import dev.keelson.localcluster.lab.LabCommand;
+import dev.keelson.localcluster.lab.Minikube;
 import dev.keelson.orchestrator.program.ApiServerCommand;
 import dev.keelson.orchestrator.program.ControllersCommand;
 import dev.keelson.orchestrator.program.SchedulerCommand;
 import dev.keelson.orchestrator.program.ServerCommand;
 import dev.keelson.orchestrator.program.Versions;
+import dev.keelson.setup.backup.BackupCommand;
+import dev.keelson.setup.certs.CertsCommand;
 import dev.keelson.setup.config.ConfigOption;
 import dev.keelson.setup.install.CheckCommand;
 import dev.keelson.setup.install.InitCommand;
 import dev.keelson.setup.install.JoinCommand;
+import dev.keelson.setup.install.RejoinCommand;
+import dev.keelson.setup.install.RestoreCommand;
 import dev.keelson.setup.remove.RemoveCommand;
 import dev.keelson.setup.reset.ResetCommand;
+import dev.keelson.setup.support.SupportBundleCommand;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -40,37 +52,51 @@ import picocli.CommandLine.Spec;
     versionProvider = Versions.class,
     description = "Sets up and runs a Kubernetes cluster and its replicated, etcd-compatible store.",
     commandListHeading = "",
-    subcommands = {
-        UpCommand.class,
-        DownCommand.class,
-        SshCommand.class,
-        IpCommand.class,
-        InitCommand.class,
-        JoinCommand.class,
-        CheckCommand.class,
-        TokenCommand.class,
-        ServerCommand.class,
-        AgentCommand.class,
-        ApiServerCommand.class,
-        ControllersCommand.class,
-        SchedulerCommand.class,
-        HollowCommand.class,
-        ImagesCommand.class,
-        AnyClusterStatus.class,
-        RemoveCommand.class,
-        ResetCommand.class,
-        HelpCommand.class,
-        VersionCommand.class,
-    },
     footer = {
         "",
         "First machine:       sudo keelson init",
         "Other machines:      sudo keelson join TOKEN@https://10.0.0.1:6443",
         "Local test cluster:  sudo keelson up",
+        "Tutorials:           sudo keelson lab",
         "",
         "\"keelson help COMMAND\" lists the flags of a command."
     })
 public final class Main implements Callable<Integer> {
+  private static final List<Class<?>> COMMANDS = List.of(
+      UpCommand.class,
+      DownCommand.class,
+      SshCommand.class,
+      IpCommand.class,
+      LabCommand.class,
+      KubectlCommand.class,
+      InitCommand.class,
+      JoinCommand.class,
+      CheckCommand.class,
+      TokenCommand.class,
+      CertsCommand.class,
+      ServerCommand.class,
+      AgentCommand.class,
+      ApiServerCommand.class,
+      ControllersCommand.class,
+      SchedulerCommand.class,
+      HollowCommand.class,
+      ImagesCommand.class,
+      BackupCommand.class,
+      AddonsCommand.class,
+      CrictlCommand.class,
+      AnyClusterStatus.class,
+      RestoreCommand.class,
+      RejoinCommand.class,
+      SupportBundleCommand.class,
+      SecretsCommand.class,
+      RemoveCommand.class,
+      ResetCommand.class,
+      HelpCommand.class,
+      VersionCommand.class);
+
+  /** The commands that use others. */
+  private static final Set<String> NEED_ALL = Set.of("help", "support-bundle");
+
   @Spec
   private @Nullable CommandSpec spec;
 
@@ -87,13 +113,42 @@ public final class Main implements Callable<Integer> {
     NameCache.disable();
     if (System.getenv("KEELSON_AOT_TRAINING") != null && List.of(args).contains("hollow")) {
       AgentClasses.load();
+      var _ = commandLine(); // commands use the agent's cache
     }
-    System.exit(commandLine().execute(args));
+    System.exit(execute(List.of(args)));
+  }
+
+  private static int execute(List<String> words) {
+    var name = words.isEmpty() ? "" : words.getFirst();
+    var rest = words.stream().skip(1).toList();
+    if (name.equals("kubectl") && !rest.equals(List.of("--help")) && !rest.equals(List.of("-h"))) {
+      return withReports(new CommandLine(KubectlCommand.with(rest))).execute();
+    }
+    // lib/lab/bin/minikube calls this. It is no subcommand, because it exists only in the shell of "keelson lab".
+    var minikube = name.equals("minikube") ? Minikube.commandLine(System.getenv(), Main::execute)
+        : Optional.<CommandLine>empty();
+    return minikube.isPresent() ? withReports(minikube.get()).execute(rest.toArray(String[]::new))
+        : commandLine(neededFor(name)).execute(words.toArray(String[]::new));
+  }
+
+  private static CommandLine withReports(CommandLine command) {
+    return command.setParameterExceptionHandler(UsageMistakes::report).setExecutionExceptionHandler(Failures::report);
+  }
+
+  /** Reading the flags of all commands takes a second, which is more than most of them need for their work. */
+  private static List<Class<?>> neededFor(String name) {
+    var named = COMMANDS.stream().filter(type -> type.getAnnotation(Command.class).name().equals(name)).toList();
+    return named.isEmpty() || NEED_ALL.contains(name) ? COMMANDS : named;
   }
 
   public static CommandLine commandLine() {
-    var keelson = new CommandLine(new Main()).setParameterExceptionHandler(UsageMistakes::report)
-        .setExecutionExceptionHandler(Failures::report).setHelpFactory(WholeWordHelp::new);
+    return commandLine(COMMANDS);
+  }
+
+  private static CommandLine commandLine(List<Class<?>> commands) {
+    var keelson = new CommandLine(new Main());
+    commands.forEach(keelson::addSubcommand);
+    withReports(keelson).setHelpFactory(WholeWordHelp::new);
     for (var command : keelson.getSubcommands().values()) {
       command.getCommandSpec().versionProvider(new Versions()).usageMessage().abbreviateSynopsis(true);
     }
