@@ -23,7 +23,7 @@ public final class Main {
     }
     try {
       if (list.contains("api")) {
-        System.out.println("\n" + KubeOptions.parse(list).bench().run().text());
+        KubeOptions.parse(list).bench().run().forEach(table -> System.out.println("\n" + table.text()));
         return;
       }
       if (list.contains("growth")) {

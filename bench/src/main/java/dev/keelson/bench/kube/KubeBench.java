@@ -39,7 +39,7 @@ public final class KubeBench {
   private final List<Line> lines = new ArrayList<>();
 
   /** What can be chosen. */
-  public enum Part { IDLE, CREATES, GETS, LIST, WATCH, THREE, DEFINITIONS, UPSTREAM }
+  public enum Part { IDLE, CREATES, GETS, LIST, WATCH, THREE, DEFINITIONS, FAIRNESS, UPSTREAM }
 
   /** Kubernetes' own API server, and the stores that it runs on in turn. */
   public record Upstream(Peer apiserver, Peer ours, Peer etcd) {}
@@ -59,7 +59,7 @@ public final class KubeBench {
   }
 
   /** Runs everything, and gives the report. */
-  public Table run() throws IOException, InterruptedException {
+  public List<Table> run() throws IOException, InterruptedException {
     if (!Collections.disjoint(choice.parts(), OF_ONE_MEMBER)) {
       oneMember();
     }
@@ -72,7 +72,14 @@ public final class KubeBench {
     if (wants(Part.UPSTREAM) && choice.upstream().isPresent()) {
       upstream(choice.upstream().get());
     }
-    return new Table(Line.HEAD, lines.stream().map(Line::cells).toList());
+    var tables = new ArrayList<Table>();
+    if (!lines.isEmpty()) {
+      tables.add(new Table(Line.HEAD, lines.stream().map(Line::cells).toList()));
+    }
+    if (wants(Part.FAIRNESS)) {
+      tables.add(new FairnessBench(choice, time, progress).run());
+    }
+    return tables;
   }
 
   private void oneMember() throws IOException, InterruptedException {

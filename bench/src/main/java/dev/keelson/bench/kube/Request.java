@@ -23,6 +23,10 @@ final class Request {
     return text("POST", token, target, content("application/json", body), body);
   }
 
+  static byte[] put(String token, String target, String body) {
+    return text("PUT", token, target, content("application/json", body), body);
+  }
+
   static byte[] patch(String token, String target, String body) {
     return text("PATCH", token, target, content("application/merge-patch+json", body), body);
   }

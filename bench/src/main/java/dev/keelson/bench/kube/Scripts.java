@@ -27,10 +27,14 @@ final class Scripts {
    * @param names counts them, over all clients
    */
   static HttpScript creates(AtomicInteger names) {
+    return creates(ApiServers.ADMIN, CONFIG_MAPS, names);
+  }
+
+  static HttpScript creates(String token, String path, AtomicInteger names) {
     return new HttpScript() {
       @Override
       public byte[] next() {
-        return Request.post(ApiServers.ADMIN, CONFIG_MAPS, configMap("bench-" + names.getAndIncrement()));
+        return Request.post(token, path, configMap("bench-" + names.getAndIncrement()));
       }
 
       @Override
@@ -114,7 +118,7 @@ final class Scripts {
     };
   }
 
-  private static String configMap(String name) {
+  static String configMap(String name) {
     return """
         {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%s"},"data":{"value":"%s"}}""".formatted(name, VALUE);
   }
@@ -131,7 +135,11 @@ final class Scripts {
 
   /** As that user, again and again. */
   static HttpScript reads(String path, String accept, int bytesMin) {
-    var request = Request.get(ApiServers.READER, path, accept);
+    return reads(ApiServers.READER, path, accept, bytesMin);
+  }
+
+  static HttpScript reads(String token, String path, String accept, int bytesMin) {
+    var request = Request.get(token, path, accept);
     return new HttpScript() {
       @Override
       public byte[] next() {

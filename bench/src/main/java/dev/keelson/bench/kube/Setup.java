@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Creates the objects that a workload needs. */
 final class Setup {
@@ -28,10 +29,28 @@ final class Setup {
   /** Gives the reader a role in the namespace default, and something to read, once that namespace is there. */
   static void letReaderRead(ApiServers servers) throws IOException, InterruptedException {
     var namespace = Request.get(ApiServers.ADMIN, "/api/v1/namespaces/default");
-    var requests = new ArrayDeque<>(List.of(namespace,
+    send(servers, "creating the reader's role", List.of(namespace,
         Request.post(ApiServers.ADMIN, RBAC + "roles", ROLE),
         Request.post(ApiServers.ADMIN, RBAC + "rolebindings", BINDING),
         Request.post(ApiServers.ADMIN, Scripts.CONFIG_MAPS, CONFIG_MAP)));
+  }
+
+  static void letDoEverything(ApiServers servers, String... users) throws IOException, InterruptedException {
+    send(servers, "binding cluster-admin", Stream.of(users).map(user -> Request.post(ApiServers.ADMIN,
+        "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings", adminBinding(user))).toList());
+  }
+
+  private static String adminBinding(String user) {
+    return """
+        {"apiVersion":"rbac.authorization.k8s.io/v1","kind":"ClusterRoleBinding","metadata":{"name":"bench-%s"},
+        "roleRef":{"apiGroup":"rbac.authorization.k8s.io","kind":"ClusterRole","name":"cluster-admin"},
+        "subjects":[{"apiGroup":"rbac.authorization.k8s.io","kind":"User","name":"%s"}]}""".formatted(user, user);
+  }
+
+  /** Repeats the first request until it succeeds. */
+  private static void send(ApiServers servers, String title, List<byte[]> all)
+      throws IOException, InterruptedException {
+    var requests = new ArrayDeque<>(all);
     var script = new HttpScript() {
       private boolean ready;
 
@@ -55,6 +74,6 @@ final class Setup {
         return true;
       }
     };
-    ApiLoads.of("creating the reader's role", servers, 1, _ -> script).runOut(servers.target(), SETUP_MAX);
+    ApiLoads.of(title, servers, 1, _ -> script).runOut(servers.target(), SETUP_MAX);
   }
 }

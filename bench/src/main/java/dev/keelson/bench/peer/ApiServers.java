@@ -11,10 +11,18 @@ public interface ApiServers {
   /** Of a member of system:masters. */
   String ADMIN = "admin-token";
 
+  /** Of the node bench, of the scheduler, and of a user without permissions at first. */
+  String NODE = "node-token";
+  String SCHEDULER = "scheduler-token";
+  String FLOODER = "flooder-token";
+
   /** For {@code --token-auth-file}. */
   String USERS = """
       admin-token,admin,1,"system:masters"
       reader-token,reader,2
+      node-token,system:node:bench,3,"system:nodes"
+      scheduler-token,system:kube-scheduler,4
+      flooder-token,flooder,5
       """;
 
   /** Where the API is served. */

@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Members that serve the Kubernetes API too, with keys of their own in a directory that goes when this is closed. */
 public final class KubeCluster implements ApiServers, AutoCloseable {
@@ -24,14 +25,14 @@ public final class KubeCluster implements ApiServers, AutoCloseable {
   }
 
   /** Starts {@code size} members; the store is ready when this returns, the API may need a moment more. */
-  public static KubeCluster start(Path program, int size, Path under, Time time)
+  public static KubeCluster start(Path program, int size, Path under, Time time, String... flags)
       throws IOException, InterruptedException {
     var keys = Files.createTempDirectory(under, "keelson-pki-");
     var users = Files.writeString(keys.resolve("users.csv"), USERS);
     var ports = Cluster.freePorts(size);
-    var more = new Cluster.Arguments(List.of("server"), address -> List.of("--bind-address=127.0.0.1",
+    var more = new Cluster.Arguments(List.of("server"), address -> Stream.concat(Stream.of("--bind-address=127.0.0.1",
         "--secure-port=" + ports.get(address), "--cert-dir=" + keys, "--token-auth-file=" + users,
-        "--write-kubeconfig=" + keys.resolve("m" + address + ".conf")));
+        "--write-kubeconfig=" + keys.resolve("m" + address + ".conf")), Stream.of(flags)).toList());
     var members = Cluster.start(new Peer("keelson", program), size, under, time, more);
     return new KubeCluster(members, keys, ports, time);
   }
