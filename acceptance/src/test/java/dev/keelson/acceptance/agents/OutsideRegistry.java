@@ -1,4 +1,4 @@
-package dev.keelson.acceptance.localcluster;
+package dev.keelson.acceptance.agents;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;

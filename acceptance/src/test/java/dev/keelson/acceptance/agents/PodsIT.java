@@ -1,4 +1,4 @@
-package dev.keelson.acceptance.localcluster;
+package dev.keelson.acceptance.agents;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -124,6 +124,14 @@ final class PodsIT {
   }
 
   @Nested
+  @Order(8)
+  final class Examples extends ExampleCases {
+    Examples() {
+      super(cluster);
+    }
+  }
+
+  @Nested
   @Order(9)
   final class Bystander extends BystanderCases {
     Bystander() {
@@ -149,6 +157,14 @@ final class PodsIT {
 
   @Nested
   @Order(12)
+  final class Tutorials extends TutorialCases {
+    Tutorials() {
+      super(cluster);
+    }
+  }
+
+  @Nested
+  @Order(13)
   final class Teardown extends TeardownCases {
     Teardown() {
       super(cluster);

@@ -1,4 +1,4 @@
-package dev.keelson.acceptance.localcluster;
+package dev.keelson.acceptance.agents;
 
 import dev.keelson.acceptance.cluster.Await;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package dev.keelson.acceptance.localcluster;
+package dev.keelson.acceptance.agents;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -51,5 +51,31 @@ abstract class CommandCases {
         + " 12:2379; do nc $KEELSON_NETWORK.0.\\${target%:*} \\${target#*:} -e true 2>/dev/null"
         + " && echo \\$target open || echo \\$target shut; done\"");
     nodes.until("11:6443 open\n12:6443 open\n11:2379 shut\n12:2379 shut", "kubectl logs outsider");
+  }
+
+  /** The client of the v2 API moves to the URLs that the members advertise, which are those of other nodes too. */
+  @Test
+  void etcdctl_with_the_v2_api_works_in_a_node() {
+    var etcdctl = "./dev node 2 env ETCDCTL_API=2 etcdctl ";
+    nodes.untilContains("cluster is healthy", etcdctl + "cluster-health");
+    nodes.succeeds(etcdctl + "set /from/node2 hello");
+    assertEquals("hello\n", nodes.succeeds(etcdctl + "get --quorum /from/node2"));
+  }
+
+  @Test
+  void crictl_shows_the_container_of_a_pod() {
+    nodes.succeeds("kubectl run inspected --image=busybox --restart=Never"
+        + " --overrides='{\"spec\": {\"nodeName\": \"node1\"}}' -- sh -c 'echo out; echo err >&2; sleep 3600'");
+    nodes.until("Running", "kubectl get pod inspected -o jsonpath={.status.phase}");
+    nodes.until("err\nout", "kubectl logs inspected | sort");
+    var id = nodes.succeeds("kubectl get pod inspected -o jsonpath={.status.containerStatuses[0].containerID}")
+        .replace("containerd://", "");
+    var crictl = "KEELSON_LAB=1 ./dev node 1 crictl ";
+    var shortId = id.substring(0, 13);
+    assertEquals(id + "\n", nodes.succeeds(crictl + "ps --all --quiet --name '^inspected$' --image busybox"));
+    assertEquals(new Ran("out\n", "err\n", 0), nodes.run(crictl + "logs " + shortId));
+    assertEquals("CONTAINER_RUNNING sh\n", nodes.succeeds(crictl + "inspect " + shortId
+        + " | jq -r '\"\\(.status.state) \\(.info.runtimeSpec.process.args[0])\"'"));
+    nodes.succeeds("kubectl delete pod inspected --now");
   }
 }

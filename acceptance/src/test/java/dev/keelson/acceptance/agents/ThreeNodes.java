@@ -1,4 +1,4 @@
-package dev.keelson.acceptance.localcluster;
+package dev.keelson.acceptance.agents;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -105,11 +105,16 @@ final class ThreeNodes implements AutoCloseable {
 
   /** In bash with {@code pipefail}, in the checkout, with kubectl as administrator. */
   Ran run(String command) {
+    return Ran.of(shell(command), COMMAND_MAX, command);
+  }
+
+  /** As {@link #run}, for a command that the caller starts and stops. */
+  ProcessBuilder shell(String command) {
     var builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", QUICK_KUBECTL + command);
     builder.environment().putAll(environment);
     builder.environment().putAll(Map.of("KEELSON_RUN", run, "KEELSON_PRODUCT_BUILT", "yes",
         "KUBECONFIG", checkout.resolve(run).resolve("m1.kubeconfig").toString()));
-    return Ran.of(builder.directory(checkout.toFile()), COMMAND_MAX, command);
+    return builder.directory(checkout.toFile());
   }
 
   /** Returns the standard output. */
