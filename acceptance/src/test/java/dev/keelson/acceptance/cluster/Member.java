@@ -106,6 +106,13 @@ public final class Member {
     otherFlags = List.copyOf(flags);
   }
 
+  /** From its next start on it runs this executable, with the same flags and data. */
+  public void changeExecutable(Path executable) {
+    var words = new ArrayList<>(command);
+    words.set(place.commandPrefix().size(), executable.toString());
+    command = List.copyOf(words);
+  }
+
   /** Starts the process; does not wait. */
   public void start() {
     process = startWith(otherFlags.toArray(String[]::new));

@@ -1,0 +1,57 @@
+#!/bin/bash
+# release.sh COMMIT PRODUCT DIRECTORY: puts the programs etcd and keelson of a released commit into DIRECTORY/bin.
+#
+# Maven takes minutes for this, so javac compiles only what a member and a server use, against the libraries and
+# generated messages of the built PRODUCT. The jar is kept in the user's cache. JAVA_HOME names the JDK.
+set -euo pipefail
+
+commit=$1 product=$2 home=$3
+checkout=$(readlink -f "${0%/*}/../..")
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/keelson/releases
+
+die() {
+  echo "release.sh: $*" >&2
+  exit 1
+}
+
+git -C "$checkout" cat-file -e "$commit^{commit}" || die "this checkout lacks $commit; run: git fetch --unshallow"
+# These write the files and speak to other members, so with newer ones the test would prove nothing about them.
+for name in rocksdb ratis; do
+  grep -qF "$(git -C "$checkout" show "$commit:pom.xml" | grep -o "<$name.version>.*<")" "$checkout/pom.xml" ||
+    die "$commit has another version of $name; make this script fetch that version"
+done
+
+mkdir -p "$home/lib" "$cache"
+git -C "$checkout" archive "$commit:dist/src/main" bin lib | tar -x -C "$home"
+chmod +x "$home"/bin/*
+cp -R "$product/lib/native" "$home/lib/"
+libraries=()
+for library in "$product"/lib/*.jar; do
+  case ${library##*/} in
+    keelson-proto-* | keelson-picocli-*) ;;
+    keelson-*) continue ;;
+  esac
+  libraries+=("$library")
+done
+cp "${libraries[@]}" "$home/lib/"
+
+jar=$cache/$commit-$({ cat "$0" && echo "${libraries[@]##*/}"; } | sha256sum | cut -c1-12).jar
+if [ ! -f "$jar" ]; then
+  work=$(mktemp -d "$cache/build.XXXXXX")
+  trap 'rm -rf "$work"' EXIT
+  mkdir "$work/sources" "$work/classes"
+  git -C "$checkout" archive "$commit" '*/src/main/*' ':!agent' ':!bench' | tar -x -C "$work/sources"
+  cd "$work/sources"
+  # The agent's commands are left out.
+  sed -Ei '/^import dev.keelson.agent|AgentClasses/d; s/(Agent|Token|Hollow)Command\.class,?//g' \
+    dist/src/main/java/dev/keelson/dist/Main.java
+  # Besides the two programs, the classes that only META-INF/services names.
+  mapfile -t roots < <(find . -path '*/dist/Main.java' -o -path '*/api/etcd/Main.java' \
+    -o -name QuietStart.java -o -name LogMetrics.java)
+  "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-Xms512m -proc:none -nowarn -encoding UTF-8 \
+    -sourcepath "$(find . -type d -path '*/src/main/java' | paste -sd:)" -cp "$home/lib/*" -d ../classes "${roots[@]}"
+  find . -type d -path '*/src/main/resources' -exec cp -R {}/. ../classes \;
+  "$JAVA_HOME/bin/jar" -J-XX:TieredStopAtLevel=1 --create --no-compress --file "$work/release.jar" -C ../classes .
+  mv "$work/release.jar" "$jar"
+fi
+cp "$jar" "$home/lib/keelson-release.jar"
