@@ -177,16 +177,21 @@ final class ArchitectureTest {
 
   /**
    * The HTTP layer, which gRPC is a part of. Besides it, members have a protocol of their own between them, which
-   * copies no entry; and a container runtime listens on a unix socket, for which gRPC's client needs Netty's channels.
+   * copies no entry; and container runtimes and KMS plugins listen on Unix sockets, for which gRPC's client needs
+   * Netty's channels.
    */
   @ArchTest
   static final ArchRule only_the_http_layer_and_connections_between_processes_use_netty =
       onlyIn("io.netty..", "dev.keelson.serving.http..", "dev.keelson.serving.grpc..", "dev.keelson.api.etcd..",
-          "dev.keelson.raft.wire..", "dev.keelson.agent.runtime.cri..");
+          "dev.keelson.raft.wire..", "dev.keelson.agent.runtime.cri..", "dev.keelson.orchestrator.storage.kms..");
 
   @ArchTest
   static final ArchRule only_the_package_dns_uses_dnsjava =
       onlyIn("org.xbill.DNS..", "dev.keelson.agent.network.dns..");
+
+  @ArchTest
+  static final ArchRule only_the_package_s3_uses_the_aws_client =
+      onlyIn("com.github.davidmoten..", "dev.keelson.orchestrator.program.backup.s3..");
 
   @ArchTest
   static final ArchRule only_the_package_containerd_reads_toml =
@@ -208,7 +213,8 @@ final class ArchitectureTest {
       onlyIn("com.google.protobuf..", "dev.keelson.api.proto..", "dev.keelson.serving.grpc.message..",
           "dev.keelson.api.etcd..", "dev.keelson.etcdctl.grpc..", "dev.keelson.etcdctl.v3..",
           "dev.keelson.orchestrator.storage.etcd..", "dev.keelson.agent.runtime.cri..", "dev.keelson.agent.runtime",
-          "dev.keelson.agent.runtime.config", "dev.keelson.agent.runtime.container", "dev.keelson.agent.runtime.image");
+          "dev.keelson.agent.runtime.config", "dev.keelson.agent.runtime.container", "dev.keelson.agent.runtime.image",
+          "dev.keelson.orchestrator.storage.kms..");
 
   /** The store's errors are gRPC's, wherever the store runs. Probes may ask by gRPC's health protocol. */
   @ArchTest
