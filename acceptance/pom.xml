@@ -12,6 +12,8 @@
 
   <properties>
     <keelson.home>${maven.multiModuleProjectDirectory}/dist/target/keelson</keelson.home>
+    <!-- No other module is built while its source checks run. -->
+    <tests.processes>2</tests.processes>
   </properties>
 
   <dependencies>
@@ -93,11 +95,27 @@
           </systemPropertyVariables>
         </configuration>
         <executions>
+          <!-- InstallIT keeps both processors busy, and allows no failed request. So only classes that start no
+               cluster run beside it. -->
           <execution>
+            <id>first</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <groups>first</groups>
+              <forkCount>${tests.processes.first}</forkCount>
+            </configuration>
+          </execution>
+          <execution>
+            <id>rest</id>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
+            <configuration>
+              <excludedGroups>first,${tests.excluded}</excludedGroups>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Throwaway machines in namespaces, on which tests and benchmarks install the packages. Needs root and systemd's package.
 #
-#   namespaces.sh DIR up N            boots machine N (1 to 9): host name mN, address 10.0.0.N
+#   namespaces.sh DIR up N [IP]       boots machine N (1 to 9): host name mN, address IP (default: 10.0.0.N)
 #   namespaces.sh DIR run N WORD...   runs a command there as root; with N = hub, on their network at 10.0.0.254
 #   namespaces.sh DIR cut N           cuts its power; its disk stays in DIR/mN
 #   namespaces.sh DIR down            ends all machines and deletes DIR
@@ -48,7 +48,7 @@ END
 link set lo up
 link set eth0 addrgenmode none
 link set eth0 up
-address add 10.0.0.$1/24 dev eth0
+address add ${2:-10.0.0.$1}/24 dev eth0
 route add default via 10.0.0.254
 END
 }
@@ -69,7 +69,7 @@ up() {
   ! init_pid "$1" >/dev/null || return 0
   cut_power "$1"
   mkdir -p "$directory/m$1"
-  connect "$1"
+  connect "$@"
   make_cgroups "$1"
   # shellcheck disable=SC2046 # one word for each cgroup
   setsid nsenter "--net=/run/netns/$prefix-$1" unshare --mount --uts --ipc --pid --fork --kill-child \

@@ -20,7 +20,7 @@ final class GuestsIT {
   @Test
   void the_package_serves_a_page_also_after_a_reboot_and_leaves_nothing() {
     Site.assumePossible();
-    var manual = new Manual();
+    var manual = Manual.install();
     try (var site = Site.ofGuests("guests")) {
       var guest = install(site, manual, 1);
       guest.succeeds("modprobe br_netfilter"); // reset unloads no module, and this one has kernel settings

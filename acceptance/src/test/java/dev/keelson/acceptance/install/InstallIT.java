@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Plays docs/install.md with the real packages, on machines in namespaces that have systemd and no Java. */
+/** Plays docs/install.md and docs/operations.md with the real packages, on machines with systemd and no Java. */
+@Tag("first")
 final class InstallIT {
   private Manual manual;
   private Site site;
@@ -15,7 +17,7 @@ final class InstallIT {
   @BeforeEach
   void open() {
     Site.assumePossible();
-    manual = new Manual();
+    manual = Manual.install();
     site = Site.inNamespaces("machines");
   }
 
@@ -27,8 +29,10 @@ final class InstallIT {
   }
 
   @Test
-  void the_package_gives_three_servers_of_which_any_may_die() {
-    new ThreeServers(site, manual).play();
+  void a_cluster_survives_upgrade_rotations_and_the_loss_of_any_and_all_servers() {
+    var operations = Manual.operations();
+    new ThreeServers(site, manual, operations).play();
+    assertEquals(List.of(), operations.unplayed(), "blocks of operations.md that were not played");
     assertEquals(LocalNodes.BLOCKS, manual.unplayed(), "blocks of install.md that are left for the other test");
   }
 

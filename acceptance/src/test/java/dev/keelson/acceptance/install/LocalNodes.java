@@ -34,11 +34,14 @@ final class LocalNodes {
         rm -f /usr/{bin,sbin}/{nginx,socat,docker-registry}
         if java -version; then exit 1; fi""");
     manual.play("Install the archive", laptop);
+    site.shareCaches();
+    laptop.succeeds("ln -s /mnt/caches/* /usr/local/lib/keelson/lib"); // instead of the training that was masked
     var installed = MachineState.of(laptop);
 
     manual.play("A local cluster", laptop);
     assertEquals("keelson\n", laptop.succeeds("kubectl config current-context"));
     assertEquals("node2\n", laptop.succeeds("keelson ssh node2 -- hostname"));
+    assertEquals("node3\n", laptop.succeeds("keelson lab --no-start -- minikube ssh -n node3 sudo hostname"));
     laptop.until("healthy", "keelson status >&2; echo healthy");
     laptop.succeeds(WebApplication.create(1));
     for (int node = 1; node <= 3; node++) {

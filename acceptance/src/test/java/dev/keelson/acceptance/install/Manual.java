@@ -16,20 +16,33 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** The commands of docs/install.md. A test plays them as they stand there, with its values for the placeholders. */
+/** The commands of a page in docs. A test plays them as they stand there, with its values for the placeholders. */
 final class Manual {
   private static final Pattern SECTION = Pattern.compile("(?ms)^##+ (.*?)$(.*?)(?=^##|\\z)");
   private static final Pattern COMMANDS = Pattern.compile("(?ms)^```sh\n(.*?)^```$");
   private static final Pattern SERVER_LINE = Pattern.compile("(?m)sudo keelson join --as=server (\\S+)@\\S+$");
   private static final Pattern NODE_LINE = Pattern.compile("(?m)sudo keelson join ([^-\\s]\\S+)@\\S+$");
 
+  private final String page;
   private final Map<String, String> blocks = new LinkedHashMap<>();
   private final Map<String, String> values = new HashMap<>();
   private final Set<String> unplayed = new TreeSet<>();
 
-  Manual() {
+  static Manual install() {
+    return new Manual("install.md", "");
+  }
+
+  /** The sections on a cluster. Those on the store follow them, and {@code RunbookIT} plays these. */
+  static Manual operations() {
+    return new Manual("operations.md", "Start a member");
+  }
+
+  /** @param end the heading of the first section that is left out */
+  private Manual(String page, String end) {
+    this.page = page;
     try {
-      for (var section : SECTION.matcher(Files.readString(Path.of("..", "docs", "install.md"))).results().toList()) {
+      for (var section : SECTION.matcher(Files.readString(Path.of("..", "docs", page))).results()
+          .takeWhile(section -> !section.group(1).equals(end)).toList()) {
         var found = COMMANDS.matcher(section.group(2)).results().toList();
         for (int i = 0; i < found.size(); i++) {
           blocks.put(section.group(1) + (i == 0 ? "" : " " + (i + 1)), found.get(i).group(1));
@@ -54,7 +67,7 @@ final class Manual {
   /** For a caller that plays the block itself. */
   String commands(String block) {
     var commands = blocks.get(block);
-    assertNotNull(commands, () -> "install.md has no block \"" + block + "\", but " + blocks.keySet());
+    assertNotNull(commands, () -> page + " has no block \"" + block + "\", but " + blocks.keySet());
     for (var value : values.entrySet()) {
       commands = commands.replace(value.getKey(), value.getValue());
     }

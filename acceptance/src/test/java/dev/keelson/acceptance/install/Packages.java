@@ -15,12 +15,19 @@ import java.util.concurrent.TimeUnit;
 
 /** The packages of the product under test, in dist/target/packages. All test JVMs share one build of them. */
 public final class Packages {
+  /** Of {@link #writeEarlierDeb}. */
+  static final String EARLIER_VERSION = "0.0.9";
+
   private static final int LIMIT_MINUTES = 10;
   private static final Path PRODUCT = Program.keelson().toAbsolutePath().resolve("../..").normalize();
   private static final Path DIRECTORY = PRODUCT.resolveSibling("packages");
   private static final Path DIST = PRODUCT.resolve("../..").normalize();
 
   private Packages() {}
+
+  static String version() {
+    return String.valueOf(deb().getFileName()).split("_", -1)[1];
+  }
 
   public static Path deb() {
     return file(".deb");
@@ -33,6 +40,21 @@ public final class Packages {
 
   public static Path etcdImage() {
     return file(".oci.tar");
+  }
+
+  /** Writes a .deb with the same programs and a lower version, to upgrade from. Returns the name of the file. */
+  static String writeEarlierDeb(Path directory) {
+    var name = "earlier.deb";
+    new Shell("this machine", List.of(), Map.of(), Duration.ofMinutes(LIMIT_MINUTES)).succeeds("""
+        deb='%s' version=%s; cd '%s'
+        dpkg-deb --raw-extract "$deb" earlier
+        mv earlier/usr/lib/keelson/lib/keelson-gotext-{*,$version}.jar
+        sed -i "s/^Version: .*/Version: $version/" earlier/DEBIAN/control
+        rm earlier/DEBIAN/md5sums
+        dpkg-deb -Znone --build earlier %s
+        rm -r earlier
+        """.formatted(deb(), EARLIER_VERSION, directory, name));
+    return name;
   }
 
   /**

@@ -16,12 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the packages contain, and that their programs run when they are only unpacked. Installs nothing. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("first")
 final class PackagesIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final long BYTES_MAX = 120_000_000;

@@ -60,8 +60,13 @@ final class Site implements AutoCloseable {
         needs=$(for field in Depends Recommends; do dpkg-deb -f '%s' $field; done | paste -sd,)
         '%s/guest-disk.sh' '%s' "$needs" %s""".formatted(Packages.deb(), SCRIPTS, disk, String.join(" ", packages)));
     var site = new Site(name, "guests.sh", Map.of("KEELSON_GUEST_DISK", disk), GUEST_PATIENCE);
-    LOCAL.succeeds("cp -r '%s' '%s'".formatted(Packages.caches(), site.share()));
+    site.shareCaches();
     return site;
+  }
+
+  /** Makes the packages' AOT caches available as /mnt/caches. */
+  void shareCaches() {
+    LOCAL.succeeds("cp -rp '%s' '%s'".formatted(Packages.caches(), share()));
   }
 
   /** What an operator brings to machines without a network: packages, images and kubectl. Tests run as root. */
@@ -107,6 +112,11 @@ final class Site implements AutoCloseable {
     return machine(number);
   }
 
+  /** Boots a machine in namespaces with another address than its usual one. */
+  void bootAt(int number, String address) {
+    control("up " + number + " " + address);
+  }
+
   Shell machine(int number) {
     return shellOn(Integer.toString(number), "m" + number);
   }
@@ -124,6 +134,11 @@ final class Site implements AutoCloseable {
   /** Gives a machine that is off the disk of another that is off, as from a template of a virtual machine. */
   void copyDisk(int from, int to) {
     LOCAL.succeeds("cd '%s' && rm -rf m%3$d && cp -a --reflink=auto m%d m%d".formatted(directory, from, to));
+  }
+
+  /** A machine that is off starts with an empty disk afterwards. */
+  void removeDisk(int number) {
+    LOCAL.succeeds("rm -rf '%s/m%d'".formatted(directory, number));
   }
 
   private Shell shellOn(String machine, String name) {
