@@ -87,8 +87,8 @@ final class Masks {
     for (var name : names.entrySet()) {
       result = result.replace(name.getKey(), name.getValue());
     }
-    result = LEASE_HEX.matcher(result).replaceAll(this::leaseOfHex);
     result = LEASE_NUMBER.matcher(result).replaceAll(match -> lease(Long.parseLong(match.group())));
+    result = LEASE_HEX.matcher(result).replaceAll(this::leaseOfHex); // second: a decimal id can have 16 digits
     if (result.startsWith("+") || result.startsWith("|")) {
       // Ids and sizes have any number of digits, so columns have any width.
       result = TABLE_FILL.matcher(result).replaceAll(fill -> fill.group().substring(0, 1));
