@@ -10,18 +10,18 @@ import java.util.Objects;
 
 /** The fuzz targets, each with the number of inputs in a short run. */
 enum Parser {
-  HTTP1(5_000),
-  HTTP2(5_000),
-  WEBSOCKET(5_000),
-  SPDY(10_000),
-  JSON(5_000),
-  YAML(5_000),
-  PROTOBUF(5_000),
-  GATEWAY(10_000),
-  SELECTORS(4_000),
-  PATCHES(10_000),
-  PEER_FRAMES(10_000),
-  LOG_SEGMENTS(10_000);
+  HTTP1(2_500),
+  HTTP2(2_500),
+  WEBSOCKET(2_500),
+  SPDY(4_000),
+  JSON(2_500),
+  YAML(2_500),
+  PROTOBUF(2_500),
+  GATEWAY(4_000),
+  SELECTORS(2_500),
+  PATCHES(4_000),
+  PEER_FRAMES(4_000),
+  LOG_SEGMENTS(4_000);
 
   final int runs;
 

@@ -10,7 +10,8 @@ import java.util.function.Supplier;
  */
 public final class Await {
   private static final Duration PAUSE_MIN = Duration.ofMillis(10);
-  private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
+  private static final Duration PAUSE_OF_LONG_WAITS = Duration.ofSeconds(1);
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(3);
 
   /** A look at the world; an exception counts as "not yet" and is shown when time runs out. */
   public interface Look<T> {
@@ -49,7 +50,7 @@ public final class Await {
   /** Between two looks of a wait that began at {@code firstNanos}, the last of them at {@code beganNanos}. */
   public static void pauseAfter(long firstNanos, long beganNanos) {
     long now = System.nanoTime();
-    long pause = Math.max(now - beganNanos, (now - firstNanos) / 10);
+    long pause = Math.max(now - beganNanos, Math.min((now - firstNanos) / 10, PAUSE_OF_LONG_WAITS.toNanos()));
     LockSupport.parkNanos(Math.clamp(pause, PAUSE_MIN.toNanos(), PAUSE_MAX.toNanos()));
   }
 }

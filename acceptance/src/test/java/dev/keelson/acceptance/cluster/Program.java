@@ -19,9 +19,11 @@ public record Program(String name, Path executable, Map<String, String> environm
 
   /**
    * Most servers of tests are over before Java's thorough compiler pays, which takes the processor from all others.
-   * Without its profiles and without a copy of the start cache, a start takes a seventh less.
+   * Without its profiles and without a copy of the AOT cache, a start takes a seventh less. Compiling later saves
+   * another eighth.
    */
   public static final Map<String, String> SHORT_LIVED = Map.of(JAVA_OPTIONS, "-XX:TieredStopAtLevel=1"
+      + " -XX:CompileThresholdScaling=4"
       + " -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0 " + OPTIONS_OF_THE_USER);
 
   /** For servers that are measured, or that encrypt much: the quick compiler does that twenty times slower. */

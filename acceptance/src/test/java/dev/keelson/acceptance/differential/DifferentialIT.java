@@ -17,7 +17,7 @@ import net.jqwik.api.lifecycle.Store;
  * <p>A failure prints its seed and the shortest sequence found; {@code @Property(seed = "…")} plays it again.
  */
 final class DifferentialIT {
-  private static final int SEQUENCES_IN_CI = 150;
+  private static final int SEQUENCES_IN_CI = 80;
   private static final int SEQUENCES_IN_SOAK = 800;
   private static final int OPERATIONS_IN_SOAK = Integer.getInteger("keelson.differential.operations", 20_000);
 

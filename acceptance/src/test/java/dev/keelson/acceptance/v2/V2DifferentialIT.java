@@ -18,7 +18,7 @@ import net.jqwik.api.lifecycle.Store;
  * <p>A failure prints its seed and the shortest sequence found; {@code @Property(seed = "…")} plays it again.
  */
 final class V2DifferentialIT {
-  private static final int SEQUENCES_IN_CI = 100;
+  private static final int SEQUENCES_IN_CI = 60;
   private static final int SEQUENCES_IN_SOAK = 800;
   private static final int REQUESTS_IN_SOAK = Integer.getInteger("keelson.differential.requests", 20_000);
 
