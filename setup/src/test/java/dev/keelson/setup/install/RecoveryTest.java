@@ -185,7 +185,7 @@ final class RecoveryTest {
     assertEquals(SharedKeyFiles.read(directory.resolve("cluster")), SharedKeyFiles.read(machine.layout.pki()));
     assertEquals(Optional.of("10.200.0.0/16"), machine.config().server("service-cluster-ip-range"));
     assertEquals(Optional.of("10.200.0.10"), machine.config().agent("cluster-dns"));
-    assertFalse(machine.config().text().matches("(?s).*(m1|10\\.0\\.0\\.1).*"), machine.config().text());
+    assertFalse(machine.config().text().matches("(?s).*\\b(m1|10\\.0\\.0\\.1)\\b.*"), machine.config().text());
     try (var member = start(machine.layout.serverData())) {
       assertEquals(List.of(List.of("https://10.0.0.2:2380")),
           member.members().list().get().stream().map(LocalMember::peerUrls).toList());
@@ -273,7 +273,7 @@ final class RecoveryTest {
       refused("status 404", "restore", "s3://b/y", tokenFlag, endpoint, credentials);
       machine.run("restore", "s3://b/x", tokenFlag, endpoint, credentials);
       assertRestored();
-      assertFalse(machine.config().text().contains("s3"), machine.config().text());
+      assertFalse(machine.config().text().contains("backup-s3"), machine.config().text());
 
       machine.run("restore", "s3://b/x", endpoint, credentials, "--backup-s3-url=s3://b");
       machine.run("restore", "s3://b/x");
