@@ -34,6 +34,7 @@ run_tests() {
     npm:npm openssl:openssl faketime:faketime /usr/lib/postgresql:postgresql patroni:patroni \
     busybox:busybox-static zstd:zstd wg:wireguard-tools wireguard-go:wireguard-go
   need_kubectl
+  skip_kubectl_dispatcher
   need_seaweedfs
   need_glewlwyd
   # Tests that run side by side would otherwise install these at the same time.
@@ -48,6 +49,16 @@ run_tests() {
   summary "$started" $status || status=1
   rm -f "$started"
   return $status
+}
+
+# The kubectl of Google's SDK only asks the server for its version and then runs a kubectl.1.N beside it. That doubles
+# the cost of each of the tests' thousands of calls, so they get the kubectl that it would choose.
+skip_kubectl_dispatcher() {
+  local chosen
+  chosen=$(readlink -f "$(command -v kubectl)").1.32 && [[ -x $chosen ]] || return 0
+  mkdir -p target/bin
+  ln -sf "$chosen" target/bin/kubectl
+  PATH=$PWD/target/bin:$PATH
 }
 
 # The S3 server for BackupIT. Debian has none, so that test is skipped without micromamba.

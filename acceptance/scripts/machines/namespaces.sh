@@ -86,7 +86,7 @@ run() {
     echo $BASHPID >"$cgroup/cgroup.procs"
   done
   exec nsenter --target "$pid" --net --mount --pid --uts --ipc --cgroup --wdns=/root \
-    env -i HOME=/root LANG=C.UTF-8 PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/mnt/bin "$@"
+    env -i HOME=/root LANG=C.UTF-8 PATH=/mnt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin "$@"
 }
 
 # The cable goes first, so that the others get no goodbye from the dying processes.
