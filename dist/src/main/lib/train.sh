@@ -131,6 +131,10 @@ train_cluster() {
   "$java_home/bin/java" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
     -cp "$(echo "$home"/lib/keelson-dist-*.jar)" dev.keelson.dist.training.ApiRequests \
     "https://127.0.0.1:$secure" "$work/run/pki/ca.crt" "$work/run/users"
+  # This cache has no profiles for the compiler, like those of etcdctl. The cluster's health does not matter.
+  KEELSON_JAVA_OPTS="${KEELSON_JAVA_OPTS:-} -XX:-AOTRecordTraining" KEELSON_AOT_TRAINING=$work/run/command.aot \
+    "$home/bin/keelson" status --kubeconfig "$work/run/kubeconfig" --timeout=5m >"$work/run/status.log" 2>&1 || true
+  publish command
   stop $hollow
   publish agent
   stop $pid
@@ -170,7 +174,8 @@ stop_training() {
 isolate() {
   local wrap=() available
   if [[ $mode == --background ]]; then
-    if cache_matches keelson '*.jar' && cache_matches agent '*.jar' && cache_matches etcd '*.jar'; then
+    if cache_matches keelson '*.jar' && cache_matches agent '*.jar' && cache_matches command '*.jar' &&
+      cache_matches etcd '*.jar'; then
       exit 0
     fi
     available=$(awk '/^MemAvailable:/ { print int($2 / 1024) }' /proc/meminfo)

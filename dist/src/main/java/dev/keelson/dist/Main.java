@@ -2,14 +2,15 @@ package dev.keelson.dist;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.agent.program.AgentClasses;
 import dev.keelson.agent.program.AgentCommand;
+import dev.keelson.agent.program.CriClasses;
 import dev.keelson.agent.program.CrictlCommand;
 import dev.keelson.agent.program.HollowCommand;
 import dev.keelson.agent.program.TokenCommand;
 import dev.keelson.discovery.NameCache;
 import dev.keelson.dist.addons.AddonsCommand;
 import dev.keelson.dist.images.ImagesCommand;
+import dev.keelson.dist.training.ModuleClasses;
 import dev.keelson.localcluster.command.DownCommand;
 import dev.keelson.localcluster.command.IpCommand;
 import dev.keelson.localcluster.command.SshCommand;
@@ -111,11 +112,22 @@ public final class Main implements Callable<Integer> {
 
   public static void main(String[] args) throws IOException {
     NameCache.disable();
-    if (System.getenv("KEELSON_AOT_TRAINING") != null && List.of(args).contains("hollow")) {
-      AgentClasses.load();
-      var _ = commandLine(); // commands use the agent's cache
+    if (System.getenv("KEELSON_AOT_TRAINING") != null && args.length > 0) {
+      loadForTraining(args[0]);
     }
     System.exit(execute(List.of(args)));
+  }
+
+  /** lib/train.sh runs {@code hollow} in place of the agent, and {@code status} in place of all commands. */
+  private static void loadForTraining(String command) throws IOException {
+    if (command.equals("hollow")) {
+      ModuleClasses.load("agent");
+      CriClasses.load();
+      var _ = commandLine(List.of(AgentCommand.class, CrictlCommand.class));
+    } else if (command.equals("status")) {
+      ModuleClasses.load("setup", "localcluster");
+      var _ = commandLine();
+    }
   }
 
   private static int execute(List<String> words) {
