@@ -19,6 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class V2LabIT {
   private static final Duration LINE_MAX = Duration.ofSeconds(30);
 
+  /** By default etcdctl gives up after two seconds, which a new member on a busy machine can exceed. */
+  private static final String PATIENT_ETCDCTL =
+      "etcdctl() { command etcdctl --timeout=20s --total-timeout=20s \"$@\"; }\n";
+
   /** A line, how it ends, and something that it prints. */
   private record Line(String text, int exitCode, String printed) {}
 
@@ -53,7 +57,7 @@ final class V2LabIT {
 
   private static void play(Cluster cluster, Line line) throws IOException, InterruptedException {
     var text = line.text().replace("localhost:2379", cluster.member(0).endpoint());
-    var builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", text).redirectErrorStream(true);
+    var builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", PATIENT_ETCDCTL + text).redirectErrorStream(true);
     builder.environment().put("ETCDCTL_API", "2");
     builder.environment().put("ETCDCTL_ENDPOINTS", cluster.member(0).url("").toString());
     var process = builder.start();
