@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
     name = "check",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    preprocessor = SetupFlags.AllKeys.class,
+    preprocessor = SetupFlags.GivenKeys.class,
     description = {
         "Checks whether this machine can be a node or server, and prints a fix for each problem.",
         "Covers kernel, modules, cgroups, programs and versions, disk, swap, clock, ports, firewall, and connectivity"

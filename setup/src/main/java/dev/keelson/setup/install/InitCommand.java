@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
     name = "init",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    preprocessor = SetupFlags.AllKeys.class,
+    preprocessor = SetupFlags.GivenKeys.class,
     description = {
         "Creates a cluster with this machine as its first server and node.",
         "Checks the machine, writes /etc/keelson/config.yaml, starts the systemd units, waits until the node is Ready,"

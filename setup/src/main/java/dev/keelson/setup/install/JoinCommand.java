@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
     name = "join",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    preprocessor = SetupFlags.AllKeys.class,
+    preprocessor = SetupFlags.GivenKeys.class,
     description = {
         "Adds this machine to a cluster, as a node or as a server and node.",
         "Checks the machine and the token, writes /etc/keelson/config.yaml, starts the systemd units, and waits until"

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
     name = "rejoin",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    preprocessor = SetupFlags.AllKeys.class,
+    preprocessor = SetupFlags.GivenKeys.class,
     description = {
         "Brings back a machine whose certificate has expired or whose address has changed.",
         "Updates the address in /etc/keelson/config.yaml and in the cluster, replaces a certificate that no longer"

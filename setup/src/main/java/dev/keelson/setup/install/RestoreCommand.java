@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
     name = "restore",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    preprocessor = SetupFlags.AllKeys.class,
+    preprocessor = SetupFlags.GivenKeys.class,
     description = {
         "Restores the cluster on this machine, from a backup or after the loss of the majority.",
         "Makes this machine the cluster's only server, waits until its node is Ready, and prints the command with which"

@@ -73,7 +73,7 @@ final class SetupFlags {
   List<String> ignored = List.of();
 
   /** Adds those of the remaining keys that are given as hidden options. Picocli takes long to add hundreds. */
-  static final class AllKeys implements IParameterPreprocessor {
+  static final class GivenKeys implements IParameterPreprocessor {
     @Override
     public boolean preprocess(Stack<String> words, CommandSpec command, @Nullable ArgSpec argument,
         Map<String, Object> info) {
