@@ -89,14 +89,12 @@ public record RotationRoutes(ServerCertificates certificates, KeyHandover handov
   }
 
   RotationProgress take(Rotation rotation, Step step) {
-    operatorFlag(rotation.key()).ifPresent(flag -> {
-      throw ownFile("this server", flag);
-    });
     try {
+      var ownFlag = step == Step.BEGIN ? obstacle(rotation.key()) : operatorFlag(rotation.key());
+      if (ownFlag.isPresent()) {
+        throw ownFile("this server", ownFlag.get());
+      }
       if (step == Step.BEGIN) {
-        obstacle(rotation.key()).ifPresent(flag -> {
-          throw ownFile("this server", flag);
-        });
         if (!rotation.hasBegun()) {
           checkOtherServers(rotation.key());
         }
