@@ -20,6 +20,11 @@ public final class Access {
     this.authorizer = authorizer;
   }
 
+  /** For filtering: false also if an authorizer failed. */
+  public boolean allows(Attributes attributes) {
+    return authorizer.decide(attributes).isAllowed();
+  }
+
   /**
    * Passes what is allowed; returns why, for audits.
    *

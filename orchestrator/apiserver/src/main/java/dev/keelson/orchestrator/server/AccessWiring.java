@@ -27,6 +27,7 @@ import dev.keelson.orchestrator.pki.LiveKeys;
 import dev.keelson.orchestrator.review.Reviews;
 import dev.keelson.orchestrator.server.background.Follower;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
+import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.user.ClientCertificates;
 import dev.keelson.orchestrator.user.Subject;
 import dev.keelson.serving.metrics.Family;
@@ -123,12 +124,12 @@ final class AccessWiring implements AutoCloseable {
     followers.add(Follower.of(catalog, group, plural, observer));
   }
 
-  Gate gate() {
+  Gate gate(ProgramRoutes routes) {
     var certificates = new ClientCertificates(() -> keys.get().clientAuthorities(), clock);
     var proxies = new ClientCertificates(keys.get().frontProxy().callerAuthorities(), clock);
     var authentication = new Authentication(new FrontProxyUsers(proxies, settings.proxyHeaders()), certificates,
         tokens, audiences(), singleSignOn.anonymousPaths());
-    return new AccessGate(authentication, new Access(authorizer));
+    return new AccessGate(authentication, new Access(authorizer), routes);
   }
 
   /** The authentication settings published for aggregated servers, which must trust this server too. */

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.server;
 
+import dev.keelson.orchestrator.authz.Access;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
@@ -111,6 +112,11 @@ public final class ApiServer implements AutoCloseable {
   /** For routes of the program that runs this server. */
   public ProgramRoutes routes() {
     return wiring.routes();
+  }
+
+  /** For routes that check permissions themselves. */
+  public Access access() {
+    return wiring.access();
   }
 
   public List<InetSocketAddress> addresses() {

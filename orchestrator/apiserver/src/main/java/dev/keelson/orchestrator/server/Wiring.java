@@ -157,6 +157,10 @@ final class Wiring {
     return routes;
   }
 
+  Access access() {
+    return new Access(access.authorizer());
+  }
+
   ApiHandler handler(Executor threads) {
     StartRetries.run(new RoleBootstrap(catalog, new SystemFields(clock, random))::run);
     var allocator = new ServiceAllocator(
@@ -181,7 +185,7 @@ final class Wiring {
         new ResourceMetrics(lookup, new NodeFigures(pipelines::summary, clock)),
         pipelines.endpoints(catalog, components()), discovery, routes,
         flows.addDebugPages(pages(discovery, availability)).add("/metrics", metrics(traffic)));
-    return new ApiHandler(access.gate(), router, traffic, flows, threads, clock, auditor);
+    return new ApiHandler(access.gate(routes), router, traffic, flows, threads, clock, auditor);
   }
 
   private Aggregator aggregator() {
@@ -206,7 +210,7 @@ final class Wiring {
     var knowledge = new Knowledge(schema, kinds, new FieldAccounts(clock), admission,
         new ServiceClaims(allocator), lookup);
     var credentials = new Credentials(access.issuer(random), access.reviews(),
-        new Access(access.authorizer()), relay(), new NodeDestinations(lookup, settings.nodes().addressTypes()));
+        access(), relay(), new NodeDestinations(lookup, settings.nodes().addressTypes()));
     return new EndpointWiring(knowledge, credentials, clock, identities);
   }
 

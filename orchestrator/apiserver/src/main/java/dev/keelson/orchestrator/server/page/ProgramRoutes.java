@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.server.page;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.status.Refusals;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -15,7 +16,7 @@ public final class ProgramRoutes {
   private final List<Route> routes = new CopyOnWriteArrayList<>();
   private volatile boolean complete;
 
-  private record Route(String method, String path, Page page) {
+  private record Route(String method, String path, Page page, boolean selfAuthorizing) {
     boolean matches(String requested) {
       return path.endsWith("/") ? requested.startsWith(path) : requested.equals(path);
     }
@@ -23,11 +24,29 @@ public final class ProgramRoutes {
 
   /** Adds a route. A path that ends with a slash matches all paths below it. */
   public ProgramRoutes add(String method, String path, Page page) {
-    if (!path.startsWith(PREFIX)) {
-      throw new IllegalArgumentException(path + " is not under " + PREFIX);
+    return add(new Route(method, path, page, false));
+  }
+
+  private ProgramRoutes add(Route route) {
+    if (!route.path().startsWith(PREFIX)) {
+      throw new IllegalArgumentException(route.path() + " is not under " + PREFIX);
     }
-    routes.add(new Route(method, path, page));
+    routes.add(route);
     return this;
+  }
+
+  /** Adds a route that every authenticated user reaches. The page must check the permissions for what it returns. */
+  public ProgramRoutes addSelfAuthorizing(String method, String path, Page page) {
+    return add(new Route(method, path, page, true));
+  }
+
+  /** Whether the route that would answer this request checks permissions itself. */
+  public boolean isSelfAuthorizing(String method, String path) {
+    return path.startsWith(PREFIX) && find(method, path).filter(Route::selfAuthorizing).isPresent();
+  }
+
+  private Optional<Route> find(String method, String path) {
+    return routes.stream().filter(route -> route.matches(path) && route.method().equals(method)).findFirst();
   }
 
   /** All routes are added. Until then, clients are told to retry instead of that a route does not exist. */
@@ -44,12 +63,10 @@ public final class ProgramRoutes {
     if (!complete) {
       throw Refusals.unavailable("the server is starting");
     }
-    var matching = routes.stream().filter(route -> route.matches(path)).toList();
-    if (matching.isEmpty()) {
+    if (routes.stream().noneMatch(route -> route.matches(path))) {
       return false;
     }
-    matching.stream().filter(route -> route.method().equals(call.http().method())).findFirst()
-        .orElseThrow(Refusals::methodNotAllowed).page().answer(call);
+    find(call.http().method(), path).orElseThrow(Refusals::methodNotAllowed).page().answer(call);
     return true;
   }
 }
