@@ -1,0 +1,13 @@
+/**
+ * The web console's files, and the rules that keep a browser session safe: security headers, the cookie and the check
+ * of a request's origin.
+ *
+ * <p>Enter at {@link dev.keelson.console.ConsoleFiles}, {@link dev.keelson.console.ConsoleCookie} and {@link
+ * dev.keelson.console.RequestCheck}. The only state is a cache of files, which any thread may use.
+ *
+ * <p>Must not know: Kubernetes, etcd, users, where sessions are stored.
+ */
+@NullMarked
+package dev.keelson.console;
+
+import org.jspecify.annotations.NullMarked;
