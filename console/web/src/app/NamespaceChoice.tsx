@@ -1,0 +1,42 @@
+import type {JSX} from 'preact';
+import {useEffect} from 'preact/hooks';
+import {useCan} from '../api/access';
+import {useLiveList} from '../api/live';
+import {core} from '../api/paths';
+import {useSession} from '../api/session';
+import {here, navigate, useLocation, useNamespace} from './location';
+
+const NAMESPACES = core('namespaces');
+
+export function NamespaceChoice(): JSX.Element | null {
+  const namespace = useNamespace();
+  const {pathname} = useLocation();
+  const mayList = useCan({verb: 'list', ...NAMESPACES});
+  const names = useLiveList(mayList ? NAMESPACES : undefined).data?.map(each => each.metadata.name) ?? [];
+
+  // A user who is confined to a namespace would see nothing without one.
+  const isConfined = useCan({verb: 'list', ...core('pods')}) === false;
+  const own = /^system:serviceaccount:([^:]+):/.exec(useSession().user?.name ?? '')?.[1] ?? 'default';
+  useEffect(() => {
+    if (isConfined && !namespace) {
+      navigate(here({namespace: own}), {replace: true});
+    }
+  }, [isConfined, namespace]);
+
+  function choose(next: string): void {
+    // The object of this page is not in the other namespace, so its list is shown.
+    const list = /^(\/ui\/r\/[^/]+\/[^/]+)\/./.exec(pathname)?.[1];
+    navigate(list ? `${list}${next && `?namespace=${encodeURIComponent(next)}`}` : here({namespace: next}));
+  }
+
+  if (mayList === false) {
+    return <input aria-label="Namespace" class="namespace" placeholder="Namespace" value={namespace}
+      onChange={event => choose(event.currentTarget.value.trim())} />;
+  }
+  return <select aria-label="Namespace" class="namespace" value={namespace}
+    onChange={event => choose(event.currentTarget.value)}>
+    <option value="">All namespaces</option>
+    {[...new Set([namespace, ...names])].filter(Boolean).sort().map(name =>
+      <option key={name} value={name}>{name}</option>)}
+  </select>;
+}

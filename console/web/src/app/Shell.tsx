@@ -1,0 +1,51 @@
+import './shell.css';
+import type {ComponentChildren, JSX} from 'preact';
+import {useEffect, useState} from 'preact/hooks';
+import {asError, connected} from '../api/http';
+import {logOut, useSession} from '../api/session';
+import {Icon, Logo} from '../ui/Icon';
+import {useShared} from '../ui/state';
+import {Boundary} from '../ui/states';
+import {Toasts, toast} from '../ui/toasts';
+import {ConnectionBanner} from './ConnectionBanner';
+import {useLocation} from './location';
+import {NamespaceChoice} from './NamespaceChoice';
+import {Navigation} from './Navigation';
+import {theme, toggleTheme} from './theme';
+
+/** What surrounds every page: navigation, namespace, user and the state of the connection. */
+export function Shell({children}: {children: ComponentChildren}): JSX.Element {
+  const {mode, user} = useSession();
+  const {pathname, searchParams} = useLocation();
+  const [showsMenu, setShowsMenu] = useState(false);
+  const isDark = useShared(theme) === 'dark';
+  const isConnected = useShared(connected);
+  useEffect(() => setShowsMenu(false), [pathname]);
+
+  return <div class="shell">
+    <button class="skip" onClick={() => document.querySelector('main')?.focus()}>Skip to content</button>
+    <aside class={showsMenu ? 'open' : ''}>
+      <a class="brand" href="/ui/"><Logo size={26} /> Keelson</a>
+      <Navigation />
+    </aside>
+    <header>
+      <button class="quiet menu" aria-label="Menu" aria-expanded={showsMenu} onClick={() => setShowsMenu(!showsMenu)}>
+        <Icon name="menu" />
+      </button>
+      {mode === 'cluster' && !pathname.startsWith('/ui/store') && <NamespaceChoice />}
+      <span class="user truncate" title={user?.groups?.join(', ')}>{user?.name}</span>
+      <button class="quiet" aria-label={isDark ? 'Light theme' : 'Dark theme'} onClick={toggleTheme}>
+        <Icon name={isDark ? 'sun' : 'moon'} />
+      </button>
+      <button class="quiet" aria-label="Log out" title="Log out"
+        onClick={() => logOut().catch((cause: unknown) => toast(asError(cause).message, 'bad'))}>
+        <Icon name="exit" />
+      </button>
+    </header>
+    <main tabIndex={-1}>
+      {!isConnected && <ConnectionBanner />}
+      <Boundary reset={`${pathname}?${searchParams.get('tab')}`}>{children}</Boundary>
+    </main>
+    <Toasts />
+  </div>;
+}
