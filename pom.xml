@@ -21,6 +21,7 @@
     <module>store</module>
     <module>raft</module>
     <module>serving</module>
+    <module>console</module>
     <module>api/proto</module>
     <module>api/discovery</module>
     <module>etcdctl-compat/picocli</module>
@@ -182,6 +183,11 @@
         <artifactId>keelson-serving</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
+        <artifactId>keelson-console</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.keelson</groupId>

@@ -3,7 +3,7 @@
 
 lint() {
   need_packages shellcheck:shellcheck perlcritic:libperl-critic-perl npm:npm
-  lint_scripts && lint_perl && lint_pages
+  lint_scripts && lint_perl && bash console/scripts/install.sh && lint_console && lint_pages
 }
 
 # All shell scripts, except those that are older than this check and do not pass it.
@@ -17,17 +17,17 @@ lint_perl() {
   find ./*/src \( -name '*.pl' -o -name '*.pm' \) -exec perlcritic --noprofile --quiet {} +
 }
 
-# The scripts of web pages. Each has its own global scope, which tsc assumes only of modules.
+readonly web_tools=$PWD/console/web/node_modules/.bin
+
+lint_console() {
+  (cd console/web && "$web_tools/eslint" --max-warnings 0 . && "$web_tools/tsc")
+}
+
+# The scripts of the examples' pages. Each has its own global scope, which tsc assumes only of modules.
 lint_pages() {
-  local tools=target/lint scripts
+  local scripts
   mapfile -t scripts < <(find ./*/src/main -name '*.js')
-  mkdir -p $tools
-  if [[ scripts/lint/package-lock.json -nt $tools/node_modules ]]; then
-    cp scripts/lint/package{,-lock}.json $tools
-    (cd $tools && npm ci --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel=error) || return
-  fi
-  cp scripts/lint/eslint.config.js $tools
-  $tools/node_modules/.bin/eslint --config $tools/eslint.config.js --max-warnings 0 "${scripts[@]}" &&
-    $tools/node_modules/.bin/tsc --strict --allowJs --checkJs --noEmit --skipLibCheck --moduleDetection force \
-      --target es2022 --lib es2022,dom,dom.iterable --typeRoots $tools/none "${scripts[@]}"
+  "$web_tools/eslint" --config console/web/eslint.pages.config.js --max-warnings 0 "${scripts[@]}" &&
+    "$web_tools/tsc" --strict --allowJs --checkJs --noEmit --skipLibCheck --moduleDetection force \
+      --target es2022 --lib es2022,dom,dom.iterable --typeRoots target/none "${scripts[@]}"
 }

@@ -12,7 +12,7 @@ ${quick_to_settle//$'\n'/} -XX:+UseSerialGC -Xms1g ${MAVEN_OPTS:-}"
 readonly maven_arguments=(-B -ntp -Dcompiler.fork=false)
 
 need_maven() {
-  need_packages mvn:maven
+  need_packages mvn:maven npm:npm
   need_jdk
 }
 

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** The files of the checkout that people write: nothing built, nothing that a running member leaves. */
 final class Sources {
   private static final Set<String> TEXT = Set.of("java", "md", "xml", "proto", "sh", "yml", "yaml", "txt", "json");
-  private static final Set<String> SKIPPED = Set.of("target", ".git", ".idea", ".vscode", "run");
+  private static final Set<String> SKIPPED = Set.of("target", ".git", ".idea", ".vscode", "run", "node_modules");
 
   private final Path root;
   private final List<Path> files;

@@ -1,0 +1,20 @@
+import js from '@eslint/js';
+import ts from 'typescript-eslint';
+
+const MARKUP = '/^(innerHTML|outerHTML|insertAdjacentHTML|dangerouslySetInnerHTML)$/';
+const message = 'Names, labels, logs and keys are text. Render them as children, never as markup.';
+
+export default ts.config(js.configs.recommended, ts.configs.recommended, {
+  languageOptions: {globals: {process: 'readonly', console: 'readonly'}},
+  rules: {
+    'eqeqeq': 'error',
+    'max-len': ['error', {code: 120, ignorePattern: '^import '}],
+    'no-restricted-syntax': ['error',
+      {selector: `JSXAttribute[name.name=${MARKUP}]`, message},
+      {selector: `MemberExpression[property.name=${MARKUP}]`, message}],
+    '@typescript-eslint/no-unused-vars': ['error', {argsIgnorePattern: '^_', ignoreRestSiblings: true}],
+  },
+}, {
+  files: ['src/**'],
+  rules: {'@typescript-eslint/explicit-function-return-type': ['error', {allowExpressions: true}]},
+});
