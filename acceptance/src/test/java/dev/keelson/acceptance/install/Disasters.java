@@ -75,7 +75,8 @@ final class Disasters {
     client.assertStored(written);
     assertNotEquals(0, cluster.operator().run("kubectl get configmap after-the-backup").exit());
     assertTrue(Long.parseLong(cluster.operator().succeeds(REVISION).strip()) > revision);
-    cluster.scaleTo(2);
+    // Not fewer: nginx has no preStop hook, so it would refuse connections until its endpoint is removed.
+    cluster.scaleTo(6);
     assertEquals("writer\n", cluster.operator().succeeds("kubectl exec writer -- hostname"));
   }
 

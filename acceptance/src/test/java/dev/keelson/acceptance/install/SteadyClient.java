@@ -11,7 +11,7 @@ import java.util.TreeSet;
 final class SteadyClient {
   private static final String FETCH = """
       while :; do
-        { curl -fsS -m 120 -o /dev/null http://10.0.0.4:%d && echo page; } >>/root/fetches 2>&1
+        { curl -fsS -m 120 -o /dev/null http://10.0.0.4:%d && echo page || date +%%T; } >>/root/fetches 2>&1
         sleep 0.5
       done
       """.formatted(WebApplication.PORT);
