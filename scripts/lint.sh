@@ -20,7 +20,7 @@ lint_perl() {
 readonly web_tools=$PWD/console/web/node_modules/.bin
 
 lint_console() {
-  (cd console/web && "$web_tools/eslint" --max-warnings 0 . && "$web_tools/tsc")
+  (cd console/web && "$web_tools/eslint" --max-warnings 0 . && "$web_tools/tsc" && "$web_tools/tsc" -p tests)
 }
 
 # The scripts of the examples' pages. Each has its own global scope, which tsc assumes only of modules.

@@ -32,7 +32,7 @@ run_tests() {
   need_packages etcd:etcd-server etcdctl:etcd-client curl:curl ip:iproute2 ps:procps cc:gcc /usr/include/stdio.h:libc6-dev \
     nft:nftables mkfs.ext4:e2fsprogs iptables:iptables conntrack:conntrack dig:bind9-dnsutils \
     npm:npm openssl:openssl faketime:faketime /usr/lib/postgresql:postgresql patroni:patroni \
-    busybox:busybox-static zstd:zstd wg:wireguard-tools wireguard-go:wireguard-go
+    busybox:busybox-static zstd:zstd wg:wireguard-tools wireguard-go:wireguard-go chromium:chromium
   need_kubectl
   skip_kubectl_dispatcher
   need_seaweedfs
