@@ -64,13 +64,13 @@ export async function request<T>(path: string, options?: RequestOptions): Promis
   return await (await send(path, options)).json() as T;
 }
 
-/** The lines of a streamed response, in the batches in which they arrive. */
-export async function* lines(response: Response): AsyncGenerator<string[]> {
+/** The lines of a streamed response, in the batches in which they arrive. A line is cut off at `maxLength`. */
+export async function* lines(response: Response, maxLength = Infinity): AsyncGenerator<string[]> {
   const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
   let rest = '';
   try {
     for (let chunk = await reader?.read(); chunk && !chunk.done; chunk = await reader?.read()) {
-      const complete = (rest + chunk.value).split('\n');
+      const complete = (rest + chunk.value).split('\n').map(line => line.slice(0, maxLength));
       rest = complete.pop() ?? '';
       yield complete;
     }

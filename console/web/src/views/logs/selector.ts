@@ -1,0 +1,22 @@
+import type {KubeObject} from '../../api/types';
+
+interface Selector {
+  matchLabels?: Record<string, string>;
+  matchExpressions?: {key: string; operator: string; values?: string[]}[];
+}
+
+/** The label selector of a workload's pods, as the API takes it in a query; "" for any other object. */
+export function podSelector({spec}: KubeObject): string {
+  const {selector, template} = (spec ?? {}) as {selector?: Selector; template?: unknown};
+  if (!template || !selector || typeof selector !== 'object') {
+    return '';
+  }
+  // The selector of a ReplicationController is a plain map.
+  const labels = selector.matchLabels ?? (selector.matchExpressions ? {} : selector);
+  const expressions = Array.isArray(selector.matchExpressions) ? selector.matchExpressions : [];
+  return [
+    ...Object.entries(labels).map(([key, value]) => `${key}=${value}`),
+    ...expressions.map(({key, operator, values}) => operator === 'Exists' ? key
+      : operator === 'DoesNotExist' ? `!${key}` : `${key} ${operator === 'In' ? 'in' : 'notin'} (${values})`),
+  ].join(',');
+}
