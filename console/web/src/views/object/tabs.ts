@@ -1,6 +1,8 @@
 import type {ComponentType} from 'preact';
 import type {Access} from '../../api/access';
 import type {Kind, KubeObject} from '../../api/types';
+import {lazy} from '../../ui/lazy';
+import {podSelector} from '../logs/selector';
 
 export interface ObjectTabProps {
   kind: Kind;
@@ -21,4 +23,24 @@ export interface ObjectTab {
 
 /** In the order shown: summary, why, yaml, history, logs, terminal. */
 export const TABS: ObjectTab[] = [
+  {
+    id: 'logs', label: 'Logs', View: lazy(() => import('../logs/LogsTab')),
+    appliesTo: props => isPod(props) || podSelector(props.object) !== '', access: podAccess('get', 'log'),
+  },
+  {
+    id: 'terminal', label: 'Terminal', View: lazy(() => import('../terminal/TerminalTab')),
+    appliesTo: props => isPod(props) && (props.object.status as {phase?: string} | undefined)?.phase === 'Running',
+    access: podAccess('create', 'exec'),
+  },
 ];
+
+function isPod({kind}: ObjectTabProps): boolean {
+  return kind.group === '' && kind.resource === 'pods';
+}
+
+function podAccess(verb: string, subresource: string): (props: ObjectTabProps) => Access {
+  return props => {
+    const {namespace, name} = props.object.metadata;
+    return {verb, group: '', resource: 'pods', subresource, namespace, name: isPod(props) ? name : undefined};
+  };
+}

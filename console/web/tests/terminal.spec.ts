@@ -1,0 +1,46 @@
+import {MARKUP, busyboxSpec, expect, test} from './fixtures';
+
+test('the terminal runs a shell in the chosen container', async ({page, namespace, apply, kubectl}) => {
+  const spec = busyboxSpec({
+    first: `echo '${MARKUP}' >/note; sleep 3600`,
+    bare: 'rm /bin/sh; echo ready; exec sleep 3600',
+  });
+  await apply({apiVersion: 'v1', kind: 'Pod', metadata: {name: 'shell'}, spec});
+  await page.goto(`/ui/r/core/pods/shell?namespace=${namespace}&tab=logs`);
+  await expect(page.getByRole('log')).toContainText('ready');
+  await page.getByRole('link', {name: 'Terminal'}).click();
+  const screen = page.getByRole('region', {name: 'Terminal'}).locator('.xterm-rows');
+  const input = page.getByRole('textbox', {name: 'Terminal input'});
+  async function enter(command: string): Promise<void> {
+    await page.keyboard.insertText(command);
+    await page.keyboard.press('Enter');
+  }
+  await expect(screen).toContainText('#');
+  await expect(input).toBeFocused();
+
+  await enter('cat /note; printf "\\033[38;2;150;0;0m%s\\033[0m\\n" $((6 * 7))nd');
+  await expect(screen).toContainText(MARKUP);
+  await expect(screen.getByText('42nd')).toHaveCSS('color', 'rgb(150, 0, 0)');
+
+  const rows = screen.locator('> div');
+  const before = await rows.count();
+  await page.setViewportSize({width: 1000, height: 700});
+  await expect(rows).not.toHaveCount(before);
+  await enter(`until stty size | grep '^${await rows.count()} '; do sleep 0.1; done; echo re''sized`);
+  await expect(screen).toContainText('resized');
+
+  await page.keyboard.press('Shift+Tab');
+  await expect(page.getByLabel('Container')).toBeFocused();
+  await page.keyboard.press('Tab');
+  await enter('exit 3');
+  await expect(page.getByText('The shell exited with code 3')).toBeVisible();
+  await page.getByRole('button', {name: 'New shell'}).click();
+  await expect(screen).not.toContainText('exit 3');
+  await expect(screen).toContainText('#');
+  const processes = () => kubectl('exec', 'shell', '-c', 'first', '--', 'ps');
+  expect(await processes()).toMatch(/ sh$/m);
+
+  await page.getByLabel('Container').selectOption('bare');
+  await expect(page.getByRole('alert')).toContainText('This container has no shell');
+  await expect.poll(processes, 'the shell exits with its terminal').not.toMatch(/ sh$/m);
+});
