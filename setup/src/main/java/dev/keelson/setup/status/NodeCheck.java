@@ -5,6 +5,8 @@ import dev.keelson.agent.node.StoredRegistration;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.pki.Kubeconfig;
+import dev.keelson.orchestrator.program.status.Health;
+import dev.keelson.orchestrator.program.status.Report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.program.status.MemberRoutes;
+import dev.keelson.orchestrator.program.status.ServerView;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.nio.file.Path;

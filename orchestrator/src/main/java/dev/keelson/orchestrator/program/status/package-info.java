@@ -1,7 +1,9 @@
 /**
- * The routes of {@code keelson server} behind {@code keelson status} and {@code keelson remove}.
+ * The routes of {@code keelson server} behind {@code keelson status} and {@code keelson remove}, and the findings
+ * that both {@code keelson status} and the console show.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.program.status.MemberRoutes}. No state. Must not know: flags, nodes.
+ * <p>Enter at {@link dev.keelson.orchestrator.program.status.MemberRoutes}. No state. Must not know: flags, how a
+ * report is shown.
  */
 @NullMarked
 package dev.keelson.orchestrator.program.status;

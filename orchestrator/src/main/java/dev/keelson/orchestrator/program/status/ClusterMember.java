@@ -1,4 +1,4 @@
-package dev.keelson.setup.status;
+package dev.keelson.orchestrator.program.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;

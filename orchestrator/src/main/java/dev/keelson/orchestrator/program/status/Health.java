@@ -1,14 +1,14 @@
-package dev.keelson.setup.status;
+package dev.keelson.orchestrator.program.status;
 
 /** The verdict of {@code keelson status}. Exit codes 1 and 2 mean, as for every command, that it could not run. */
-enum Health {
+public enum Health {
   HEALTHY(0),
   /** The cluster works, but something needs attention. */
   DEGRADED(3),
   /** It has no quorum, or no server responds. */
   DOWN(4);
 
-  final int exitCode;
+  public final int exitCode;
 
   Health(int exitCode) {
     this.exitCode = exitCode;

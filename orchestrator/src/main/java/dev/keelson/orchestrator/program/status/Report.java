@@ -1,4 +1,4 @@
-package dev.keelson.setup.status;
+package dev.keelson.orchestrator.program.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The findings of {@code keelson status}, as the document that {@code -o json} prints. */
-final class Report {
+public final class Report {
   /** Certificates are renewed with more than twice as much time left, so renewal has been failing by then. */
   private static final Duration EXPIRY_MARGIN = Duration.ofDays(30);
   /** More names would not fit on a line. */
@@ -22,31 +22,31 @@ final class Report {
   private final Instant now;
   private Health health = Health.HEALTHY;
 
-  Report(Instant now) {
+  public Report(Instant now) {
     this.now = now;
     document.put("health", "healthy").putArray("problems");
     document.putNull("server").putNull("leader");
     List.of("members", "nodes", "certificates", "alarms").forEach(document::putArray);
   }
 
-  ObjectNode document() {
+  public ObjectNode document() {
     return document;
   }
 
-  Instant now() {
+  public Instant now() {
     return now;
   }
 
-  Health health() {
+  public Health health() {
     return health;
   }
 
-  ArrayNode list(String name) {
+  public ArrayNode list(String name) {
     return document.withArrayProperty(name);
   }
 
   /** Problems that take the cluster down are listed first. */
-  void problem(Health result, String sentence) {
+  public void problem(Health result, String sentence) {
     list("problems").insert(result == Health.DOWN ? 0 : list("problems").size(), sentence);
     if (result.compareTo(health) > 0) {
       health = result;
@@ -54,7 +54,7 @@ final class Report {
     }
   }
 
-  void certificate(String owner, String name, Instant expires) {
+  public void certificate(String owner, String name, Instant expires) {
     var left = Duration.between(now, expires);
     list("certificates").addObject().put("owner", owner).put("name", name).put("expires", expires.toString())
         .put("daysLeft", left.toDays());
@@ -65,7 +65,7 @@ final class Report {
     }
   }
 
-  void nodes(Iterable<? extends JsonNode> nodes) {
+  public void nodes(Iterable<? extends JsonNode> nodes) {
     var notReady = new ArrayList<String>();
     var strained = new ArrayList<String>();
     for (var node : nodes) {

@@ -1,4 +1,4 @@
-package dev.keelson.setup.status;
+package dev.keelson.orchestrator.program.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package dev.keelson.setup.status;
+package dev.keelson.orchestrator.program.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The releases of servers and agents, and the data format. Mixed releases are normal in an upgrade: no problem. */
-final class VersionFindings implements Topic {
+public final class VersionFindings implements Topic {
   /** For the releases that do not report their version. */
   private static final String EARLIER = "an earlier release";
   private static final String EARLIER_KUBELET = "v1.32.0";

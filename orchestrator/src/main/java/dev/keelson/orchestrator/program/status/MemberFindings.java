@@ -1,4 +1,4 @@
-package dev.keelson.setup.status;
+package dev.keelson.orchestrator.program.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Adds the members of a server's view to a report, with their certificates, alarms and problems. */
-final class MemberFindings {
+public final class MemberFindings {
   /** In log entries. At this gap, etcd begins to refuse requests. */
   private static final long LAG_MAX = 5_000;
   /** Well below the five minutes by which new certificates are backdated. */
@@ -33,7 +33,7 @@ final class MemberFindings {
     this.leader = members.stream().filter(member -> view.hasQuorum() && member.id().equals(id)).findFirst();
   }
 
-  static void add(Report report, ServerView view) {
+  public static void add(Report report, ServerView view) {
     new MemberFindings(report, view).add();
   }
 

@@ -1,11 +1,11 @@
-package dev.keelson.setup.status;
+package dev.keelson.orchestrator.program.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 
 /** A subject of {@code keelson status} with its own findings and its own line in the summary. */
-interface Topic {
+public interface Topic {
   /** In the order of their lines. */
   static List<Topic> all() {
     return List.of(
