@@ -1,0 +1,63 @@
+import type {JSX} from 'preact';
+import {useEffect, useMemo, useState} from 'preact/hooks';
+import {useCan} from '../../api/access';
+import {withQuery} from '../../api/paths';
+import type {Kind} from '../../api/types';
+import {here, useNamespace, useParameter} from '../../app/location';
+import {count} from '../../ui/format';
+import {Icon} from '../../ui/Icon';
+import {Card, Page} from '../../ui/layout';
+import {Async, Empty} from '../../ui/states';
+import {useLiveTable} from './liveTable';
+import {apiVersionOf, pluralOf} from './names';
+import {RowTable} from './RowTable';
+import {SearchBox} from './SearchBox';
+import {matching} from './table';
+
+export default function ListPage({kind}: {kind: Kind}): JSX.Element {
+  const chosen = useNamespace();
+  const namespace = kind.namespaced ? chosen : '';
+  const [search] = useParameter('search');
+  const [labelSelector] = useParameter('labels');
+  const [order, setOrder] = useParameter('sort');
+  const [wide, setWide] = useParameter('wide');
+  const live = useLiveTable(kind, {namespace, labelSelector});
+  const {columns = [], rows, complete} = live.data ?? {};
+  const matches = useMemo(() => matching(rows ?? [], search).length, [rows, search]);
+  const mayCreate = useCan(kind.verbs.includes('create') ? {verb: 'create', ...kind, namespace} : undefined);
+  const title = pluralOf(kind);
+  const total = rows && `${search ? `${matches.toLocaleString('en')} of ` : ''}${count(rows.length, 'object')}`;
+  const create = withQuery('/ui/create', {namespace: chosen, group: kind.group, resource: kind.resource});
+
+  return <Page title={title}
+    subtitle={<>{apiVersionOf(kind)}{total && <> · <span class="number">{total}</span></>}
+      {complete === false && ', loading more…'}</>}
+    actions={mayCreate && <a class="button primary" href={create}><Icon name="plus" />Create</a>}>
+    <div class="row">
+      <SearchBox placeholder="Search names, columns and labels" />
+      <LabelSelector />
+      {columns.some(column => column.priority) && <label class="row">
+        <input type="checkbox" checked={!!wide} onChange={event => setWide(event.currentTarget.checked ? '1' : '')} />
+        All columns
+      </label>}
+    </div>
+    <Async of={live}>{table => <Card flush>
+      {matches > 0 && <RowTable of={kind} label={title} table={table} search={search} wide={!!wide}
+        showsNamespace={kind.namespaced && !namespace} onOrder={setOrder}
+        order={order || (columns[0]?.name === 'Last Seen' ? 'Last Seen' : '')} />}
+      {matches === 0 && (search || labelSelector
+        ? <Empty title={`No ${title} match`}><a href={here({search: '', labels: ''})}>Clear the search</a></Empty>
+        : <Empty title={`No ${title}`}>{namespace && `The namespace ${namespace} has none.`}</Empty>)}
+    </Card>}</Async>
+  </Page>;
+}
+
+/** The server evaluates the selector, so it is sent only when the user has finished typing. */
+function LabelSelector(): JSX.Element {
+  const [selector, setSelector] = useParameter('labels');
+  const [draft, setDraft] = useState(selector);
+  useEffect(() => setDraft(selector), [selector]);
+  return <input class="label-selector" aria-label="Label selector" placeholder="Label selector, such as app=web"
+    spellcheck={false} autocapitalize="off" value={draft} onInput={event => setDraft(event.currentTarget.value)}
+    onChange={event => setSelector(event.currentTarget.value.trim())} />;
+}

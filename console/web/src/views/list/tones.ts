@@ -1,0 +1,39 @@
+import type {Tone} from '../../ui/states';
+import type {Column} from './table';
+
+/** The first match decides. */
+const STATES: [RegExp, Tone][] = [
+  [/Err|BackOff|Fail|Invalid|NotReady|OOMKilled|Evicted|Lost|Denied|Exceeded|Unhealthy|Degraded|CannotRun/, 'bad'],
+  [/OutOf|ExitCode:|Signal:/, 'bad'],
+  [/Pending|Unknown|Terminating|SchedulingDisabled|SchedulingGated|Unschedulable|Released|Warning/, 'warn'],
+  [/^Init:|Creating|Initializing|Progressing/, 'info'],
+  [/^(Running|Ready|Active|Bound|Available|Healthy|Approved|True)\b/, 'good'],
+];
+
+const STATE_COLUMNS = new Set(['status', 'phase', 'state', 'condition', 'health']);
+const READY_COLUMNS = new Set(['ready', 'available', 'healthy', 'synced']);
+
+/** The tone of a status such as Running or CrashLoopBackOff. */
+export function toneOfState(state: string): Tone {
+  return STATES.find(([pattern]) => pattern.test(state))?.[1] ?? 'neutral';
+}
+
+/** The tone of a cell that is shown as a badge; undefined for any other. `cells` is its whole row. */
+export function toneOfCell(column: Column, text: string, cells: string[]): Tone | undefined {
+  const name = column.name.toLowerCase();
+  if (!text || text === '<none>') {
+    return undefined;
+  }
+  if (STATE_COLUMNS.has(name) || (name === 'type' && (text === 'Warning' || text === 'Normal'))) {
+    return toneOfState(text);
+  }
+  if (!READY_COLUMNS.has(name)) {
+    return undefined;
+  }
+  const [, ready, wanted] = /^(\d+)\/(\d+)$/.exec(text) ?? [];
+  if (wanted) {
+    // The containers of a pod that has finished are not meant to be ready.
+    return wanted === '0' || cells.includes('Completed') ? 'neutral' : Number(ready) >= Number(wanted) ? 'good' : 'warn';
+  }
+  return /^true/i.test(text) ? 'good' : /^false/i.test(text) ? 'bad' : text === 'Unknown' ? 'warn' : undefined;
+}
