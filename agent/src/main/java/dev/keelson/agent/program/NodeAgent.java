@@ -195,7 +195,7 @@ final class NodeAgent {
       pressures.set(now);
       heartbeats.reportNow();
     }, parts);
-    startServer(cri, pods, upkeep.figures(machine), podGroups.driver(), nodes, equipment.volumes());
+    startServer(cri, pods, upkeep.figures(machine, parts), podGroups.driver(), nodes, equipment.volumes());
   }
 
   private Heartbeats register(LinuxMachine machine, VersionResponse runtime, Map<String, String> allocatable,

@@ -17,6 +17,7 @@ import dev.keelson.agent.runtime.gc.RuntimeContents;
 import dev.keelson.agent.server.StatsProvider;
 import dev.keelson.agent.stats.DiskUsage;
 import dev.keelson.agent.stats.NodeStatsProvider;
+import dev.keelson.agent.stats.UsageHistory;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.object.Metadata;
@@ -64,11 +65,13 @@ final class NodeMaintenance {
         disks::evictionPressures, SystemTime.CLOCK));
   }
 
-  StatsProvider figures(LinuxMachine machine) {
+  StatsProvider figures(LinuxMachine machine, Closer parts) {
     var about = new NodeStatsProvider.About(
         settings.name(), MachinePaths.USUAL.proc(), machine.processors(), machine.memoryBytes(),
         SystemTime.CLOCK.instant());
-    return new NodeStatsProvider(about, gauge, podDependencies.cgroups(), disk(), runtimePods::pods, SystemTime.CLOCK);
+    var cgroups = podDependencies.cgroups();
+    var history = parts.add(UsageHistory.start(cgroups::nodeUsage, SystemTime.CLOCK));
+    return new NodeStatsProvider(about, gauge, cgroups, disk(), runtimePods::pods, history, SystemTime.CLOCK);
   }
 
   private DiskUsage disk() {

@@ -6,7 +6,6 @@ import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.metrics.Registry;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Set;
 
 /** The handlers of all requests, by the first part of their path. */
@@ -63,10 +62,11 @@ final class RequestHandlers {
   }
 
   private void stats(HttpCall call, Route route) {
-    if (!route.rest().equals(List.of("summary"))) {
-      throw notFound();
+    switch (String.join("/", route.rest())) {
+      case "summary" -> reply(call, JSON, stats.summary());
+      case "history" -> reply(call, JSON, stats.history());
+      default -> throw notFound();
     }
-    reply(call, JSON, stats.summary());
   }
 
   private void metrics(HttpCall call, Route route) {

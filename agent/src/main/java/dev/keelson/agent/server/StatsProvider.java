@@ -5,6 +5,9 @@ public interface StatsProvider {
   /** {@code /stats/summary}, as JSON. */
   String summary();
 
+  /** {@code /stats/history}, as JSON: the node's usage in the last hour. */
+  String history();
+
   /** {@code /metrics/cadvisor}, in Prometheus' text format. */
   String cadvisor();
 

@@ -27,6 +27,7 @@ public final class NodeStatsProvider implements StatsProvider {
   private final DiskUsage disk;
   private final Supplier<Collection<ObjectNode>> pods;
   private final InstantSource clock;
+  private final UsageHistory history;
   private final CpuRates rates;
 
   /**
@@ -43,12 +44,13 @@ public final class NodeStatsProvider implements StatsProvider {
    * @param pods the pods of this node, with their status
    */
   public NodeStatsProvider(About about, Gauge gauge, PodCgroups cgroups, DiskUsage disk,
-      Supplier<Collection<ObjectNode>> pods, InstantSource clock) {
+      Supplier<Collection<ObjectNode>> pods, UsageHistory history, InstantSource clock) {
     this.about = about;
     this.gauge = gauge;
     this.cgroups = cgroups;
     this.disk = disk;
     this.pods = pods;
+    this.history = history;
     this.clock = clock;
     this.rates = new CpuRates(cpuNanos(cgroups));
   }
@@ -72,6 +74,11 @@ public final class NodeStatsProvider implements StatsProvider {
     } catch (IOException unreadable) {
       throw new UncheckedIOException("failed to read pod statistics: " + unreadable.getMessage(), unreadable);
     }
+  }
+
+  @Override
+  public String history() {
+    return history.page();
   }
 
   @Override

@@ -3,7 +3,7 @@
  * names that dashboards use.
  *
  * <p>Enter at {@link dev.keelson.agent.stats.NodeStatsProvider}. Values are read on request. Only the last CPU times
- * are kept, to compute the usage per second. Callers' threads share them under a lock.
+ * are kept, to compute the usage per second, and an hour of the node's totals. Threads share them under locks.
  *
  * <p>Must not know: who asks, the messages of the container runtime.
  */

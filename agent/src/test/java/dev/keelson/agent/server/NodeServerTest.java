@@ -173,6 +173,11 @@ final class NodeServerTest {
     }
 
     @Override
+    public String history() {
+      return "{\"samples\":[]}";
+    }
+
+    @Override
     public String cadvisor() {
       return "container_memory 1\n";
     }
@@ -260,6 +265,7 @@ final class NodeServerTest {
     }
     assertEquals("200 {\"a\":\"b\"}", ask(admin, "/configz"));
     assertEquals("200 {\"node\":{}}", ask(admin, "/stats/summary"));
+    assertEquals("200 {\"samples\":[]}", ask(admin, "/stats/history"));
     assertEquals("404 404 page not found", ask(admin, "/nothing"));
     assertTrue(ask(admin, "/metrics").contains("\nkubelet_running_pods 1\n"));
     assertTrue(ask(admin, "/pods").startsWith("200 {\"kind\":\"PodList\""));

@@ -1,0 +1,116 @@
+package dev.keelson.agent.stats;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.agent.cgroup.Usage;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The node's CPU and memory usage in the last hour, in memory. Thread-safe. */
+public final class UsageHistory implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(UsageHistory.class);
+  private static final Duration PERIOD = Duration.ofSeconds(30);
+  /** An hour of intervals. */
+  private static final int READINGS_MAX = 121;
+  /** A shorter interval would measure mostly noise. */
+  private static final Duration BETWEEN_MIN = Duration.ofSeconds(5);
+
+  private final Source source;
+  private final InstantSource clock;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Deque<Reading> readings = new ArrayDeque<>();
+  private final Thread sampler = Thread.ofVirtual().name("usage-history").unstarted(this::run);
+
+  /** Reads the usage of the whole node. */
+  @FunctionalInterface
+  public interface Source {
+    Optional<Usage> read() throws IOException;
+  }
+
+  private record Reading(Instant time, long cpuNanos, long memoryBytes) {}
+
+  UsageHistory(Source source, InstantSource clock) {
+    this.source = source;
+    this.clock = clock;
+  }
+
+  public static UsageHistory start(Source source, InstantSource clock) {
+    var history = new UsageHistory(source, clock);
+    history.sampler.start();
+    return history;
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        sample();
+        Thread.sleep(PERIOD);
+      }
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  void sample() {
+    read().ifPresent(reading -> {
+      lock.lock();
+      try {
+        if (readings.size() == READINGS_MAX) {
+          readings.removeFirst();
+        }
+        readings.addLast(reading);
+      } finally {
+        lock.unlock();
+      }
+    });
+  }
+
+  private Optional<Reading> read() {
+    try {
+      return source.read()
+          .map(usage -> new Reading(clock.instant(), usage.cpuNanos(), usage.memory().workingSetBytes()));
+    } catch (IOException | RuntimeException unreadable) {
+      LOG.debug("Failed to read the node's resource usage", unreadable);
+      return Optional.empty();
+    }
+  }
+
+  /** As JSON, oldest first and up to now. Each sample has the mean CPU usage since the one before. */
+  String page() {
+    var all = new ArrayList<Reading>();
+    lock.lock();
+    try {
+      all.addAll(readings);
+    } finally {
+      lock.unlock();
+    }
+    read().ifPresent(all::add);
+    var page = JsonNodeFactory.instance.objectNode();
+    var samples = page.putArray("samples");
+    for (int i = 1; i < all.size(); i++) {
+      var before = all.get(i - 1);
+      var reading = all.get(i);
+      var between = Duration.between(before.time(), reading.time());
+      if (between.compareTo(BETWEEN_MIN) >= 0) {
+        long used = Math.max(0, reading.cpuNanos() - before.cpuNanos());
+        samples.addObject().put("time", reading.time().toString())
+            .put("usageNanoCores", Math.round(used * 1e3 / between.toMillis()))
+            .put("workingSetBytes", reading.memoryBytes());
+      }
+    }
+    return page.toString();
+  }
+
+  @Override
+  public void close() {
+    sampler.interrupt();
+  }
+}
