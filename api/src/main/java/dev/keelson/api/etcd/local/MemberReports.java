@@ -70,7 +70,8 @@ public final class MemberReports {
     report.put("leader", raft.leaderId() == 0 ? "" : Long.toHexString(raft.leaderId())).put("term", raft.term())
         .put("commitIndex", raft.commitIndex()).put("appliedIndex", raft.appliedIndex())
         .put("dbSizeBytes", known.store.sizeBytes()).put("dbSizeInUseBytes", known.store.sizeInUseBytes())
-        .put("quotaBytes", known.quotaBytes).put("format", known.store.format());
+        .put("quotaBytes", known.quotaBytes).put("format", known.store.format())
+        .put("revision", known.store.revision());
     var matched = report.putObject("matchIndexes");
     var alarms = report.putArray("alarms");
     try (var view = known.store.view()) {

@@ -68,7 +68,7 @@ public final class MemberFindings {
         .put("address", member.address());
     member.peerUrls().forEach(row.putArray("peerURLs")::add);
     var facts = member.report();
-    List.of("version", "term", "appliedIndex", "dbSizeBytes", "quotaBytes")
+    List.of("version", "term", "revision", "appliedIndex", "dbSizeBytes", "quotaBytes")
         .forEach(field -> row.set(field, facts.get(field)));
     row.put("lag", lag(member).orElse(null));
     var state = state(member, row);

@@ -15,8 +15,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** Reports on all members, and removes one. Requests run on virtual threads. */
@@ -31,28 +34,53 @@ public final class MemberRoutes {
 
   private final RunningMember member;
   private final ServerFacts facts;
+  private final Probe<Boolean> quorum;
+  private final Map<Long, Probe<ObjectNode>> probes = new ConcurrentHashMap<>();
 
   private MemberRoutes(RunningMember member, ServerFacts facts) {
     this.member = member;
     this.facts = facts;
+    this.quorum = new Probe<>(facts.clock());
   }
 
   public static void addTo(ProgramRoutes routes, RunningMember member, ServerFacts facts) {
     var added = new MemberRoutes(member, facts);
     member.reports().extend(facts::addTo);
-    routes.add("GET", STATUS, call -> reply(call, added.status())).add("DELETE", MEMBERS, added::remove)
-        .add("DELETE", ADDRESSES, added::withdraw);
+    routes.add("GET", STATUS, call -> reply(call, call.query().flag("findings") ? added.findings() : added.status()))
+        .add("DELETE", MEMBERS, added::remove).add("DELETE", ADDRESSES, added::withdraw);
   }
 
   private ObjectNode status() {
-    var confirmed = member.members().list().thenApply(_ -> true).exceptionally(_ -> false)
-        .completeOnTimeout(false, ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS);
-    var entries = member.members().listLocally().join().stream()
-        .map(each -> CompletableFuture.supplyAsync(() -> entry(each), Thread::startVirtualThread)).toList();
+    return status(confirm(), member.members().listLocally().join().stream().map(this::query).toList());
+  }
+
+  private ObjectNode status(CompletableFuture<Boolean> confirmed, List<CompletableFuture<ObjectNode>> entries) {
     var status = JsonNodeFactory.instance.objectNode().put("self", Long.toHexString(member.members().selfId()));
     var members = status.putArray("members");
     entries.forEach(entry -> members.add(entry.join()));
     return status.put("quorum", confirmed.join());
+  }
+
+  /** The findings of {@code keelson status}, except those about nodes, for clients that poll. */
+  private ObjectNode findings() {
+    var members = member.members().listLocally().join();
+    probes.keySet().retainAll(members.stream().map(LocalMember::id).toList());
+    var view = new ServerView(facts.url(), status(quorum.read(this::confirm), members.stream()
+        .map(each -> probes.computeIfAbsent(each.id(), _ -> new Probe<>(facts.clock())).read(() -> query(each)))
+        .toList()));
+    var report = new Report(facts.clock().instant());
+    MemberFindings.add(report, view);
+    new BackupFindings().check(report, view);
+    return report.document().put("self", view.self()).put("quorum", view.hasQuorum()).without("nodes");
+  }
+
+  private CompletableFuture<Boolean> confirm() {
+    return member.members().list().thenApply(_ -> true).exceptionally(_ -> false)
+        .completeOnTimeout(false, ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private CompletableFuture<ObjectNode> query(LocalMember other) {
+    return CompletableFuture.supplyAsync(() -> entry(other), Thread::startVirtualThread);
   }
 
   private ObjectNode entry(LocalMember other) {

@@ -22,6 +22,10 @@ public record ServerFacts(
   private static final List<String> CERTIFICATES =
       List.of("ca", SERVING, "etcd/ca", "etcd/peer", "front-proxy-ca", "front-proxy-client");
 
+  String url() {
+    return "https://" + (address.contains(":") ? "[" + address + "]" : address) + ":" + port;
+  }
+
   void addTo(ObjectNode report) {
     report.put("version", Product.version()).put("address", address).put("port", port)
         .put("time", clock.instant().toString());
