@@ -41,12 +41,21 @@ public final class CatalogLookup implements Lookup {
 
   @Override
   public List<ObjectNode> list(String group, String plural, String namespace) {
-    var served = served(group, plural);
-    var prefix = StoredObjects.prefix(served.stored()) + (namespace.isEmpty() ? "" : namespace + "/");
     var objects = new ArrayList<ObjectNode>();
-    served.cache().list(ListQuery.whole(new ReadPoint.Any()), Selection.all(prefix)).items()
-        .forEach(entry -> objects.add(entry.tree()));
+    entries(served(group, plural), namespace).forEach(entry -> objects.add(entry.tree()));
     return objects;
+  }
+
+  /** As {@link #list}, but not parsed. Empty if the resource is not stored. */
+  public Optional<List<Entry>> entries(String group, String plural, String namespace) {
+    return catalog.stored(group, plural).map(served -> entries(served, namespace));
+  }
+
+  private static List<Entry> entries(Served served, String namespace) {
+    var prefix = StoredObjects.prefix(served.stored()) + (namespace.isEmpty() ? "" : namespace + "/");
+    var entries = new ArrayList<Entry>();
+    served.cache().list(ListQuery.whole(new ReadPoint.Any()), Selection.all(prefix)).items().forEach(entries::add);
+    return entries;
   }
 
   @Override

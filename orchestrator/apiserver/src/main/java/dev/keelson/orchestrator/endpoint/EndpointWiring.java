@@ -105,6 +105,11 @@ public final class EndpointWiring {
         credentials.nodes().of(node, "/stats/summary"), User.ANONYMOUS, SUMMARY_MAX);
   }
 
+  /** The usage of a node in the last hour, from its agent. */
+  public byte[] usageHistory(String node) throws IOException {
+    return credentials.relay().read(credentials.nodes().of(node, "/stats/history"), User.ANONYMOUS, SUMMARY_MAX);
+  }
+
   /**
    * All endpoints.
    *

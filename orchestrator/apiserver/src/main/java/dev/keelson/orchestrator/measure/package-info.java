@@ -2,7 +2,8 @@
  * The resource usage of nodes and pods as the API group metrics.k8s.io, for {@code kubectl top} and autoscalers.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.measure.ResourceMetrics}. Values are read on request and cached for a few
- * seconds. Any thread may read the cache, a concurrent map.
+ * seconds. Any thread may read the cache, a concurrent map. {@link dev.keelson.orchestrator.measure.NodeUsagePage}
+ * serves the last hour of a node.
  *
  * <p>Must not know: how a node is reached.
  */

@@ -29,6 +29,7 @@ import dev.keelson.orchestrator.endpoint.ResourceCatalog;
 import dev.keelson.orchestrator.endpoint.proxy.NodeDestinations;
 import dev.keelson.orchestrator.kind.BuiltInKinds;
 import dev.keelson.orchestrator.measure.NodeFigures;
+import dev.keelson.orchestrator.measure.NodeUsagePage;
 import dev.keelson.orchestrator.measure.ResourceMetrics;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.object.Metadata;
@@ -70,6 +71,7 @@ import dev.keelson.orchestrator.server.page.VersionPage;
 import dev.keelson.orchestrator.storage.Compactor;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.verb.SystemFields;
+import dev.keelson.orchestrator.workload.WorkloadsPage;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.metrics.Family;
 import dev.keelson.serving.metrics.Family.Kind;
@@ -181,8 +183,12 @@ final class Wiring {
     var flows = new FlowControl(settings.flow(), catalog, parts);
     FlowKeeper.start(catalog, lookup, clock, parts);
     var traffic = parts.add(new Traffic(this::isServed, flows));
+    var figures = new NodeFigures(pipelines::summary, clock);
+    routes.addSelfAuthorizing("GET", NodeUsagePage.PATH,
+        new NodeUsagePage(pipelines::usageHistory, figures, access())::answer);
+    routes.addSelfAuthorizing("GET", WorkloadsPage.PATH, new WorkloadsPage(lookup::entries, access(), clock)::answer);
     var router = new Router(aggregator, availability,
-        new ResourceMetrics(lookup, new NodeFigures(pipelines::summary, clock)),
+        new ResourceMetrics(lookup, figures),
         pipelines.endpoints(catalog, components()), discovery, routes,
         flows.addDebugPages(pages(discovery, availability)).add("/metrics", metrics(traffic)));
     return new ApiHandler(access.gate(routes), router, traffic, flows, threads, clock, auditor);

@@ -1,0 +1,13 @@
+/**
+ * Which workloads are not ready or fail, and why, for the console's overview. No field selector finds a crash-looping
+ * pod, so a client would have to download all pods.
+ *
+ * <p>Enter at {@link dev.keelson.orchestrator.workload.WorkloadsPage}. It remembers its diagnosis of each cached
+ * object, under a lock. Nothing runs between requests.
+ *
+ * <p>Must not know: the store, controllers, the scheduler.
+ */
+@NullMarked
+package dev.keelson.orchestrator.workload;
+
+import org.jspecify.annotations.NullMarked;
