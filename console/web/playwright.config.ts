@@ -9,6 +9,7 @@ if (!chromium) {
 
 export default defineConfig({
   testDir: 'tests',
+  testIgnore: process.env['KEELSON_SCREENSHOTS'] ? [] : ['screenshots.spec.ts'],
   outputDir: '../target/playwright',
   workers: 1,
   retries: 0,

@@ -133,6 +133,14 @@ final class PodsIT {
 
   @Nested
   @Order(9)
+  final class Console extends ConsoleCases {
+    Console() {
+      super(cluster);
+    }
+  }
+
+  @Nested
+  @Order(9)
   final class Bystander extends BystanderCases {
     Bystander() {
       super(cluster);
