@@ -10,9 +10,12 @@ import dev.keelson.store.engine.Rows;
 import dev.keelson.store.model.Alarm;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.Event;
+import dev.keelson.store.model.KeyRange;
+import dev.keelson.store.model.KeyValue;
 import dev.keelson.store.model.Lease;
 import dev.keelson.store.model.Member;
 import dev.keelson.store.mvcc.RangeExecutor;
+import dev.keelson.store.mvcc.Version;
 import dev.keelson.store.row.AlarmRow;
 import dev.keelson.store.row.AuthRows;
 import dev.keelson.store.row.LeaseRow;
@@ -55,6 +58,20 @@ public final class View implements AutoCloseable {
    */
   public RangeAnswer range(RangeQuery query, long heldBytesMax) {
     return RangeReader.answer(image(), query, heldBytesMax);
+  }
+
+  /**
+   * The first key of a range. Unlike {@link #range}, it does not count the others, so its cost is one seek.
+   *
+   * @param revision neither compacted nor in the future; 0 for the newest
+   */
+  public Optional<KeyValue> first(KeyRange range, long revision) {
+    if (range.isEmpty()) {
+      return Optional.empty();
+    }
+    try (var versions = image().keysAt(revision).scan(range)) {
+      return Optional.ofNullable(versions.next()).map(Version::kv);
+    }
   }
 
   /** Evaluates a transaction that has only ranges in both branches. */

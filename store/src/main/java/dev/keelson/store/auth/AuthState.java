@@ -39,17 +39,22 @@ public record AuthState(
 
   /** Whether a user may read, or write, every key of a range. */
   public boolean permits(String user, Permission.Kind kind, KeyRange range) {
-    List<String> held = roles(user);
-    if (held.contains(ROOT)) {
-      return true;
-    }
-    List<KeyRange> granted = held.stream()
+    return isRoot(user) || rights(user, kind).cover(range);
+  }
+
+  /** The keys that a user may read, or write: in order, and no range touches another. */
+  public List<KeyRange> permitted(String user, Permission.Kind kind) {
+    return isRoot(user) ? List.of(KeyRange.ALL) : rights(user, kind).ranges();
+  }
+
+  private Rights rights(String user, Permission.Kind kind) {
+    List<KeyRange> granted = roles(user).stream()
         .flatMap(name -> Stream.ofNullable(roles.get(name)))
         .flatMap(role -> role.permissions().stream())
         .filter(permission -> permission.kind().allows(kind))
         .map(Permission::range)
         .toList();
-    return new Rights(granted).cover(range);
+    return new Rights(granted);
   }
 
   /** What a command makes of this state, by etcd's rules. */

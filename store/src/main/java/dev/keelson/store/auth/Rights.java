@@ -32,6 +32,10 @@ final class Rights {
     }
   }
 
+  List<KeyRange> ranges() {
+    return List.copyOf(ranges.values());
+  }
+
   boolean cover(KeyRange asked) {
     Map.Entry<Bytes, KeyRange> before = ranges.floorEntry(asked.from());
     return before != null && reaches(before.getValue().to(), asked.from())

@@ -5,6 +5,7 @@ import dev.keelson.store.loop.Loop;
 import dev.keelson.store.model.Commit;
 import dev.keelson.store.watch.event.WatchRequest;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
@@ -105,6 +106,14 @@ public final class WatchHub implements CommitListener, AutoCloseable {
    */
   public void inOrder(LongConsumer step) {
     post(() -> step.accept(position.revision));
+  }
+
+  /** Describes at most {@code max} watchers, those that lag first. The future completes on the hub's loop. */
+  public CompletableFuture<WatcherList> list(int max) {
+    var listed = new CompletableFuture<WatcherList>();
+    post(() -> listed.complete(
+        new WatcherList(position.revision, counters.watchers(), watcherRegistry.describe(max, position.revision))));
+    return listed;
   }
 
   public WatchCounters counters() {

@@ -24,4 +24,9 @@ public interface WatchSink {
 
   /** The client's own cancellation is done. It gets nothing more. */
   void cancelled(long watchId, long revision);
+
+  /** Who receives the events, for operators; empty if that is unknown. */
+  default String client() {
+    return "";
+  }
 }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** All streams and their watchers. Loop-owned. */
 final class WatcherRegistry {
@@ -63,6 +64,18 @@ final class WatcherRegistry {
   /** All watchers that catch up and whose stream can take more may try again. */
   void resume() {
     streams.values().forEach(places::resume);
+  }
+
+  /** At most {@code max} watchers, those that catch up first. */
+  List<WatcherList.Entry> describe(int max, long revision) {
+    var lagging = streams.values().stream().flatMap(stream -> stream.watchers.values().stream())
+        .filter(watcher -> watcher.state() instanceof WatcherState.CatchingUp);
+    var others = streams.values().stream().flatMap(stream -> stream.watchers.values().stream())
+        .filter(watcher -> !(watcher.state() instanceof WatcherState.CatchingUp));
+    return Stream.concat(lagging, others).limit(max).map(watcher -> new WatcherList.Entry(
+        watcher.group.want.range(), watcher.startRevision,
+        watcher.state() instanceof WatcherState.CatchingUp(var from) ? from - 1 : revision,
+        watcher.stream.sink.client())).toList();
   }
 
   private ClientStream open(WatchSink sink) {

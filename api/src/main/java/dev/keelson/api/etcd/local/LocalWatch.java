@@ -60,6 +60,11 @@ public final class LocalWatch implements AutoCloseable {
     }
 
     @Override
+    public String client() {
+      return "this server";
+    }
+
+    @Override
     public void created(long watchId, long revision) {}
 
     @Override

@@ -7,6 +7,7 @@ import dev.keelson.api.proto.etcd.WatchRequest;
 import dev.keelson.serving.grpc.message.WireMarshaller;
 import dev.keelson.serving.grpc.message.WireMessage;
 import dev.keelson.store.watch.WatchHub;
+import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -15,6 +16,9 @@ import io.grpc.ServerServiceDefinition;
 
 /** {@code etcdserverpb.Watch}. */
 public final class WatchService {
+  /** Describes a caller that has no address, for the list of watchers. */
+  public static final Attributes.Key<String> CLIENT = Attributes.Key.create("client");
+
   /** The generated method, but for responses that encode themselves. */
   static final MethodDescriptor<WatchRequest, WireMessage> METHOD = WatchGrpc.getWatchMethod()
       .toBuilder(WatchGrpc.getWatchMethod().getRequestMarshaller(), WireMarshaller.INSTANCE)

@@ -8,8 +8,11 @@ import dev.keelson.store.model.KeyRange;
 import dev.keelson.store.watch.WatchHub;
 import dev.keelson.store.watch.WatchSink;
 import dev.keelson.store.watch.event.EventBatch;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
+import java.net.InetSocketAddress;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -70,6 +73,14 @@ final class WatchStream implements WatchSink {
 
   void leaderLost() {
     call.close(EtcdError.NO_LEADER.status(), new Metadata());
+  }
+
+  @Override
+  public String client() {
+    var connection = call.getAttributes();
+    return connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress address
+        ? address.getHostString() + ":" + address.getPort()
+        : Objects.requireNonNullElse(connection.get(WatchService.CLIENT), "");
   }
 
   @Override
