@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd;
 
 import dev.keelson.api.etcd.auth.Reservation;
+import dev.keelson.api.etcd.browse.StoreRoutes;
 import dev.keelson.api.etcd.cluster.ClusterFormat;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.TcpAddress;
@@ -129,6 +130,11 @@ public final class RunningMember implements AutoCloseable {
   /** The data format of the cluster. */
   public ClusterFormat format() {
     return server.format();
+  }
+
+  /** What the console shows of the store, for a program that authorizes the requests itself. */
+  public StoreRoutes routes() {
+    return server.routes();
   }
 
   /** Completes when the cluster has a leader and knows this member. */

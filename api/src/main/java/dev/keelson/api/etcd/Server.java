@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd;
 
+import dev.keelson.api.etcd.browse.StoreRoutes;
 import dev.keelson.api.etcd.cluster.ClusterFormat;
 import dev.keelson.api.etcd.local.LocalKv;
 import dev.keelson.api.etcd.local.LocalMembers;
@@ -17,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
  */
 record Server(
     HttpServer server, LocalKv kv, LocalMembers members, MemberReports reports, ClusterFormat format,
-    CompletableFuture<Void> ready) {
+    StoreRoutes routes, CompletableFuture<Void> ready) {
   List<ListenAddress> clientListeners() {
     return server.listenAddresses();
   }

@@ -5,6 +5,7 @@ import dev.keelson.api.etcd.answer.ServerVersion;
 import dev.keelson.api.etcd.auth.Accounts;
 import dev.keelson.api.etcd.auth.Auth;
 import dev.keelson.api.etcd.auth.Reservation;
+import dev.keelson.api.etcd.browse.StoreRoutes;
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.call.Limits;
 import dev.keelson.api.etcd.call.Proposals;
@@ -23,6 +24,7 @@ import dev.keelson.api.etcd.config.MemberSettings;
 import dev.keelson.api.etcd.config.Retention;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.UnixSocket;
+import dev.keelson.api.etcd.console.StoreConsole;
 import dev.keelson.api.etcd.gateway.Gateway;
 import dev.keelson.api.etcd.lease.LeaseKeeper;
 import dev.keelson.api.etcd.lease.LeaseSettings;
@@ -179,12 +181,16 @@ final class Wiring {
     var ports = new Listeners(settings.client(), secure.clients(), operations, readers, parts);
     ports.forMetrics();
     HttpHandler v2 = v2(backend, changes, all.treeHub, all.leader, all.authTree, auth);
-    HttpServer server = ports.forClients(services.all(), apis(services, operations, readers,
-        settings.features().v2() ? callChecks.recovery().guarding(v2) : v2));
+    Optional<HttpHandler> guardedV2 =
+        settings.features().v2() ? Optional.of(callChecks.recovery().guarding(v2)) : Optional.empty();
+    Gateway gateway = gateway(services, operations, readers);
+    var members = new LocalMembers(backend, changes);
+    var routes = new StoreRoutes(backend, auth.logins(), gateway, guardedV2, all.hub, members, reports);
+    HttpServer server = ports.forClients(services.all(), apis(gateway, guardedV2.orElse(v2), auth, routes));
     parts.add(services).start();
     startCompaction(all.store, all.replica);
     CompletableFuture<Void> ready = publish(all.replica);
-    return new Server(server, services.local(), new LocalMembers(backend, changes), reports, format,
+    return new Server(server, services.local(), members, reports, format, routes,
         v2 instanceof V2Api api ? ready.thenRun(api::warnOfOpenKeys) : ready);
   }
 
@@ -220,16 +226,22 @@ final class Wiring {
         new Quota(settings.client().quotaBytes()).effectiveBytes());
   }
 
-  private Map<String, HttpHandler> apis(
-      Services services, Operations operations, Executor readers, HttpHandler v2) {
+  private Gateway gateway(Services services, Operations operations, Executor readers) {
+    return new Gateway(
+        new InProcessCalls(services.all(), operations.calls(), time::monotonicNanos),
+        Limits.messageBytesMax(settings.client().requestBytesMax()), settings.client().concurrentStreamsMax(),
+        readers);
+  }
+
+  private Map<String, HttpHandler> apis(Gateway gateway, HttpHandler v2, Auth auth, StoreRoutes routes) {
     var apis = new LinkedHashMap<String, HttpHandler>();
     apis.put("/v2/", v2);
     if (settings.features().gateway()) {
-      var gateway = new Gateway(
-          new InProcessCalls(services.all(), operations.calls(), time::monotonicNanos),
-          Limits.messageBytesMax(settings.client().requestBytesMax()), settings.client().concurrentStreamsMax(),
-          readers);
       Gateway.PREFIXES.forEach(prefix -> apis.put(prefix, gateway));
+    }
+    if (settings.features().console()) {
+      var console = new StoreConsole(auth, routes, time::monotonicNanos);
+      StoreConsole.PREFIXES.forEach(prefix -> apis.put(prefix, console));
     }
     return apis;
   }

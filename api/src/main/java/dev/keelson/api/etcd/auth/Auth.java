@@ -24,15 +24,17 @@ public final class Auth implements AutoCloseable {
   private final AuthInterceptor interceptor;
   private final RootRights rootRights;
   private final RemoteGuard remoteGuard;
+  private final Logins logins;
 
   private Auth(
       Passwords passwords, ServerServiceDefinition service, AuthInterceptor interceptor, RootRights rootRights,
-      RemoteGuard remoteGuard) {
+      RemoteGuard remoteGuard, Logins logins) {
     this.passwords = passwords;
     this.service = service;
     this.interceptor = interceptor;
     this.rootRights = rootRights;
     this.remoteGuard = remoteGuard;
+    this.logins = logins;
   }
 
   /**
@@ -50,9 +52,11 @@ public final class Auth implements AutoCloseable {
     var passwords = new Passwords(settings.bcryptCost());
     var identification = new Identification(accounts, tokens, settings.certificateNames());
     var remoteGuard = new RemoteGuard(reservation, backend.store(), backend.reads());
-    return new Auth(passwords, new AuthService(backend, accounts, passwords, tokens).define(),
+    var service = new AuthService(backend, accounts, passwords, tokens);
+    return new Auth(passwords, service.define(),
         new AuthInterceptor(accounts, identification, backend.store(), backend.reads(), remoteGuard),
-        new RootRights(accounts, identification, passwords, backend.reads()), remoteGuard);
+        new RootRights(accounts, identification, passwords, backend.reads()), remoteGuard,
+        new Logins(accounts, service));
   }
 
   private static Tokens jwt(AuthSettings settings, WallTime time) throws IOException {
@@ -92,6 +96,11 @@ public final class Auth implements AutoCloseable {
   /** For HTTP endpoints that are not gRPC services. */
   public RemoteGuard remoteGuard() {
     return remoteGuard;
+  }
+
+  /** For the console. */
+  public Logins logins() {
+    return logins;
   }
 
   @Override

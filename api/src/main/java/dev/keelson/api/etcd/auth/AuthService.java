@@ -71,14 +71,19 @@ final class AuthService {
   }
 
   private CompletableFuture<AuthenticateResponse> authenticate(AuthenticateRequest request) {
+    return verify(request).thenApply(user ->
+        AuthenticateResponse.newBuilder().setHeader(header()).setToken(tokens.issue(accounts.now(), user)).build());
+  }
+
+  /** The user with that name and password; fails with etcd's error if there is none. */
+  CompletableFuture<User> verify(AuthenticateRequest request) {
     return look(state -> user(state, request)).thenCompose(user -> passwords
         .fits(request.getPassword(), user.passwordHash())
         .thenApply(fits -> {
           if (!fits) {
             throw EtcdError.AUTH_FAILED.exception();
           }
-          return AuthenticateResponse.newBuilder()
-              .setHeader(header()).setToken(tokens.issue(accounts.now(), user)).build();
+          return user;
         }));
   }
 

@@ -23,6 +23,10 @@ record Identification(Accounts accounts, Tokens tokens, boolean certificates) {
   private static final String BEARER = "Bearer ";
 
   Caller caller(Metadata headers, Attributes connection) {
+    String verified = connection.get(Logins.USER);
+    if (verified != null) {
+      return new Caller.Named(verified);
+    }
     return caller(token(headers).<Credentials>map(Credentials.Token::new).or(() -> certificate(connection))
         .orElseGet(Credentials.None::new));
   }

@@ -68,6 +68,7 @@ final class Flags {
       new Flag("socket-reuse-port", BOOL, "false", MEMBER, NONE, "Set SO_REUSEPORT on listeners."),
       new Flag("socket-reuse-address", BOOL, "false", MEMBER, NONE, "Set SO_REUSEADDR on listeners."),
       new Flag("enable-grpc-gateway", BOOL, "true", MEMBER, HERE, "Serve the v3 API as JSON under /v3/."),
+      new Flag("console", BOOL, "false", MEMBER, HERE, "Serve the web console at /ui on the client URLs."),
       new Flag("raft-read-timeout", DURATION, "5s", MEMBER, NONE, "Read timeout for peer connections."),
       new Flag("raft-write-timeout", DURATION, "5s", MEMBER, NONE, "Write timeout for peer connections."),
       new Flag("feature-gates", TEXT, "", MEMBER, HERE,

@@ -29,12 +29,13 @@ public record Settings(
    * @param handlingTimes whether metrics include the duration of calls, by method
    * @param v2 whether the v2 API is served
    * @param gateway whether the v3 API is served as JSON
+   * @param console whether the web console is served
    * @param strictReconfiguration whether changes of members are refused that would cost the majority
    * @param learnersMax with so many learners in the cluster, this member adds no other
    */
   public record Features(
       Duration watchProgressInterval, boolean leaseCheckpoints, boolean handlingTimes, boolean v2,
-      boolean gateway, boolean strictReconfiguration, int learnersMax) {}
+      boolean gateway, boolean console, boolean strictReconfiguration, int learnersMax) {}
 
   /** What the command line asks for. */
   public sealed interface Request {
@@ -101,6 +102,7 @@ public record Settings(
         values.choice("metrics", List.of("basic", "extensive")).equals("extensive"),
         values.bool("enable-v2"),
         values.bool("enable-grpc-gateway"),
+        values.bool("console"),
         values.bool("strict-reconfig-check"),
         (int) values.number("max-learners", 0, Integer.MAX_VALUE));
   }

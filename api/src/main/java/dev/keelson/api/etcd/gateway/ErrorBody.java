@@ -4,11 +4,11 @@ import dev.keelson.api.etcd.v2.text.Json;
 import io.grpc.Status;
 
 /** The body of an error. Older and newer clients of the gateway look for different fields, so it contains both. */
-final class ErrorBody {
+public final class ErrorBody {
   private ErrorBody() {}
 
   /** The whole answer of a call that has said nothing yet. */
-  static byte[] whole(Status status) {
+  public static byte[] whole(Status status) {
     return new Json().openObject()
         .name("error").text(text(status))
         .name("message").text(text(status))
@@ -31,7 +31,7 @@ final class ErrorBody {
     return description == null ? "" : description;
   }
 
-  static int httpStatus(Status status) {
+  public static int httpStatus(Status status) {
     return switch (status.getCode()) {
       case OK -> 200;
       case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE -> 400;

@@ -60,10 +60,15 @@ public final class Gateway implements HttpHandler {
 
   @Override
   public void handle(HttpCall call) {
+    handle(call, attributes(call));
+  }
+
+  /** Answers a request whose connection the services see with these attributes. */
+  public void handle(HttpCall call, Attributes connection) {
     String path = call.path().startsWith(OLDER) ? NOW + call.path().substring(OLDER.length()) : call.path();
     Optional<String> method = Routes.method(path);
     if (call.wantsWebSocket()) {
-      openWebSocket(call, method);
+      openWebSocket(call, connection, method);
     } else if (method.isEmpty()) {
       Texts.error(call, 404, "Not Found");
     } else if (!call.method().equals("POST")) {
@@ -71,17 +76,17 @@ public final class Gateway implements HttpHandler {
     } else {
       var replies = new HttpReplies(call);
       services.method(method.get()).ifPresentOrElse(
-          found -> run(call, found, call.body(), replies, InProcessCall::halfClose),
+          found -> run(call, connection, found, call.body(), replies, InProcessCall::halfClose),
           () -> replies.refusal(Status.UNIMPLEMENTED.withDescription("unknown method " + method.get())));
     }
   }
 
   /** As etcd's proxy for WebSockets: any method can be called by one, and streams take requests as long as it lasts. */
-  private void openWebSocket(HttpCall call, Optional<String> method) {
+  private void openWebSocket(HttpCall call, Attributes connection, Optional<String> method) {
     WebSocket socket = call.openWebSocket(SocketToken.answer(call));
     var replies = new SocketReplies(socket.answers());
     method.flatMap(services::method).ifPresentOrElse(
-        found -> socket.next(first -> run(call, found, first, replies, inner -> {
+        found -> socket.next(first -> run(call, connection, found, first, replies, inner -> {
           if (found.getMethodDescriptor().getType().clientSendsOneMessage()) {
             inner.halfClose();
           } else {
@@ -93,7 +98,7 @@ public final class Gateway implements HttpHandler {
 
   /** Calls the service with the requests of {@code body}, and passes the call to {@code begun}. */
   private <Q, R> void run(
-      HttpCall call, ServerMethodDefinition<Q, R> definition, byte[] body, Replies replies,
+      HttpCall call, Attributes connection, ServerMethodDefinition<Q, R> definition, byte[] body, Replies replies,
       Consumer<InProcessCall<Q, R>> begun) {
     var method = definition.getMethodDescriptor();
     OptionalLong limitNanos;
@@ -111,7 +116,7 @@ public final class Gateway implements HttpHandler {
     var metadata = metadata(call);
     var started = new CompletableFuture<InProcessCall<Q, R>>();
     var slot = slots.of(own -> {
-      var inner = services.start(definition, metadata, attributes(call), answer);
+      var inner = services.start(definition, metadata, connection, answer);
       inner.whenOver(own::leave);
       limitNanos.ifPresent(inner::limit);
       requests.forEach(inner::sendObject);

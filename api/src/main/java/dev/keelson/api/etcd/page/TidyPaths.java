@@ -33,7 +33,7 @@ public final class TidyPaths implements HttpHandler {
   }
 
   /** Go's {@code http.cleanPath}. */
-  static String clean(String path) {
+  public static String clean(String path) {
     boolean tidyAlready = path.startsWith("/") && !path.contains("//") && !path.contains("/.");
     if (tidyAlready) {
       return path;

@@ -1,0 +1,44 @@
+package dev.keelson.api.etcd.browse;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.api.etcd.local.LocalMember;
+import dev.keelson.api.etcd.local.LocalMembers;
+import dev.keelson.api.etcd.local.MemberReports;
+import dev.keelson.gotext.Causes;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Collects the report of each member. Works without a leader. */
+record MemberStates(LocalMembers members, MemberReports reports) {
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
+
+  /** What etcd's Status and Alarm calls show to every user. A program may add other fields to a report. */
+  private static final List<String> SHOWN = List.of(
+      "leader", "term", "revision", "commitIndex", "appliedIndex", "dbSizeBytes", "dbSizeInUseBytes", "quotaBytes",
+      "alarms");
+
+  CompletableFuture<ObjectNode> collect() {
+    return members.listLocally().thenApplyAsync(all -> {
+      var entries = all.stream()
+          .map(member -> CompletableFuture.supplyAsync(() -> entry(member), Thread::startVirtualThread)).toList();
+      var document = Documents.object().put("self", Long.toHexString(members.selfId()));
+      document.putArray("members").addAll(entries.stream().map(CompletableFuture::join).toList());
+      return document;
+    }, Thread::startVirtualThread);
+  }
+
+  private ObjectNode entry(LocalMember member) {
+    var entry = Documents.object().put("id", Long.toHexString(member.id())).put("name", member.name())
+        .put("learner", member.learner());
+    member.clientUrls().forEach(entry.putArray("clientURLs")::add);
+    try {
+      var report = member.id() == members.selfId() ? reports.own() : reports.of(member, ANSWER_MAX);
+      entry.set("report", report.retain(SHOWN));
+    } catch (IOException silent) {
+      entry.put("error", Causes.ofConnection(silent));
+    }
+    return entry;
+  }
+}

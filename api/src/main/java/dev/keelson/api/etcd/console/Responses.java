@@ -1,0 +1,34 @@
+package dev.keelson.api.etcd.console;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.api.etcd.browse.Responder;
+import dev.keelson.api.etcd.page.Texts;
+import dev.keelson.console.SecurityHeaders;
+import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.HttpCall;
+import java.util.List;
+
+/** Responds with the console's security headers. */
+record Responses(HttpCall call) implements Responder {
+  @Override
+  public void respond(int status, String contentType, byte[] body) {
+    call.respond(status, contentType, body, SecurityHeaders.data());
+  }
+
+  @Override
+  public AnswerStream begin(int status, String contentType) {
+    return call.begin(status, contentType, SecurityHeaders.data());
+  }
+
+  void document(int status, ObjectNode document, Header... more) {
+    var headers = SecurityHeaders.data();
+    headers.addAll(List.of(more));
+    call.respond(status, "application/json", Texts.bytes(document.toString()), headers);
+  }
+
+  void refuse(int status, String message) {
+    document(status, JsonNodeFactory.instance.objectNode().put("message", message));
+  }
+}

@@ -1,0 +1,69 @@
+package dev.keelson.api.etcd.console;
+
+import dev.keelson.store.auth.AuthState;
+import dev.keelson.store.auth.User;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The logins at this member. A session ends after {@link #LIFETIME}, or with its user or that user's password. */
+final class Sessions {
+  static final Duration LIFETIME = Duration.ofHours(8);
+
+  /** Per user, so that nobody can end the sessions of others by logging in often. */
+  static final int PER_USER_MAX = 16;
+
+  private static final int ID_BYTES = 32;
+
+  private final LongSupplier monotonicNanos;
+  private final SecureRandom random = new SecureRandom();
+
+  /** Oldest first. */
+  private final Map<String, Session> byId = new LinkedHashMap<>();
+
+  /** @param since {@link User#since}, which changes with the password */
+  private record Session(String user, long since, long openedNanos) {
+    boolean isOf(@Nullable User current) {
+      return current != null && current.since() == since;
+    }
+  }
+
+  Sessions(LongSupplier monotonicNanos) {
+    this.monotonicNanos = monotonicNanos;
+  }
+
+  /** Returns the secret that identifies the new session. */
+  synchronized String open(User user) {
+    byId.values().removeIf(this::isExpired);
+    var others = byId.entrySet().stream().filter(entry -> entry.getValue().user().equals(user.name()))
+        .map(Map.Entry::getKey).toList();
+    if (others.size() >= PER_USER_MAX) {
+      byId.remove(others.getFirst());
+    }
+    var secret = new byte[ID_BYTES];
+    random.nextBytes(secret);
+    String id = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+    byId.put(id, new Session(user.name(), user.since(), monotonicNanos.getAsLong()));
+    return id;
+  }
+
+  /** The name of a session's user; empty if the session has ended. */
+  synchronized Optional<String> user(String id, AuthState state) {
+    return Optional.ofNullable(byId.get(id)).filter(session -> !isExpired(session))
+        .filter(session -> session.isOf(state.users().get(session.user())))
+        .map(Session::user);
+  }
+
+  synchronized void close(String id) {
+    byId.remove(id);
+  }
+
+  private boolean isExpired(Session session) {
+    return monotonicNanos.getAsLong() - session.openedNanos() >= LIFETIME.toNanos();
+  }
+}

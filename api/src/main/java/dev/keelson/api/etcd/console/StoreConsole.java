@@ -1,0 +1,59 @@
+package dev.keelson.api.etcd.console;
+
+import dev.keelson.api.etcd.auth.Auth;
+import dev.keelson.api.etcd.browse.StoreRoutes;
+import dev.keelson.api.etcd.browse.Visitor;
+import dev.keelson.api.etcd.page.Texts;
+import dev.keelson.console.ConsoleFiles;
+import dev.keelson.console.RequestCheck;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.HttpHandler;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/** Serves the console and its routes at the client URLs. */
+public final class StoreConsole implements HttpHandler {
+  /** All paths of the console begin with one of these. */
+  public static final List<String> PREFIXES = List.of("/ui", StoreRoutes.PREFIX);
+
+  private static final String SESSION = ConsoleFiles.ROOT + "session";
+
+  private final ConsoleFiles files = new ConsoleFiles();
+  private final SessionPage sessionPage;
+  private final StoreRoutes routes;
+
+  public StoreConsole(Auth auth, StoreRoutes routes, LongSupplier monotonicNanos) {
+    this.sessionPage = new SessionPage(auth, new Sessions(monotonicNanos));
+    this.routes = routes;
+  }
+
+  @Override
+  public void handle(HttpCall call) {
+    if (call.path().equals(SESSION)) {
+      fromOwnPage(call, sessionPage::answer);
+    } else if (call.path().startsWith(StoreRoutes.PREFIX)) {
+      fromOwnPage(call, this::route);
+    } else if (ConsoleFiles.isConsolePath(call.path())) {
+      Thread.startVirtualThread(() -> files.answer(call));
+    } else {
+      Texts.notFound(call);
+    }
+  }
+
+  /** Browsers send cookies and client certificates with the requests of other pages too. */
+  private static void fromOwnPage(HttpCall call, HttpHandler handler) {
+    RequestCheck.problem(call)
+        .ifPresentOrElse(problem -> new Responses(call).refuse(403, problem), () -> handler.handle(call));
+  }
+
+  private void route(HttpCall call) {
+    var responses = new Responses(call);
+    if (!call.method().equals("POST")) {
+      responses.refuse(405, "the routes of the store take only POST");
+      return;
+    }
+    sessionPage.user(call).ifPresentOrElse(
+        user -> routes.answer(call, new Visitor(user, user, call.clientCertificates()), responses),
+        () -> responses.refuse(401, "log in with the name and password of an etcd user"));
+  }
+}

@@ -1,0 +1,10 @@
+/**
+ * The console of a plain {@code etcd --console}: its files, and the login of etcd's users.
+ *
+ * <p>Enter at {@link dev.keelson.api.etcd.console.StoreConsole}. The sessions are in this member's memory, behind the
+ * lock of {@link dev.keelson.api.etcd.console.Sessions}. Must not know: keys, what a route does, Kubernetes.
+ */
+@NullMarked
+package dev.keelson.api.etcd.console;
+
+import org.jspecify.annotations.NullMarked;
