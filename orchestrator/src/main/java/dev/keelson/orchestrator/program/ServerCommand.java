@@ -21,6 +21,7 @@ import dev.keelson.orchestrator.program.join.JoinDefaults;
 import dev.keelson.orchestrator.program.shared.SharedSettings;
 import dev.keelson.orchestrator.program.status.MemberRoutes;
 import dev.keelson.orchestrator.program.status.ServerFacts;
+import dev.keelson.orchestrator.program.store.StorePages;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.value.IpSyntax;
@@ -160,6 +161,10 @@ public final class ServerCommand implements Callable<Integer> {
   }
 
   private int serve(Settings settings) throws Exception {
+    if (settings.features().console()) {
+      throw new UserError("--console is only for a plain etcd: a server always serves the console at /ui on its"
+          + " Kubernetes API port; remove the flag");
+    }
     var identity = SystemRandom.identity(settings.member().name());
     var certDir = certDir(settings.member().dataDirectory());
     var _ = checkedVirtualAddress();
@@ -173,6 +178,7 @@ public final class ServerCommand implements Callable<Integer> {
       startInside(identity, server, closing);
       MemberRoutes.addTo(server.routes(), started.join().member(), new ServerFacts(
           flags.advertised(), flags.securePort, certDir, Optional.ofNullable(flags.tlsCertFile), SystemTime.CLOCK));
+      StorePages.addTo(server.routes(), started.join().member().routes());
       new ServerKeys(requireNonNull(spec), settings, certDir)
           .addTo(server, flags.advertisedUrl(), started.join(), closing);
       start.finish(started.join(), server, keys, closing);

@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.PkiDirectory;
 import dev.keelson.orchestrator.pki.ServingNames;
 import dev.keelson.orchestrator.server.ApiServer;
+import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -76,6 +77,10 @@ final class AuditedApi implements AutoCloseable {
         }
       }
     }
+  }
+
+  ProgramRoutes routes() {
+    return server.routes();
   }
 
   URI uri(String scheme, String target) {

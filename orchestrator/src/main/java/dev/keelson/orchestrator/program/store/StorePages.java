@@ -1,0 +1,34 @@
+package dev.keelson.orchestrator.program.store;
+
+import dev.keelson.api.etcd.browse.StoreRoutes;
+import dev.keelson.api.etcd.browse.Visitor;
+import dev.keelson.orchestrator.audit.AuditContext;
+import dev.keelson.orchestrator.audit.AuditLevel;
+import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.server.page.ProgramRoutes;
+import java.util.List;
+
+/** Passes requests that the API server has authorized as non-resource URLs to the member. */
+public final class StorePages {
+  /**
+   * While etcd's authentication is enabled, requests have the permissions of this etcd user. An administrator of
+   * Kubernetes is not etcd's root, so etcd's root decides what the console may see.
+   */
+  static final String ETCD_USER = "keelson-console";
+
+  private StorePages() {}
+
+  public static void addTo(ProgramRoutes routes, StoreRoutes store) {
+    routes.add("POST", StoreRoutes.PREFIX, call -> answer(call, store));
+  }
+
+  private static void answer(ApiCall call, StoreRoutes store) {
+    var audit = AuditContext.current();
+    if (call.info().path().startsWith(StoreRoutes.WRITES) && audit.records(AuditLevel.METADATA)) {
+      WriteTargets.of(call.http().body()).ifPresent(targets -> audit.annotate(WriteTargets.ANNOTATION, targets));
+    }
+    var response = new PendingResponse(call);
+    store.answer(call.http(), new Visitor(call.user().name(), ETCD_USER, List.of()), response);
+    response.await();
+  }
+}
