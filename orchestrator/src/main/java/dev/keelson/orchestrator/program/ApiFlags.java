@@ -152,6 +152,9 @@ final class ApiFlags {
   AuditFlags audit = new AuditFlags();
 
   @Mixin
+  HistoryFlags history = new HistoryFlags();
+
+  @Mixin
   EncryptionFlags encryption = new EncryptionFlags();
 
   KeyFlags keys() {
@@ -174,7 +177,8 @@ final class ApiFlags {
     var address = new InetSocketAddress(bindAddress, securePort);
     var admission = new Choice(Set.copyOf(enabledPlugins), Set.copyOf(disabledPlugins));
     return new ApiSettings(address, advertised() + ":" + securePort, serviceRange, nodePortRange, admission, access(),
-        runtime(), flow.settings(), kubelet.trust(), new AddressPolicy(store, proxyToLoopback), audit.settings());
+        runtime(), flow.settings(), kubelet.trust(), new AddressPolicy(store, proxyToLoopback), audit.settings(),
+        history.settings());
   }
 
   /** For flags that are accepted, but have no effect. */

@@ -4,6 +4,7 @@ import dev.keelson.api.etcd.auth.Reservation;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.TcpAddress;
 import dev.keelson.api.etcd.config.TlsSettings;
+import dev.keelson.orchestrator.history.HistoryKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +14,8 @@ import java.util.Optional;
  * whoever can use its etcd API can read and change every object, including Secrets and roles.
  */
 record StoreExposure(Settings settings) {
-  /** The objects, and the key through which API servers agree on what to compact. */
-  private static final List<String> KUBERNETES_KEYS = List.of("/registry/", "compact_rev_key");
+  /** The objects, their history, and the key through which API servers agree on what to compact. */
+  private static final List<String> KUBERNETES_KEYS = List.of("/registry/", HistoryKey.ROOT, "compact_rev_key");
 
   /**
    * What other machines cannot use through plain client URLs.

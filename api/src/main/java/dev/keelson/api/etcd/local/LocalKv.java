@@ -21,6 +21,7 @@ import dev.keelson.store.watch.event.WatchRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -83,17 +84,44 @@ public final class LocalKv {
    * @param lease 0 = none
    */
   public CompletableFuture<LocalSwap> put(byte[] key, byte[] value, long expectedRevision, long lease) {
+    return put(key, value, expectedRevision, lease, List.of());
+  }
+
+  /** Also puts {@code attached} in the same revision. The caller asks {@link #hasSpare} for them first. */
+  public CompletableFuture<LocalSwap> put(
+      byte[] key, byte[] value, long expectedRevision, long lease, List<Map.Entry<byte[], byte[]>> attached) {
     if (!space.allows(Cost.ofPut(key.length, value.length))) {
       return space.refuse();
     }
     var put = new Command.Put(Bytes.wrap(key), Bytes.wrap(value), lease, false, false, false);
-    return swap(key, expectedRevision, new Operation.Put(put), key.length + value.length);
+    return swap(key, expectedRevision, new Operation.Put(put), key.length + value.length, attached);
   }
 
   /** Deletes, if the key's newest version is that of {@code expectedRevision}. */
   public CompletableFuture<LocalSwap> delete(byte[] key, long expectedRevision) {
+    return delete(key, expectedRevision, List.of());
+  }
+
+  /** Also puts {@code attached} in the same revision. The caller asks {@link #hasSpare} for them first. */
+  public CompletableFuture<LocalSwap> delete(
+      byte[] key, long expectedRevision, List<Map.Entry<byte[], byte[]>> attached) {
     var delete = new Command.DeleteRange(KeyRange.single(Bytes.wrap(key)), false);
-    return swap(key, expectedRevision, new Operation.Delete(delete), key.length);
+    return swap(key, expectedRevision, new Operation.Delete(delete), key.length, attached);
+  }
+
+  /** Deletes all keys between {@code from} and {@code to}. The caller keeps their total size to some megabytes. */
+  public CompletableFuture<Void> deleteRange(byte[] from, byte[] to) {
+    return backend.proposals().submit(new Command.DeleteRange(range(from, to), false)).thenAccept(_ -> {});
+  }
+
+  /** Whether optional data of this size may be written: the last quarter of the quota is kept for other writes. */
+  public boolean hasSpare(int bytes) {
+    return space.hasSpare(Cost.ofPut(0, bytes));
+  }
+
+  /** The quota in bytes; negative if there is none. */
+  public long quotaBytes() {
+    return space.quotaBytes();
   }
 
   /** Gives the new lease's id. */
@@ -121,12 +149,20 @@ public final class LocalKv {
     return watch;
   }
 
-  private CompletableFuture<LocalSwap> swap(byte[] key, long expectedRevision, Operation change, int bytes) {
+  private CompletableFuture<LocalSwap> swap(byte[] key, long expectedRevision, Operation change, int changeBytes,
+      List<Map.Entry<byte[], byte[]>> attached) {
+    var changes = new ArrayList<>(List.of(change));
+    int bytes = changeBytes;
+    for (var put : attached) {
+      changes.add(new Operation.Put(
+          new Command.Put(Bytes.wrap(put.getKey()), Bytes.wrap(put.getValue()), 0, false, false, false)));
+      bytes += put.getKey().length + put.getValue().length;
+    }
     KeyRange single = KeyRange.single(Bytes.wrap(key));
     var guard = new Compare(single, Compare.Target.MOD, Compare.Relation.EQUAL, expectedRevision, Bytes.EMPTY);
     var look = new Operation.Range(RangeQuery.all(single));
     return backend.proposals()
-        .submit(new Command.Txn(List.of(guard), List.of(change), List.of(look)), bytes + Limits.REQUEST_OVERHEAD_BYTES)
+        .submit(new Command.Txn(List.of(guard), changes, List.of(look)), bytes + Limits.REQUEST_OVERHEAD_BYTES)
         .thenApply(reply -> swapped((Reply.Txn) reply));
   }
 

@@ -74,6 +74,16 @@ public final class SpaceGuard {
     return quota.allows(cost, now) || quota.allows(cost, new Space(dataBytes.getAsLong(), now.diskFreeBytes()));
   }
 
+  /** Whether a quarter of the quota would still be free after a write of that cost. */
+  public boolean hasSpare(long cost) {
+    return allows(cost + quota.effectiveBytes() / 4);
+  }
+
+  /** The quota in bytes; negative if there is none. */
+  public long quotaBytes() {
+    return quota.effectiveBytes();
+  }
+
   /**
    * Whether keys of this total size may be deleted. Deleted keys are written again as history. If that filled the disk,
    * the member would exit, and would do so again at each start, because the deletion is in the log.

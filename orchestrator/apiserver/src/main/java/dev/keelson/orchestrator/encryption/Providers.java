@@ -3,7 +3,9 @@ package dev.keelson.orchestrator.encryption;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.orchestrator.encryption.EncryptionConfig.Spec;
+import dev.keelson.orchestrator.history.HistoryKey;
 import dev.keelson.orchestrator.registry.ResourceKeys;
+import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.Stored;
 import java.util.List;
@@ -18,7 +20,8 @@ import java.util.Optional;
 record Providers(
     EncryptionConfig config, Map<Spec, Provider> running, ResourceKeys resources, EncryptionMetrics metrics) {
   byte[] toStore(String key, byte[] value) {
-    var resource = config.providers().isEmpty() ? Optional.<String>empty() : resources.qualified(key);
+    var resource = config.providers().isEmpty() ? Optional.<String>empty()
+        : resources.qualified(key).or(() -> historyResource(key));
     if (resource.isEmpty()) {
       return value;
     }
@@ -32,9 +35,31 @@ record Providers(
     if (config.providers().isEmpty() && prefix.equals(Prefix.PLAIN)) {
       return stored;
     }
+    var ofHistory = historyResource(stored.key());
+    if (ofHistory.isPresent()) {
+      return fromHistory(ofHistory.get(), stored, prefix);
+    }
     return resources.qualified(stored.key()).map(resource -> metrics.measure(resource, "from_storage", prefix,
         () -> decrypt(resource, stored).orElseThrow(() -> Refusals.internal(explain(resource, stored)))))
         .orElse(stored);
+  }
+
+  /** Entries of the history are encrypted like the objects that they are about. */
+  private static Optional<String> historyResource(String key) {
+    return HistoryKey.parse(key).map(entry -> entry.object().qualified());
+  }
+
+  /**
+   * An entry that cannot be decrypted reads as empty, so that it does not fail queries about other objects. Plain text
+   * is always read, so that it can be rewritten.
+   */
+  private Stored fromHistory(String resource, Stored stored, Prefix prefix) {
+    var unreadable = prefix.equals(Prefix.PLAIN) ? stored.with(stored.value(), true) : stored.with(new byte[0], false);
+    try {
+      return decrypt(resource, stored).orElse(unreadable);
+    } catch (Refusal _) {
+      return unreadable;
+    }
   }
 
   /**

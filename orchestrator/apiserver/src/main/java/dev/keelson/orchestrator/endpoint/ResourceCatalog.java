@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.cache.WatchCache;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.custom.Converter;
 import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.registry.ChangeLog;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Refusals;
@@ -24,16 +25,18 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoCloseable {
   private final ObjectStore store;
+  private final ChangeLog log;
   private final InstantSource clock;
   private final AtomicReference<Shelf> shelf;
 
   /** A snapshot of the served resources. */
   record Shelf(Registry registry, Map<Resource, Served> served) {}
 
-  public ResourceCatalog(Registry registry, ObjectStore store, InstantSource clock) {
+  public ResourceCatalog(Registry registry, ObjectStore store, ChangeLog log, InstantSource clock) {
     this.store = store;
+    this.log = log;
     this.clock = clock;
-    this.shelf = new AtomicReference<>(new ResourceStores(store, clock, Optional.empty()).of(registry, Map.of()));
+    this.shelf = new AtomicReference<>(new ResourceStores(store, log, clock, Optional.empty()).of(registry, Map.of()));
   }
 
   public Registry registry() {
@@ -49,7 +52,7 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
    */
   public void serve(List<Resource> custom, Converter converter) {
     var before = shelf.get();
-    var now = new ResourceStores(store, clock, Optional.of(converter))
+    var now = new ResourceStores(store, log, clock, Optional.of(converter))
         .of(before.registry().withCustom(custom), before.served());
     shelf.set(now);
     var gone = caches(before);

@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.endpoint.served.Selections;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.endpoint.served.VersionedObjects;
 import dev.keelson.orchestrator.endpoint.served.Versions;
+import dev.keelson.orchestrator.registry.ChangeLog;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.resource.Registry;
@@ -25,7 +26,7 @@ import java.util.Optional;
  *
  * @param converter of custom resources; empty while there are none
  */
-record ResourceStores(ObjectStore store, InstantSource clock, Optional<Converter> converter) {
+record ResourceStores(ObjectStore store, ChangeLog log, InstantSource clock, Optional<Converter> converter) {
   /** Rows that were there before keep what they have. */
   Shelf of(Registry registry, Map<Resource, Served> before) {
     var served = new HashMap<Resource, Served>();
@@ -64,7 +65,7 @@ record ResourceStores(ObjectStore store, InstantSource clock, Optional<Converter
   }
 
   private ObjectRegistry objects(Resource stored) {
-    var objects = new StoredObjects(store, stored);
+    var objects = new StoredObjects(store, stored, log);
     return stored.isCustom() ? new CustomObjects(objects, stored, converter.orElseThrow()) : objects;
   }
 

@@ -18,21 +18,36 @@ public interface ObjectRegistry {
    * @return the object with its resourceVersion
    * @throws dev.keelson.orchestrator.status.Refusal 409 when there is one of this name
    */
-  ObjectNode create(ObjectNode object);
+  ObjectNode create(ObjectNode object, Author author);
+
+  /** As the server itself. */
+  default ObjectNode create(ObjectNode object) {
+    return create(object, Author.SERVER);
+  }
 
   /**
    * Stores the object in place of the old one, if that is still what is stored.
    *
    * @return the object with its resourceVersion; empty when another version is stored
    */
-  Optional<ObjectNode> replace(ObjectNode object, ObjectNode old);
+  Optional<ObjectNode> replace(ObjectNode object, ObjectNode old, Author author);
+
+  /** As the server itself. */
+  default Optional<ObjectNode> replace(ObjectNode object, ObjectNode old) {
+    return replace(object, old, Author.SERVER);
+  }
 
   /**
    * Removes the object, if the old version is still what is stored.
    *
    * @return the object with the revision of its end as resourceVersion; empty when another version is stored
    */
-  Optional<ObjectNode> remove(ObjectNode old);
+  Optional<ObjectNode> remove(ObjectNode old, Author author);
+
+  /** As the server itself. */
+  default Optional<ObjectNode> remove(ObjectNode old) {
+    return remove(old, Author.SERVER);
+  }
 
   /** Whether it is stored in a form of before, so that writing it again without a change renews it. */
   default boolean isStale(ObjectNode old) {

@@ -12,7 +12,6 @@ import dev.keelson.orchestrator.storage.Stored;
 import dev.keelson.orchestrator.storage.Swap;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +25,14 @@ public final class StoredObjects implements ObjectRegistry {
 
   private final ObjectStore store;
   private final Resource resource;
+  private final ChangeLog log;
   /** Spares updates without a change a second read, as long as no stale object has been found. */
   private volatile boolean hasStale;
 
-  public StoredObjects(ObjectStore store, Resource resource) {
+  public StoredObjects(ObjectStore store, Resource resource, ChangeLog log) {
     this.store = store;
     this.resource = resource;
+    this.log = log;
   }
 
   /** What all keys of a resource begin with; ends with a slash. */
@@ -63,28 +64,32 @@ public final class StoredObjects implements ObjectRegistry {
   }
 
   @Override
-  public ObjectNode create(ObjectNode object) {
-    OptionalLong revision = store.create(key(object), bytes(object), ttlSeconds());
-    if (revision.isEmpty()) {
-      throw Refusals.alreadyExists(resource.group(), resource.plural(), Metadata.name(object));
-    }
-    return at(object, revision.getAsLong());
+  public ObjectNode create(ObjectNode object, Author author) {
+    return put(object, Optional.empty(), author)
+        .orElseThrow(() -> Refusals.alreadyExists(resource.group(), resource.plural(), Metadata.name(object)));
   }
 
   @Override
-  public Optional<ObjectNode> replace(ObjectNode object, ObjectNode old) {
-    return switch (store.replace(key(old), bytes(object), revision(old), ttlSeconds())) {
-      case Swap.Made made -> Optional.of(at(object, made.revision()));
-      case Swap.Lost _ -> Optional.empty();
-    };
+  public Optional<ObjectNode> replace(ObjectNode object, ObjectNode old, Author author) {
+    return put(object, Optional.of(old), author);
+  }
+
+  private Optional<ObjectNode> put(ObjectNode object, Optional<ObjectNode> old, Author author) {
+    var key = key(old.orElse(object));
+    var value = bytes(object);
+    long expected = old.map(StoredObjects::revision).orElse(0L);
+    var change = new ChangeLog.Change(resource, author, old, Optional.of(object), value.length);
+    return made(object, log.write(change, attached -> store.replace(key, value, expected, ttlSeconds(), attached)));
   }
 
   @Override
-  public Optional<ObjectNode> remove(ObjectNode old) {
-    return switch (store.delete(key(old), revision(old))) {
-      case Swap.Made made -> Optional.of(at(old, made.revision()));
-      case Swap.Lost _ -> Optional.empty();
-    };
+  public Optional<ObjectNode> remove(ObjectNode old, Author author) {
+    var change = new ChangeLog.Change(resource, author, Optional.of(old), Optional.empty(), 0);
+    return made(old, log.write(change, attached -> store.delete(key(old), revision(old), attached)));
+  }
+
+  private static Optional<ObjectNode> made(ObjectNode object, Swap swap) {
+    return swap instanceof Swap.Made(long revision) ? Optional.of(at(object, revision)) : Optional.empty();
   }
 
   private long ttlSeconds() {

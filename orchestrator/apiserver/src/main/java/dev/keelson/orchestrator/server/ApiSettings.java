@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.server;
 import dev.keelson.orchestrator.admission.plugin.Choice;
 import dev.keelson.orchestrator.audit.trail.AuditSettings;
 import dev.keelson.orchestrator.flow.FlowSettings;
+import dev.keelson.orchestrator.history.HistorySettings;
 import dev.keelson.orchestrator.relay.AddressPolicy;
 import dev.keelson.orchestrator.relay.NodeTrust;
 import dev.keelson.orchestrator.resource.RuntimeConfig;
@@ -30,4 +31,5 @@ public record ApiSettings(
     FlowSettings flow,
     NodeTrust nodes,
     AddressPolicy addressPolicy,
-    AuditSettings audit) {}
+    AuditSettings audit,
+    HistorySettings history) {}

@@ -27,6 +27,9 @@ import dev.keelson.orchestrator.endpoint.EndpointWiring.Credentials;
 import dev.keelson.orchestrator.endpoint.EndpointWiring.Knowledge;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
 import dev.keelson.orchestrator.endpoint.proxy.NodeDestinations;
+import dev.keelson.orchestrator.history.Recorder;
+import dev.keelson.orchestrator.history.Trimmer;
+import dev.keelson.orchestrator.history.read.HistoryPages;
 import dev.keelson.orchestrator.kind.BuiltInKinds;
 import dev.keelson.orchestrator.measure.NodeFigures;
 import dev.keelson.orchestrator.measure.NodeUsagePage;
@@ -110,6 +113,7 @@ final class Wiring {
   private final SecureRandom random = new SecureRandom();
   private final Schema schema = Schema.load();
   private final Auditor auditor;
+  private final Trimmer trimmer;
   private final ResourceCatalog catalog;
   private final CatalogLookup lookup;
   private final AccessWiring access;
@@ -131,7 +135,9 @@ final class Wiring {
     this.identities = identities;
     this.parts = parts;
     this.auditor = parts.add(Auditor.open(settings.audit(), clock, random)); // closed last, after all requests
-    this.catalog = parts.add(new ResourceCatalog(Registry.builtIn(schema, settings.runtime()), store, clock));
+    this.trimmer = parts.add(new Trimmer(store, settings.history(), clock));
+    this.catalog = parts.add(new ResourceCatalog(Registry.builtIn(schema, settings.runtime()), store,
+        new Recorder(store, settings.history(), trimmer, clock), clock));
     this.lookup = new CatalogLookup(catalog);
     this.access = parts.add(new AccessWiring(settings.access(), this.keys, catalog, lookup, clock));
     this.extensions = new ExtensionWiring(lookup, access.authorizer(), random);
@@ -164,6 +170,7 @@ final class Wiring {
   }
 
   ApiHandler handler(Executor threads) {
+    keepHistory();
     StartRetries.run(new RoleBootstrap(catalog, new SystemFields(clock, random))::run);
     var allocator = new ServiceAllocator(
         new StoredLedger(store), settings.serviceRange(), settings.nodePortRange(), identities, clock);
@@ -192,6 +199,14 @@ final class Wiring {
         pipelines.endpoints(catalog, components()), discovery, routes,
         flows.addDebugPages(pages(discovery, availability)).add("/metrics", metrics(traffic)));
     return new ApiHandler(access.gate(routes), router, traffic, flows, threads, clock, auditor);
+  }
+
+  private void keepHistory() {
+    trimmer.start();
+    var pages = new HistoryPages(store, settings.history(), trimmer, catalog::registry, access(), clock);
+    Map.<String, Page>of("versions", pages::versions, "object", pages::object, "changes", pages::changes,
+        "state", pages::state)
+        .forEach((name, page) -> routes.addSelfAuthorizing("GET", HistoryPages.PATH + name, page));
   }
 
   private Aggregator aggregator() {

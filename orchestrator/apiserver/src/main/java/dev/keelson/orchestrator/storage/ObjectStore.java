@@ -24,14 +24,37 @@ public interface ObjectStore extends AutoCloseable {
   }
 
   /** As of {@link #create} in what concerns its life. */
-  Swap replace(String key, byte[] value, long expectedRevision, long ttlSeconds);
+  default Swap replace(String key, byte[] value, long expectedRevision, long ttlSeconds) {
+    return replace(key, value, expectedRevision, ttlSeconds, List.of());
+  }
+
+  /** Puts the attachments too, if the swap is made. An expected revision of 0 creates the key. */
+  Swap replace(String key, byte[] value, long expectedRevision, long ttlSeconds, List<Attachment> attachments);
 
   default Swap replace(String key, byte[] value, long expectedRevision) {
     return replace(key, value, expectedRevision, 0);
   }
 
   /** The revision given is that of the deletion. */
-  Swap delete(String key, long expectedRevision);
+  default Swap delete(String key, long expectedRevision) {
+    return delete(key, expectedRevision, List.of());
+  }
+
+  /** Puts the attachments too, if the swap is made. */
+  Swap delete(String key, long expectedRevision, List<Attachment> attachments);
+
+  /** Deletes the keys from {@code from} up to {@code to}, which is excluded. */
+  void deleteRange(String from, String to);
+
+  /** Whether optional data of this size leaves enough of the quota to other writes. True if that is not known. */
+  default boolean hasSpare(int bytes) {
+    return true;
+  }
+
+  /** Empty if the store has no quota, or if it is not known. */
+  default OptionalLong quotaBytes() {
+    return OptionalLong.empty();
+  }
 
   PageAnswer page(PageQuery query);
 

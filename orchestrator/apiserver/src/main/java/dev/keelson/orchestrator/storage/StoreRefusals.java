@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import io.grpc.Status;
+import java.util.List;
 
 /** Converts errors of the store to refusals. Nothing else does. */
 public final class StoreRefusals {
@@ -13,6 +14,10 @@ public final class StoreRefusals {
   private static final String TOO_MANY = "etcdserver: too many requests";
   private static final String NO_LEADER = "etcdserver: no leader";
   private static final String STOPPED = "etcdserver: server stopped";
+
+  /** The third is from gRPC, for a message far above the store's limit. */
+  private static final List<String> UNFIT = List.of("etcdserver: mvcc: database space exceeded",
+      "etcdserver: request is too large", "code = RESOURCE_EXHAUSTED", "etcdserver: permission denied");
 
   /** What etcd itself says begins so. */
   private static final String SPOKEN = "etcdserver: ";
@@ -25,6 +30,11 @@ public final class StoreRefusals {
 
   public static boolean isFuture(Status status) {
     return FUTURE.equals(status.getDescription());
+  }
+
+  /** Whether the store has refused a write for its size or its keys, so that a part of it may still succeed. */
+  public static boolean isUnfit(Refusal refusal) {
+    return UNFIT.stream().anyMatch(refusal.text()::contains);
   }
 
   /** Whether trying again may help; the call may nevertheless have been executed. */

@@ -46,13 +46,39 @@ public final class TransformedStore implements ObjectStore {
   }
 
   @Override
-  public Swap replace(String key, byte[] value, long expectedRevision, long ttlSeconds) {
-    return read(write(() -> store.replace(key, transformer.toStore(key, value), expectedRevision, ttlSeconds)));
+  public Swap replace(String key, byte[] value, long expectedRevision, long ttlSeconds, List<Attachment> attachments) {
+    return read(write(() -> store.replace(
+        key, transformer.toStore(key, value), expectedRevision, ttlSeconds, transformed(attachments))));
   }
 
   @Override
-  public Swap delete(String key, long expectedRevision) {
-    return read(store.delete(key, expectedRevision));
+  public Swap delete(String key, long expectedRevision, List<Attachment> attachments) {
+    return read(write(() -> store.delete(key, expectedRevision, transformed(attachments))));
+  }
+
+  /** Attachments must not fail the change: an object can be deleted while its KMS plugin is down. */
+  private List<Attachment> transformed(List<Attachment> attachments) {
+    try {
+      return attachments.stream()
+          .map(each -> new Attachment(each.key(), transformer.toStore(each.key(), each.value()))).toList();
+    } catch (Refusal _) {
+      return List.of();
+    }
+  }
+
+  @Override
+  public void deleteRange(String from, String to) {
+    store.deleteRange(from, to);
+  }
+
+  @Override
+  public boolean hasSpare(int bytes) {
+    return store.hasSpare(bytes);
+  }
+
+  @Override
+  public OptionalLong quotaBytes() {
+    return store.quotaBytes();
   }
 
   /** Waits for the writes that have begun, which may use what the transformer had before a change. */

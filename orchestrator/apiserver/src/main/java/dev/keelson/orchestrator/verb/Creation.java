@@ -62,7 +62,7 @@ public final class Creation {
       return dry(write, objects, object);
     }
     try {
-      var stored = objects.create(object);
+      var stored = objects.create(object, write.author());
       claim.keep();
       return stored;
     } catch (Refusal refusal) {

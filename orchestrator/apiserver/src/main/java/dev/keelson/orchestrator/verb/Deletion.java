@@ -68,18 +68,18 @@ public final class Deletion {
   /** @return empty if another write came first */
   private Optional<Outcome> once(Write write, ObjectRegistry objects, ObjectNode object, ObjectNode old) {
     if (isOver(object)) {
-      var last = write.dryRun() ? Optional.of(object) : removed(write.resource(), objects, old);
+      var last = write.dryRun() ? Optional.of(object) : removed(write, objects, old);
       return last.map(_ -> new Outcome(object, true));
     }
     if (write.dryRun() || Trees.same(object, old)) {
       return Optional.of(new Outcome(object, false));
     }
-    return objects.replace(object, old).map(stored -> new Outcome(stored, false));
+    return objects.replace(object, old, write.author()).map(stored -> new Outcome(stored, false));
   }
 
-  private Optional<ObjectNode> removed(Resource resource, ObjectRegistry objects, ObjectNode old) {
-    var last = objects.remove(old);
-    last.ifPresent(object -> claims.release(resource, object));
+  private Optional<ObjectNode> removed(Write write, ObjectRegistry objects, ObjectNode old) {
+    var last = objects.remove(old, write.author());
+    last.ifPresent(object -> claims.release(write.resource(), object));
     return last;
   }
 

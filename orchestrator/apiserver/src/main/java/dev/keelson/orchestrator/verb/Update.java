@@ -103,7 +103,7 @@ public final class Update {
       return Optional.of(object);
     }
     if (Deletion.isOver(object)) {
-      var removed = objects.remove(old);
+      var removed = objects.remove(old, write.author());
       removed.ifPresent(last -> claims.release(write.resource(), last));
       return removed.map(_ -> object);
     }
@@ -112,7 +112,7 @@ public final class Update {
 
   private Optional<ObjectNode> replace(Write write, ObjectRegistry objects, ObjectNode object, ObjectNode old) {
     var claim = claims.update(write.resource(), object, old, false);
-    var stored = objects.replace(object, old);
+    var stored = objects.replace(object, old, write.author());
     if (stored.isPresent()) {
       claim.keep();
     } else {

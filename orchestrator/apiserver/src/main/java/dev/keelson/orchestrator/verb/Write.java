@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.admission.Review.Subject;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.registry.Author;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusal;
@@ -26,6 +27,10 @@ public record Write(
     Consumer<String> warnings) {
   Resource resource() {
     return subject.resource();
+  }
+
+  Author author() {
+    return new Author(user.name(), manager.name(), subject.subresource());
   }
 
   Review review(Operation operation, Optional<ObjectNode> object, Optional<ObjectNode> old) {

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.verb;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.registry.Author;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.status.Refusals;
 import java.util.HashMap;
@@ -36,7 +37,7 @@ final class MemoryObjects implements ObjectRegistry {
   }
 
   @Override
-  public ObjectNode create(ObjectNode object) {
+  public ObjectNode create(ObjectNode object, Author author) {
     letRivalWrite();
     if (stored.containsKey(key(object))) {
       throw Refusals.alreadyExists("", "things", Metadata.name(object));
@@ -45,13 +46,13 @@ final class MemoryObjects implements ObjectRegistry {
   }
 
   @Override
-  public Optional<ObjectNode> replace(ObjectNode object, ObjectNode old) {
+  public Optional<ObjectNode> replace(ObjectNode object, ObjectNode old, Author author) {
     letRivalWrite();
     return isCurrent(old) ? Optional.of(put(object)) : Optional.empty();
   }
 
   @Override
-  public Optional<ObjectNode> remove(ObjectNode old) {
+  public Optional<ObjectNode> remove(ObjectNode old, Author author) {
     return isCurrent(old) ? Optional.ofNullable(stored.remove(key(old))) : Optional.empty();
   }
 

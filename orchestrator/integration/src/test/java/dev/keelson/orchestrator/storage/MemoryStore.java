@@ -102,13 +102,21 @@ public final class MemoryStore implements ObjectStore {
   }
 
   @Override
-  public Swap replace(String key, byte[] value, long expectedRevision, long ttlSeconds) {
-    return swap(key, expectedRevision, Optional.of(value));
+  public Swap replace(String key, byte[] value, long expectedRevision, long ttlSeconds, List<Attachment> attachments) {
+    return swap(key, expectedRevision, Optional.of(value), attachments);
   }
 
   @Override
-  public Swap delete(String key, long expectedRevision) {
-    return swap(key, expectedRevision, Optional.empty());
+  public Swap delete(String key, long expectedRevision, List<Attachment> attachments) {
+    return swap(key, expectedRevision, Optional.empty(), attachments);
+  }
+
+  @Override
+  public void deleteRange(String from, String to) {
+    var keys = List.copyOf(state(currentRevision()).subMap(from, to).keySet());
+    if (!keys.isEmpty()) {
+      deleteTogether(keys);
+    }
   }
 
   @Override
@@ -163,12 +171,14 @@ public final class MemoryStore implements ObjectStore {
     breakWatches();
   }
 
-  private Swap swap(String key, long expectedRevision, Optional<byte[]> value) {
+  private Swap swap(String key, long expectedRevision, Optional<byte[]> value, List<Attachment> attachments) {
     return guarded(() -> {
       Optional<Stored> now = newest(key);
       if (now.map(Stored::revision).orElse(0L) != expectedRevision) {
         return new Swap.Lost(now);
       }
+      attachments.forEach(each -> history.add(
+          new Step(revision + 1, each.key(), Optional.of(new Stored(each.key(), each.value(), revision + 1)))));
       return new Swap.Made(step(key, value.map(bytes -> new Stored(key, bytes, revision + 1))));
     });
   }

@@ -4,6 +4,8 @@ import dev.keelson.gotext.TextFile;
 import dev.keelson.orchestrator.encryption.Encryption;
 import dev.keelson.orchestrator.encryption.EncryptionConfig;
 import dev.keelson.orchestrator.encryption.Prefix;
+import dev.keelson.orchestrator.history.HistoryKey;
+import dev.keelson.orchestrator.history.HistoryRewrite;
 import dev.keelson.orchestrator.pki.EncryptionKeys;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import dev.keelson.orchestrator.program.shared.KeyHandover;
@@ -107,6 +109,10 @@ public final class KeyRotation {
     if (!name.equals(last.key()) || last.stage() != Stage.REWRITE) {
       return rewriting(name);
     }
+    if (last.next().startsWith(HistoryKey.CHANGES)) {
+      var next = HistoryRewrite.page(decrypted, last.next()).orElse("");
+      return new Progress(Stage.REWRITE, name, next, last.visited(), last.total(), List.of());
+    }
     return last.next().startsWith(SECRETS) ? rewrite(last) : finish(keys);
   }
 
@@ -132,8 +138,8 @@ public final class KeyRotation {
     page.stream().filter(Stored::isStale)
         .forEach(stored -> decrypted.replace(stored.key(), stored.value(), stored.revision()));
     long visited = last.visited() + page.size();
-    return new Progress(
-        Stage.REWRITE, last.key(), next.orElse(""), visited, Math.max(visited, last.total()), List.of());
+    return new Progress(Stage.REWRITE, last.key(), next.orElse(HistoryKey.CHANGES), visited,
+        Math.max(visited, last.total()), List.of());
   }
 
   private Progress finish(EncryptionKeys keys) throws IOException {
@@ -141,6 +147,7 @@ public final class KeyRotation {
     if (census().keySet().stream().anyMatch(prefix -> !prefix.name().equals(name))) {
       return rewriting(name);
     }
+    HistoryRewrite.all(decrypted); // finds nothing, unless a client has skipped those steps
     raw.compact(raw.currentRevision()); // earlier versions have the old key, or none
     if (keys.isRotating()) {
       publish(keys, keys.withoutOldKeys());

@@ -5,6 +5,7 @@ import dev.keelson.api.etcd.local.LocalKv;
 import dev.keelson.api.etcd.local.LocalRange;
 import dev.keelson.api.etcd.local.LocalRow;
 import dev.keelson.api.etcd.local.LocalSwap;
+import dev.keelson.orchestrator.storage.Attachment;
 import dev.keelson.orchestrator.storage.Found;
 import dev.keelson.orchestrator.storage.Keys;
 import dev.keelson.orchestrator.storage.Limits;
@@ -18,6 +19,8 @@ import dev.keelson.orchestrator.storage.Stored;
 import dev.keelson.orchestrator.storage.Swap;
 import io.grpc.Status;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -58,13 +61,32 @@ public final class LocalStore implements ObjectStore {
   }
 
   @Override
-  public Swap replace(String key, byte[] value, long expectedRevision, long ttlSeconds) {
-    return swap(done(kv.put(Keys.bytes(key), value, expectedRevision, leases.lease(ttlSeconds))));
+  public Swap replace(String key, byte[] value, long expectedRevision, long ttlSeconds, List<Attachment> attachments) {
+    return swap(done(kv.put(Keys.bytes(key), value, expectedRevision, leases.lease(ttlSeconds), puts(attachments))));
   }
 
   @Override
-  public Swap delete(String key, long expectedRevision) {
-    return swap(done(kv.delete(Keys.bytes(key), expectedRevision)));
+  public Swap delete(String key, long expectedRevision, List<Attachment> attachments) {
+    return swap(done(kv.delete(Keys.bytes(key), expectedRevision, puts(attachments))));
+  }
+
+  private static List<Map.Entry<byte[], byte[]>> puts(List<Attachment> attachments) {
+    return attachments.stream().map(each -> Map.entry(Keys.bytes(each.key()), each.value())).toList();
+  }
+
+  @Override
+  public void deleteRange(String from, String to) {
+    done(kv.deleteRange(Keys.bytes(from), Keys.bytes(to)));
+  }
+
+  @Override
+  public boolean hasSpare(int bytes) {
+    return kv.hasSpare(bytes);
+  }
+
+  @Override
+  public OptionalLong quotaBytes() {
+    return kv.quotaBytes() < 0 ? OptionalLong.empty() : OptionalLong.of(kv.quotaBytes());
   }
 
   @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.custom.Converter;
 import dev.keelson.orchestrator.custom.StructuralDefaults;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.registry.Author;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.resource.Custom;
 import dev.keelson.orchestrator.resource.Resource;
@@ -26,18 +27,18 @@ public record CustomObjects(ObjectRegistry stored, Resource resource, Converter 
   }
 
   @Override
-  public ObjectNode create(ObjectNode object) {
-    return stored.create(object);
+  public ObjectNode create(ObjectNode object, Author author) {
+    return stored.create(object, author);
   }
 
   @Override
-  public Optional<ObjectNode> replace(ObjectNode object, ObjectNode old) {
-    return stored.replace(object, old);
+  public Optional<ObjectNode> replace(ObjectNode object, ObjectNode old, Author author) {
+    return stored.replace(object, old, author);
   }
 
   @Override
-  public Optional<ObjectNode> remove(ObjectNode old) {
-    return stored.remove(old);
+  public Optional<ObjectNode> remove(ObjectNode old, Author author) {
+    return stored.remove(old, author);
   }
 
   /** A conversion webhook may drop a version when all objects have been written in another one. */

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.endpoint.served;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.registry.Author;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
 import java.util.Optional;
 
@@ -19,18 +20,18 @@ public record VersionedObjects(ObjectRegistry stored, Versions versions) impleme
   }
 
   @Override
-  public ObjectNode create(ObjectNode object) {
-    return versions.fromStored(stored.create(toStored(object)));
+  public ObjectNode create(ObjectNode object, Author author) {
+    return versions.fromStored(stored.create(toStored(object), author));
   }
 
   @Override
-  public Optional<ObjectNode> replace(ObjectNode object, ObjectNode old) {
-    return stored.replace(toStored(object), old).map(versions::fromStored);
+  public Optional<ObjectNode> replace(ObjectNode object, ObjectNode old, Author author) {
+    return stored.replace(toStored(object), old, author).map(versions::fromStored);
   }
 
   @Override
-  public Optional<ObjectNode> remove(ObjectNode old) {
-    return stored.remove(old);
+  public Optional<ObjectNode> remove(ObjectNode old, Author author) {
+    return stored.remove(old, author);
   }
 
   @Override

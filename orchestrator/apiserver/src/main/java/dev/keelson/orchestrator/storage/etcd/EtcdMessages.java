@@ -12,6 +12,7 @@ import dev.keelson.api.proto.etcd.TxnRequest;
 import dev.keelson.api.proto.etcd.TxnResponse;
 import dev.keelson.api.proto.mvcc.Event;
 import dev.keelson.api.proto.mvcc.KeyValue;
+import dev.keelson.orchestrator.storage.Attachment;
 import dev.keelson.orchestrator.storage.Keys;
 import dev.keelson.orchestrator.storage.Limits;
 import dev.keelson.orchestrator.storage.PageAnswer;
@@ -57,7 +58,11 @@ final class EtcdMessages {
     return RequestOp.newBuilder().setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(bytes(key))).build();
   }
 
-  static TxnRequest swap(String key, long expectedRevision, RequestOp change) {
+  static DeleteRangeRequest deleteRange(String from, String to) {
+    return DeleteRangeRequest.newBuilder().setKey(bytes(from)).setRangeEnd(bytes(to)).build();
+  }
+
+  static TxnRequest swap(String key, long expectedRevision, RequestOp change, List<Attachment> attachments) {
     return TxnRequest.newBuilder()
         .addCompare(Compare.newBuilder()
             .setTarget(Compare.CompareTarget.MOD)
@@ -65,6 +70,7 @@ final class EtcdMessages {
             .setKey(bytes(key))
             .setModRevision(expectedRevision))
         .addSuccess(change)
+        .addAllSuccess(attachments.stream().map(each -> put(each.key(), each.value(), 0)).toList())
         .addFailure(RequestOp.newBuilder().setRequestRange(get(key)))
         .build();
   }

@@ -7,6 +7,7 @@ import dev.keelson.api.proto.etcd.LeaseGrpc;
 import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.api.proto.etcd.RangeResponse;
 import dev.keelson.api.proto.etcd.TxnRequest;
+import dev.keelson.orchestrator.storage.Attachment;
 import dev.keelson.orchestrator.storage.Found;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.storage.PageAnswer;
@@ -18,6 +19,7 @@ import dev.keelson.orchestrator.storage.Swap;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.OptionalLong;
 
 /** An {@link dev.keelson.orchestrator.storage.ObjectStore} in a cluster that speaks etcd's API. */
@@ -53,13 +55,23 @@ public final class EtcdStore implements ObjectStore {
   }
 
   @Override
-  public Swap replace(String key, byte[] value, long expectedRevision, long ttlSeconds) {
-    return swap(EtcdMessages.swap(key, expectedRevision, EtcdMessages.put(key, value, leases.lease(ttlSeconds))));
+  public Swap replace(String key, byte[] value, long expectedRevision, long ttlSeconds, List<Attachment> attachments) {
+    var put = EtcdMessages.put(key, value, leases.lease(ttlSeconds));
+    return swap(EtcdMessages.swap(key, expectedRevision, put, attachments));
   }
 
   @Override
-  public Swap delete(String key, long expectedRevision) {
-    return swap(EtcdMessages.swap(key, expectedRevision, EtcdMessages.delete(key)));
+  public Swap delete(String key, long expectedRevision, List<Attachment> attachments) {
+    return swap(EtcdMessages.swap(key, expectedRevision, EtcdMessages.delete(key), attachments));
+  }
+
+  @Override
+  public void deleteRange(String from, String to) {
+    try {
+      channel.repeatable(KVGrpc.getDeleteRangeMethod(), EtcdMessages.deleteRange(from, to));
+    } catch (StatusRuntimeException refused) {
+      throw StoreRefusals.of(refused.getStatus());
+    }
   }
 
   @Override

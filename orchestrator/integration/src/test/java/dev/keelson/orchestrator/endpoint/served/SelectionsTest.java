@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.cache.WatchCache;
 import dev.keelson.orchestrator.cache.entry.EntryDecoder;
 import dev.keelson.orchestrator.cache.entry.FieldReader;
+import dev.keelson.orchestrator.registry.ChangeLog;
 import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
@@ -52,7 +53,7 @@ final class SelectionsTest {
     var store = new MemoryStore(true);
     var prefix = StoredObjects.prefix(stored);
     try (var cache = new WatchCache(store, prefix, DECODER, InstantSource.system())) {
-      var served = new Served(resource, stored, DOWN, new StoredObjects(store, stored), cache);
+      var served = new Served(resource, stored, DOWN, new StoredObjects(store, stored, ChangeLog.NONE), cache);
       var json = "{\"metadata\":{\"name\":\"x\",\"labels\":{\"a\":\"b\"}}}".getBytes(StandardCharsets.UTF_8);
       var entry = DECODER.decode(new Stored(prefix + "default/x", json, 7));
       assertEquals(taken,

@@ -1,0 +1,62 @@
+package dev.keelson.orchestrator.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+
+/**
+ * A hash of an object without what changes unrecorded. If a stored version has another one than the last record, it was
+ * written by a server that records nothing, and must not be attributed to the user of that record.
+ */
+public final class Fingerprint {
+  private static final String LEADER_ANNOTATION = "control-plane.alpha.kubernetes.io/leader";
+  private static final int MIX = 0x9e3779b1;
+
+  private Fingerprint() {}
+
+  public static int of(ObjectNode object) {
+    var content = content(object, false, false);
+    content.remove(List.of("apiVersion", "kind"));
+    return hash(content);
+  }
+
+  /** The parts of an object whose change is recorded. Shares its members with {@code object}. */
+  static ObjectNode content(ObjectNode object, boolean withStatus, boolean withLease) {
+    var metadata = shallow(object.path("metadata"));
+    metadata.remove(List.of("resourceVersion", "managedFields"));
+    if (!withLease && metadata.path("annotations").has(LEADER_ANNOTATION)) {
+      metadata.set("annotations", shallow(metadata.path("annotations")).without(LEADER_ANNOTATION));
+    }
+    var content = shallow(object);
+    content.set("metadata", metadata);
+    return withStatus ? content : content.without("status");
+  }
+
+  private static ObjectNode shallow(JsonNode node) {
+    var copy = JsonNodeFactory.instance.objectNode();
+    return node instanceof ObjectNode fields ? copy.setAll(fields) : copy;
+  }
+
+  /** Storing an object may reorder its fields, drop empty ones, and change number types; none of that counts. */
+  private static int hash(JsonNode node) {
+    int hash = 0;
+    if (node.isObject()) {
+      for (var field : node.properties()) {
+        int value = hash(field.getValue());
+        hash += value == 0 ? 0 : Integer.rotateLeft((value ^ field.getKey().hashCode()) * MIX, 15) * MIX;
+      }
+    } else if (node.isArray()) {
+      for (var item : node) {
+        hash = hash * MIX + hash(item) + 1;
+      }
+    } else if (node.isNumber()) {
+      hash = Double.hashCode(node.doubleValue());
+    } else if (node.isBoolean()) {
+      hash = node.booleanValue() ? 1 : 0;
+    } else if (!node.isNull()) {
+      hash = node.asText().hashCode();
+    }
+    return hash;
+  }
+}

@@ -1,0 +1,100 @@
+package dev.keelson.orchestrator.history;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.registry.StoredObjects;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.storage.ObjectStore;
+import dev.keelson.orchestrator.storage.PageAnswer;
+import dev.keelson.orchestrator.storage.PageQuery;
+import dev.keelson.orchestrator.storage.StoreRefusals;
+import dev.keelson.orchestrator.storage.Stored;
+import dev.keelson.orchestrator.storage.Swap;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** The entries of the history in the store. Throws the store's refusals. Any thread. */
+public record HistoryLog(ObjectStore store) {
+  /** Holds the time from which no change is missing, in milliseconds. */
+  private static final String SINCE = HistoryKey.ROOT + "since";
+
+  /** Records have some hundred bytes, and the store counts the remaining keys for each page. */
+  private static final int PAGE_ROWS = 5_000;
+
+  /** A change in the store. */
+  public record Entry(HistoryKey key, ChangeRecord change) {}
+
+  /** Visits the readable entries from a time on whose key is wanted, in the order of their times. */
+  public void scan(long fromMillis, Predicate<HistoryKey> wanted, Consumer<Entry> visitor) {
+    forEach(fromMillis, stored -> HistoryKey.parse(stored.key()).filter(wanted)
+        .flatMap(key -> ChangeRecord.decode(stored).map(change -> new Entry(key, change))).ifPresent(visitor));
+  }
+
+  void forEach(long fromMillis, Consumer<Stored> visitor) {
+    var from = HistoryKey.CHANGES + HistoryKey.time(fromMillis);
+    while (store.page(new PageQuery(HistoryKey.CHANGES, from, PAGE_ROWS, 0)) instanceof PageAnswer.Page page) {
+      page.objects().forEach(visitor);
+      if (!page.more()) {
+        return;
+      }
+      from = page.objects().getLast().key() + '\0';
+    }
+  }
+
+  /** The version that a change has replaced or deleted; empty if it is not stored, or cannot be decrypted. */
+  public Optional<ObjectNode> replaced(HistoryKey key) {
+    return store.get(key.ofReplaced()).object().filter(stored -> stored.value().length > 0).map(StoredObjects::tree);
+  }
+
+  /** From when the history is complete; empty before a server has started it. */
+  public Optional<Instant> since() {
+    return store.get(SINCE).object().map(stored -> Instant.ofEpochMilli(millis(stored)));
+  }
+
+  /** Starts the history at this time, unless it has been started. */
+  void begin(long millis) {
+    if (since().isEmpty()) {
+      markIncomplete(millis);
+    }
+  }
+
+  /** Notes that changes before this time may be missing. In a full store, the note waits for a later call. */
+  boolean markIncomplete(long millis) {
+    var known = store.get(SINCE).object();
+    if (known.isPresent() && millis(known.get()) >= millis) {
+      return true;
+    }
+    var value = Long.toString(millis).getBytes(US_ASCII);
+    try {
+      return store.hasSpare(value.length)
+          && store.replace(SINCE, value, known.map(Stored::revision).orElse(0L)) instanceof Swap.Made;
+    } catch (Refusal refusal) {
+      if (StoreRefusals.isUnfit(refusal)) {
+        return false;
+      }
+      throw refusal;
+    }
+  }
+
+  /** Versions go first: an interruption must not leave one that no record counts. */
+  void deleteBefore(long millis) {
+    store.deleteRange(HistoryKey.OBJECTS, HistoryKey.OBJECTS + HistoryKey.time(millis));
+    store.deleteRange(HistoryKey.CHANGES, HistoryKey.CHANGES + HistoryKey.time(millis));
+  }
+
+  /** Lets the history start anew when it is turned on again. */
+  void end() {
+    store.get(SINCE).object().ifPresent(stored -> store.delete(SINCE, stored.revision()));
+  }
+
+  private static long millis(Stored stored) {
+    try {
+      return Long.parseLong(new String(stored.value(), US_ASCII));
+    } catch (NumberFormatException _) {
+      return 0;
+    }
+  }
+}

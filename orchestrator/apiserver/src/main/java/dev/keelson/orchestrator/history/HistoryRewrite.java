@@ -1,0 +1,47 @@
+package dev.keelson.orchestrator.history;
+
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.storage.ObjectStore;
+import dev.keelson.orchestrator.storage.StoreRefusals;
+import dev.keelson.orchestrator.storage.StoreScan;
+import dev.keelson.orchestrator.storage.Stored;
+import java.util.Optional;
+
+/** Writes entries of the history again that are not encrypted with the current key. Throws the store's refusals. */
+public final class HistoryRewrite {
+  private HistoryRewrite() {}
+
+  /** Rewrites all entries, through a store that decrypts. */
+  public static void all(ObjectStore store) {
+    new HistoryLog(store).forEach(0, stored -> rewrite(store, stored));
+  }
+
+  /** Rewrites some entries from the key {@code from} on, and returns where to continue. */
+  public static Optional<String> page(ObjectStore store, String from) {
+    return StoreScan.page(store, HistoryKey.CHANGES, from, stored -> rewrite(store, stored));
+  }
+
+  /** The record goes last, because only records are checked. */
+  private static void rewrite(ObjectStore store, Stored record) {
+    if (record.isStale()) {
+      HistoryKey.parse(record.key()).flatMap(key -> store.get(key.ofReplaced()).object()).filter(Stored::isStale)
+          .ifPresent(replaced -> replace(store, replaced, replaced.value()));
+      replace(store, record, ChangeRecord.decode(record).map(ChangeRecord::encode).orElseGet(record::value));
+    }
+  }
+
+  /** What does not fit is deleted, so that it does not stay readable with the old key. */
+  private static void replace(ObjectStore store, Stored stored, byte[] value) {
+    try {
+      if (store.hasSpare(value.length)) {
+        store.replace(stored.key(), value, stored.revision());
+        return;
+      }
+    } catch (Refusal refusal) {
+      if (!StoreRefusals.isUnfit(refusal)) {
+        throw refusal;
+      }
+    }
+    store.delete(stored.key(), stored.revision());
+  }
+}

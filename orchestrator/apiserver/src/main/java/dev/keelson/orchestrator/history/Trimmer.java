@@ -1,0 +1,184 @@
+package dev.keelson.orchestrator.history;
+
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.storage.ObjectStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes the oldest entries of the history. Every server does so; they need no coordination, because deleting a range
+ * twice does no harm. A round reads only the records that are new since the last one.
+ */
+public final class Trimmer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Trimmer.class);
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+  /** A record may appear behind those that were counted, from a slow request or a server whose clock is late. */
+  private static final Duration RECOUNT_INTERVAL = Duration.ofHours(1);
+
+  private static final int SETTLE_SECONDS = 1;
+
+  /** For the keys of an entry and the store's own data about them. */
+  private static final int ENTRY_OVERHEAD_BYTES = 512;
+
+  /** The store copies what it deletes, and other writes wait meanwhile. */
+  private static final int DELETION_BYTES = 1 << 20;
+
+  /** Deleted entries take space until the store is compacted, so the live ones get only this part of the quota. */
+  private static final int QUOTA_DIVISOR = 16;
+
+  /** A round starts early when this server has added this part of the limit. */
+  private static final int SLACK_DIVISOR = 8;
+
+  private final HistoryLog log;
+  private final HistorySettings settings;
+  private final long bytesMax;
+  private final InstantSource clock;
+  private final AtomicLong addedBytes = new AtomicLong();
+  /** The time before which changes are missing, until the store knows it; otherwise 0. */
+  private final AtomicLong incompleteBefore = new AtomicLong();
+  private final Semaphore due = new Semaphore(0);
+  private final Thread thread = Thread.ofVirtual().name("history-trimmer").unstarted(this::run);
+  private volatile long warnedMillis;
+
+  // From here on: owned by the thread.
+  private final NavigableMap<Long, Long> bytesBySecond = new TreeMap<>();
+  private long countedToSecond;
+  private Instant nextRecount = Instant.EPOCH;
+
+  public Trimmer(ObjectStore store, HistorySettings settings, InstantSource clock) {
+    this.log = new HistoryLog(store);
+    this.settings = settings;
+    this.bytesMax = Math.min(settings.bytesMax(), store.quotaBytes().orElse(Long.MAX_VALUE) / QUOTA_DIVISOR);
+    this.clock = clock;
+  }
+
+  /** Call it before the first change. */
+  public void start() {
+    try {
+      begin();
+    } catch (Refusal refusal) {
+      LOG.info("Failed to start the history of objects; will retry: {}", refusal.text());
+    }
+    thread.start();
+  }
+
+  /** Changes before this time are missing, although the store may not say so yet. Any thread. */
+  public Instant incompleteBefore() {
+    return Instant.ofEpochMilli(incompleteBefore.get());
+  }
+
+  /** Any thread. */
+  void added(HistoryKey key) {
+    if (addedBytes.addAndGet(size(key)) > bytesMax / SLACK_DIVISOR && due.availablePermits() == 0) {
+      addedBytes.set(0);
+      due.release();
+    }
+  }
+
+  /** A change could not be recorded. Any thread. */
+  void missed(HistoryKey key, String cause) {
+    incompleteBefore.accumulateAndGet(key.millis() + 1, Math::max);
+    if (key.millis() - warnedMillis >= INTERVAL.toMillis()) {
+      warnedMillis = key.millis();
+      LOG.warn("Failed to record a change of {} in the history: {}", key.object().qualified(), cause);
+    }
+  }
+
+  void round() {
+    var now = clock.instant();
+    begin();
+    count(now);
+    // A store that is nearly full needs the space for objects.
+    long allowed = settings.isOn() && log.store().hasSpare(0) ? bytesMax : 0;
+    long excess = bytesBySecond.values().stream().mapToLong(Long::longValue).sum() - allowed;
+    long expired = now.minus(settings.retention()).getEpochSecond();
+    long batch = 0;
+    long end = 0;
+    for (var second : List.copyOf(bytesBySecond.keySet())) {
+      if (excess <= 0 && second >= expired) {
+        break;
+      }
+      long bytes = bytesBySecond.getOrDefault(second, 0L);
+      excess -= bytes;
+      batch += bytes;
+      end = second + 1;
+      if (batch >= DELETION_BYTES) {
+        deleteBefore(end);
+        batch = 0;
+      }
+    }
+    if (batch > 0) {
+      deleteBefore(end);
+    }
+    publishGap();
+  }
+
+  private void begin() {
+    if (settings.isOn()) {
+      log.begin(clock.millis());
+    } else {
+      log.end();
+    }
+  }
+
+  private void count(Instant now) {
+    if (!now.isBefore(nextRecount)) {
+      countedToSecond = 0;
+      nextRecount = now.plus(RECOUNT_INTERVAL);
+    }
+    bytesBySecond.tailMap(countedToSecond).clear();
+    log.forEach(countedToSecond * 1000, stored -> HistoryKey.parse(stored.key())
+        .ifPresent(key -> bytesBySecond.merge(key.millis() / 1000, size(key), Long::sum)));
+    countedToSecond = now.getEpochSecond() - SETTLE_SECONDS;
+  }
+
+  private void deleteBefore(long second) {
+    incompleteBefore.accumulateAndGet(Math.min(second * 1000, clock.millis()), Math::max);
+    publishGap();
+    log.deleteBefore(second * 1000);
+    bytesBySecond.headMap(second).clear();
+  }
+
+  private void publishGap() {
+    long millis = incompleteBefore.get();
+    if (millis != 0 && settings.isOn() && log.markIncomplete(millis)) {
+      incompleteBefore.compareAndSet(millis, 0);
+    }
+  }
+
+  private static long size(HistoryKey key) {
+    return (long) key.bytes() + ENTRY_OVERHEAD_BYTES;
+  }
+
+  /** With the history off, one round deletes what is left of it. */
+  private void run() {
+    try {
+      for (boolean done = false; !done; ) {
+        var _ = due.tryAcquire(INTERVAL.toSeconds(), TimeUnit.SECONDS);
+        try {
+          round();
+          done = !settings.isOn();
+        } catch (Refusal refusal) {
+          LOG.info("Failed to trim the history of objects; will retry: {}", refusal.text());
+        }
+      }
+    } catch (InterruptedException _) {
+      // Closed.
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

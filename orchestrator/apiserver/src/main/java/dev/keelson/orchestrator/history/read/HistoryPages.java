@@ -1,0 +1,148 @@
+package dev.keelson.orchestrator.history.read;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.authz.Access;
+import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.codec.encode.JsonText;
+import dev.keelson.orchestrator.history.HistoryLog;
+import dev.keelson.orchestrator.history.HistorySettings;
+import dev.keelson.orchestrator.history.ObjectName;
+import dev.keelson.orchestrator.history.Trimmer;
+import dev.keelson.orchestrator.request.Query;
+import dev.keelson.orchestrator.resource.Registry;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.storage.ObjectStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The routes of the history. Each checks the user's permissions itself. Any thread. */
+public final class HistoryPages {
+  public static final String PATH = "/keelson/v1/history/";
+
+  private static final int CHANGES_DEFAULT = 200;
+
+  /** A query may read all records, so few run at once. */
+  private static final int QUERIES_MAX = 4;
+
+  private static final Duration WAIT_MAX = Duration.ofSeconds(10);
+
+  private final Semaphore places = new Semaphore(QUERIES_MAX, true);
+  private final HistoryLog log;
+  private final HistorySettings settings;
+  private final Trimmer trimmer;
+  private final Supplier<Registry> registry;
+  private final Access access;
+  private final InstantSource clock;
+
+  public HistoryPages(ObjectStore store, HistorySettings settings, Trimmer trimmer, Supplier<Registry> registry,
+      Access access, InstantSource clock) {
+    this.log = new HistoryLog(store);
+    this.settings = settings;
+    this.trimmer = trimmer;
+    this.registry = registry;
+    this.access = access;
+    this.clock = clock;
+  }
+
+  public void versions(ApiCall call) {
+    var object = objectName(call.query());
+    answer(call, query -> list("versions", query.versions(object)));
+  }
+
+  public void object(ApiCall call) {
+    var object = objectName(call.query());
+    long revision = call.query().number("revision").orElseThrow(() -> missing("revision"));
+    answer(call, query -> query.object(object, revision));
+  }
+
+  public void changes(ApiCall call) {
+    var namespace = segment(call.query(), "namespace");
+    long since = millis(call.query(), "since").orElse(0L);
+    long limit = call.query().number("limit").orElse((long) CHANGES_DEFAULT);
+    if (limit < 1) {
+      throw Refusals.badRequest("the parameter limit must be at least 1");
+    }
+    answer(call, query ->
+        list("changes", query.changes(namespace, since, (int) Math.min(limit, HistoryQuery.VERSIONS_MAX))));
+  }
+
+  public void state(ApiCall call) {
+    var namespace = segment(call.query(), "namespace");
+    long time = millis(call.query(), "time").orElseThrow(() -> missing("time"));
+    answer(call, query -> list("objects", query.state(namespace, time, settings::covers)));
+  }
+
+  /** Replies with bytes, which the audit log does not record: a version may be that of a Secret. */
+  private void answer(ApiCall call, Function<HistoryQuery, ObjectNode> question) {
+    if (!settings.isOn()) {
+      throw new Refusal(Reason.NOT_FOUND,
+          "this server keeps no history: set --history-retention and --history-max-bytes to more than 0");
+    }
+    acquire();
+    byte[] body;
+    try {
+      body = JsonText.compact(question.apply(new HistoryQuery(log, registry.get(), access, call.user())));
+    } finally {
+      places.release();
+    }
+    call.replyBytes(200, "application/json", body);
+  }
+
+  private void acquire() {
+    try {
+      if (places.tryAcquire(WAIT_MAX.toSeconds(), TimeUnit.SECONDS)) {
+        return;
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    throw Refusals.tooManyRequests("too many queries of the history are running; try again", 1);
+  }
+
+  private ObjectNode list(String field, HistoryQuery.Result result) {
+    var json = JsonNodeFactory.instance.objectNode();
+    json.putArray(field).addAll(result.versions().stream().map(Version::json).toList());
+    var missed = trimmer.incompleteBefore();
+    var since = log.since().orElseGet(clock::instant);
+    return json.put("more", result.more()).put("since", Version.time(missed.isAfter(since) ? missed : since));
+  }
+
+  private static ObjectName objectName(Query query) {
+    var object = new ObjectName(
+        segment(query, "group"), segment(query, "resource"), segment(query, "namespace"), segment(query, "name"));
+    if (object.resource().isEmpty() || object.name().isEmpty()) {
+      throw missing(object.resource().isEmpty() ? "resource" : "name");
+    }
+    return object;
+  }
+
+  private static String segment(Query query, String parameter) {
+    if (query.text(parameter).contains("/")) {
+      throw Refusals.badRequest("the parameter " + parameter + " must not contain a slash");
+    }
+    return query.text(parameter);
+  }
+
+  private static Optional<Long> millis(Query query, String parameter) {
+    try {
+      return Optional.of(query.text(parameter)).filter(text -> !text.isEmpty())
+          .map(text -> Instant.parse(text).toEpochMilli());
+    } catch (DateTimeParseException | ArithmeticException _) {
+      throw Refusals.badRequest("the parameter " + parameter + " must be an RFC 3339 time, like 2026-01-31T12:00:00Z");
+    }
+  }
+
+  private static Refusal missing(String parameter) {
+    return Refusals.badRequest("the parameter " + parameter + " is required");
+  }
+}

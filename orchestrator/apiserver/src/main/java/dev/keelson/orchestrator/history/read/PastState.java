@@ -1,0 +1,59 @@
+package dev.keelson.orchestrator.history.read;
+
+import dev.keelson.orchestrator.history.ChangeRecord.Summary;
+import dev.keelson.orchestrator.history.HistoryLog.Entry;
+import dev.keelson.orchestrator.history.ObjectName;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Works out the objects at a past time, from the current ones and the changes just before and after that time. */
+final class PastState {
+  private final long millis;
+  private final int currentMax;
+  private final Map<ObjectName, Summary> current = new HashMap<>();
+  private final Map<ObjectName, Entry> before = new HashMap<>();
+  private final Map<ObjectName, Entry> after = new HashMap<>();
+
+  PastState(long millis, int currentMax) {
+    this.millis = millis;
+    this.currentMax = currentMax;
+  }
+
+  /** Takes an object that exists now. */
+  void add(ObjectName object, Summary summary) {
+    if (summary.created() * 1000 <= millis) {
+      current.put(object, summary);
+    }
+  }
+
+  void add(Entry entry) {
+    if (entry.key().millis() <= millis) {
+      before.merge(entry.key().object(), entry, (one, other) -> isEarlier(one, other) ? other : one);
+    } else {
+      after.merge(entry.key().object(), entry, (one, other) -> isEarlier(one, other) ? one : other);
+    }
+  }
+
+  /** Whether it has enough of the current objects. */
+  boolean isFull() {
+    return current.size() > currentMax;
+  }
+
+  Stream<Version> versions() {
+    return Stream.concat(current.keySet().stream(), after.keySet().stream()).distinct()
+        .flatMap(object -> version(object).stream());
+  }
+
+  private Optional<Version> version(ObjectName object) {
+    var next = after.get(object);
+    var found = next == null ? Optional.ofNullable(current.get(object)) : next.change().replaced();
+    return found.map(summary -> Version.found(object, summary, Optional.ofNullable(before.get(object))))
+        .filter(version -> version.millis() <= millis);
+  }
+
+  private static boolean isEarlier(Entry one, Entry other) {
+    return one.change().revision() < other.change().revision();
+  }
+}

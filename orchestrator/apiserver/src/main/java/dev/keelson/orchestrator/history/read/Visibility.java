@@ -1,0 +1,93 @@
+package dev.keelson.orchestrator.history.read;
+
+import dev.keelson.orchestrator.authz.Access;
+import dev.keelson.orchestrator.authz.Attributes;
+import dev.keelson.orchestrator.history.ChangeRecord.Operation;
+import dev.keelson.orchestrator.history.ChangeRecord.Summary;
+import dev.keelson.orchestrator.history.HistoryLog.Entry;
+import dev.keelson.orchestrator.history.ObjectName;
+import dev.keelson.orchestrator.user.User;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Decides which parts of the history one request may see. A role in a namespace does not reach back to an earlier
+ * namespace of the same name, which may have belonged to somebody else: that takes a permission for the whole cluster.
+ */
+final class Visibility {
+  /** An authorizer may be a webhook, so a request asks about a limited number of single objects. */
+  private static final int NAMES_MAX = 2_000;
+
+  private final Access access;
+  private final User user;
+  private final Function<String, Optional<Summary>> findNamespace;
+  private final Map<String, Optional<Summary>> namespaces = new HashMap<>();
+  /** The revision at which each namespace was last created, as far as that is recorded. */
+  private final Map<String, Long> creations = new HashMap<>();
+  private final Map<Attributes, Boolean> decisions = new HashMap<>();
+  private final Map<ObjectName, Boolean> named = new HashMap<>();
+
+  Visibility(Access access, User user, Function<String, Optional<Summary>> findNamespace) {
+    this.access = access;
+    this.user = user;
+    this.findNamespace = findNamespace;
+  }
+
+  /** Throws a refusal unless the user may read the object. */
+  void requireGet(ObjectName object) {
+    access.require(attributes("get", object, scope(object), object.name()));
+  }
+
+  /** Whether the user may list the object, or has a role that names it. */
+  boolean mayList(ObjectName object) {
+    if (allows("list", object, "", "") || allows("list", object, object.namespace(), "")) {
+      return true;
+    }
+    if (!named.containsKey(object) && !isExhausted()) {
+      // The permission to get any object does not reveal names, so it is not enough.
+      named.put(object, access.allows(attributes("list", object, object.namespace(), object.name()))
+          || (!allows("get", object, object.namespace(), "")
+              && access.allows(attributes("get", object, scope(object), object.name()))));
+    }
+    return named.getOrDefault(object, false);
+  }
+
+  /** Whether {@link #mayList} may have refused objects without asking. */
+  boolean isExhausted() {
+    return named.size() >= NAMES_MAX;
+  }
+
+  /** Takes a change of a namespace. All of them must come before the final calls of {@link #reaches}. */
+  void notice(Entry entry) {
+    if (entry.key().object().isNamespace() && entry.change().operation() == Operation.CREATE) {
+      creations.merge(entry.key().object().name(), entry.change().revision(), Math::max);
+    }
+  }
+
+  /** Whether the permission for {@code verb}, which the user has now, extends to this version. */
+  boolean reaches(String verb, Version version) {
+    var object = version.object();
+    var scope = scope(object);
+    if (scope.isEmpty() || allows(verb, object, "", "")) {
+      return true;
+    }
+    // A creationTimestamp has whole seconds, which is too coarse for a namespace that is replaced at once.
+    return namespaces.computeIfAbsent(scope, findNamespace).filter(now -> version.millis() >= now.created() * 1000)
+        .isPresent() && version.revision() >= creations.getOrDefault(scope, 0L);
+  }
+
+  private boolean allows(String verb, ObjectName object, String namespace, String name) {
+    return decisions.computeIfAbsent(attributes(verb, object, namespace, name), access::allows);
+  }
+
+  private Attributes attributes(String verb, ObjectName object, String namespace, String name) {
+    return Attributes.ofResource(user, verb, object.group(), object.resource(), namespace, name);
+  }
+
+  /** As in requests for it, a Namespace counts as inside itself. */
+  private static String scope(ObjectName object) {
+    return object.isNamespace() ? object.name() : object.namespace();
+  }
+}

@@ -1,0 +1,27 @@
+package dev.keelson.orchestrator.registry;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.storage.Attachment;
+import dev.keelson.orchestrator.storage.Swap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Makes the changes of objects in the store, and records them. Any thread. */
+public interface ChangeLog {
+  /**
+   * A change of one object. Nobody may modify the trees.
+   *
+   * @param old with its resourceVersion; empty for a create
+   * @param object empty for a delete
+   * @param bytes the size of {@code object} in the store
+   */
+  record Change(Resource resource, Author author, Optional<ObjectNode> old, Optional<ObjectNode> object, int bytes) {}
+
+  /** Records nothing. */
+  ChangeLog NONE = (_, transaction) -> transaction.apply(List.of());
+
+  /** Calls {@code transaction}, which makes the change, with the values to be stored together with it. */
+  Swap write(Change change, Function<List<Attachment>, Swap> transaction);
+}
