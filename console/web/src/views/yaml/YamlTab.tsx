@@ -1,0 +1,69 @@
+import type {JSX} from 'preact';
+import {useEffect, useMemo, useRef, useState} from 'preact/hooks';
+import {useCan} from '../../api/access';
+import {useLoad, type Loaded} from '../../api/load';
+import {apiPath} from '../../api/paths';
+import type {Kind, KubeObject} from '../../api/types';
+import {CodeEditor} from '../../editor/CodeEditor';
+import {toYaml} from '../../editor/yaml';
+import {Async} from '../../ui/states';
+import type {ObjectTabProps} from '../object/tabs';
+import {draft, useDraft} from './draft';
+import {EditorBar} from './EditorBar';
+import {MANAGED_FIELDS, without} from './fields';
+import {read} from './objects';
+import {OwnerNotice} from './OwnerNotice';
+import {useReview} from './review';
+import {isSecret, masked} from './secrets';
+
+export default function YamlTab({kind, object}: ObjectTabProps): JSX.Element {
+  const {namespace, name, resourceVersion} = object.metadata;
+  const path = apiPath(kind, namespace, name);
+  return <div class="stack">
+    <OwnerNotice object={object} />
+    <Async of={useExact(path, resourceVersion)}>{live => <Editor key={path} kind={kind} live={live} />}</Async>
+  </div>;
+}
+
+/** The page's own copy of the object has rounded large integers. The last version stays while the next one loads. */
+function useExact(path: string, resourceVersion: string | undefined): Loaded<KubeObject> {
+  const {data, error, reload} = useLoad(signal => read(path, signal), [path]);
+  const requested = useRef(resourceVersion);
+  useEffect(() => {
+    if (requested.current !== resourceVersion) {
+      requested.current = resourceVersion;
+      reload();
+    }
+  }, [resourceVersion]);
+  return {data, error};
+}
+
+/** Follows the live object until the user types. */
+function Editor({kind, live}: {kind: Kind; live: KubeObject}): JSX.Element {
+  const {namespace, name} = live.metadata;
+  const subject = apiPath(kind, namespace, name);
+  const edit = useDraft(subject);
+  const mayUpdate = useCan(kind.verbs.includes('update') ? {verb: 'update', ...kind, namespace, name} : undefined);
+  const [isRevealed, setRevealed] = useState(edit !== undefined);
+  const isMasked = isSecret(live) && !isRevealed;
+  const base = edit?.base ?? live;
+  const original = useMemo(() => toYaml(without(isMasked ? masked(base) : base, [MANAGED_FIELDS])), [base, isMasked]);
+  const review = useReview(kind, edit);
+  const isEditable = mayUpdate && !isMasked;
+
+  function change(text: string): void {
+    draft.value = text === original ? undefined : {subject, base, text};
+  }
+
+  return <>
+    {isMasked && <div class="row">
+      <button onClick={() => setRevealed(true)}>Reveal values</button>
+      <span class="muted small">The values of a Secret are encoded in base64.</span>
+    </div>}
+    {mayUpdate === false && <p class="muted small">Read-only: you may not update this {kind.kind}.</p>}
+    {isEditable && <EditorBar isEdited={!!edit} canReview={!!edit && !review.isBusy} onReview={review.start} />}
+    {review.outcome}
+    <CodeEditor label="YAML" value={edit?.text ?? original} readOnly={!isEditable} onChange={change}
+      onSubmit={review.start} />
+  </>;
+}

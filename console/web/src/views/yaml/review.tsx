@@ -1,0 +1,82 @@
+import type {JSX} from 'preact';
+import {useState} from 'preact/hooks';
+import {asError} from '../../api/http';
+import type {Kind, KubeObject} from '../../api/types';
+import {toYaml} from '../../editor/yaml';
+import {Confirm} from '../../ui/Confirm';
+import {toast} from '../../ui/toasts';
+import {draft, type Draft} from './draft';
+import {BOOKKEEPING, MANAGED_FIELDS, isSame, objectsOf, without} from './fields';
+import {ObjectDiff} from './ObjectDiff';
+import {Conflicts, Rejection, Warnings} from './outcomes';
+import {update, type Collision, type Updated} from './update';
+
+interface Review {
+  start: () => void;
+  isBusy: boolean;
+  /** The dialog with the result of the dry run, or what stands in its way. */
+  outcome: JSX.Element | undefined;
+}
+
+/** Takes an edit through the dry run and the confirmation to the update. */
+export function useReview(kind: Kind, edit: Draft | undefined): Review {
+  const [state, setState] = useState<{of: Draft; result: Updated | Collision | Error}>();
+  const [isBusy, setBusy] = useState(false);
+
+  async function start(of = edit): Promise<void> {
+    if (of && !isBusy) {
+      setBusy(true);
+      setState({of, result: await save(kind, of, true).catch(asError)});
+      setBusy(false);
+    }
+  }
+
+  async function apply(of: Draft): Promise<void> {
+    const result = await save(kind, of, false);
+    if ('conflicts' in result) {
+      setState({of, result});
+    } else {
+      draft.value = undefined;
+      toast(`${kind.kind} ${result.live.metadata.name} updated.`);
+    }
+  }
+
+  function outcome({of, result}: NonNullable<typeof state>): JSX.Element | undefined {
+    if (result instanceof Error) {
+      // It stays while the user corrects the text.
+      return of.base === edit?.base ? <Rejection error={result} /> : undefined;
+    }
+    if (of !== edit) {
+      return undefined;
+    }
+    if ('conflicts' in result) {
+      return <Conflicts collision={result} onKeep={() => {
+        draft.value = {subject: of.subject, base: result.live, text: toYaml(without(result.merged, [MANAGED_FIELDS]))};
+        void start(draft.value);
+      }} />;
+    }
+    const isUnchanged = isSame(without(result.live, BOOKKEEPING), without(result.result, BOOKKEEPING));
+    return <Confirm wide title={`Apply changes to ${kind.kind} ${result.live.metadata.name}?`} verb="Apply"
+      disabled={isUnchanged} onConfirm={() => apply(of)}
+      onClose={() => setState(last => last?.result === result ? undefined : last)}>
+      <div class="stack review-body">
+        <p class="muted">This is the result of a dry run on the server. Nothing has been written yet.</p>
+        <Warnings warnings={result.warnings} />
+        <ObjectDiff before={result.live} after={result.result} />
+      </div>
+    </Confirm>;
+  }
+
+  if (state && !edit) {
+    setState(undefined);
+  }
+  return {start: () => void start(), isBusy, outcome: state && outcome(state)};
+}
+
+async function save(kind: Kind, {text, base}: Draft, dryRun: boolean): Promise<Updated | Collision> {
+  const objects: KubeObject[] = objectsOf(text);
+  if (!base || !objects[0] || objects.length > 1) {
+    throw new Error(`The text must contain one object, but it contains ${objects.length}.`);
+  }
+  return update(kind, base, objects[0], dryRun);
+}
