@@ -11,6 +11,7 @@ import {navigate, useLocation} from './location';
 
 /** The pages below /ui/, by the first segment of their path. A page gets the other segments. */
 const PAGES: Record<string, ComponentType<{segments: string[]}>> = {
+  '': lazy(() => import('../views/overview/OverviewPage')),
   'r': ResourcePage,
 };
 

@@ -1,0 +1,46 @@
+import type {JSX, TargetedPointerEvent} from 'preact';
+import {useState} from 'preact/hooks';
+import {duration} from '../../ui/format';
+
+interface Props {
+  name: 'CPU' | 'Memory';
+  /** Oldest first; times in milliseconds. */
+  points: {time: number; value: number}[];
+  capacity: number;
+  capacityText: string;
+}
+
+const HOUR = 3_600_000;
+
+/** The last hour, from zero to the capacity. It ends at the newest point, so no clock has to agree with the node's. */
+export function UsageChart({name, points, capacity, capacityText}: Props): JSX.Element | null {
+  const [pointer, setPointer] = useState<number>();
+  const end = points.at(-1)?.time ?? 0;
+  const placed = points.filter(({time}) => time >= end - HOUR && time <= end).map(({time, value}) =>
+    ({age: end - time, x: 100 - 100 * (end - time) / HOUR, percent: Math.min(100, 100 * value / capacity)}));
+  const [first] = placed;
+  const last = placed.at(-1);
+  if (!first || !last || !capacity) {
+    return null;
+  }
+  const marked = pointer === undefined ? last
+    : placed.reduce((best, each) => Math.abs(each.x - pointer) < Math.abs(best.x - pointer) ? each : best);
+  const line = placed.map(({x, percent}) => `${x.toFixed(2)} ${(100 - percent).toFixed(1)}`).join('L');
+  const peak = Math.round(Math.max(...placed.map(({percent}) => percent)));
+  const follow = (event: TargetedPointerEvent<SVGSVGElement>): void => {
+    const {left, width} = event.currentTarget.getBoundingClientRect();
+    setPointer(100 * (event.clientX - left) / width);
+  };
+  return <div class={`usage-chart ${name.toLowerCase()}`}>
+    <svg viewBox="0 0 100 100" preserveAspectRatio="none" role="img" onPointerMove={follow}
+      onPointerLeave={() => setPointer(undefined)} aria-label={`${name} in the last hour: at most ${peak}%`}>
+      <path class="area" d={`M${first.x} 100L${line}V100z`} />
+      <path class="line" d={`M${line}`} />
+      <path class="line mark" d={`M${marked.x} ${100 - marked.percent}h0`} />
+    </svg>
+    <div class="number">
+      <strong>{Math.round(marked.percent)}%</strong>
+      <span class="muted">{marked === last ? `of ${capacityText}` : `${duration(marked.age)} ago`}</span>
+    </div>
+  </div>;
+}

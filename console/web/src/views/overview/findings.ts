@@ -1,0 +1,47 @@
+import {useCan} from '../../api/access';
+import type {Loaded} from '../../api/load';
+import {useOptionalRoute} from './optionalRoute';
+
+export interface Member {
+  name: string;
+  id: string;
+  role: 'leader' | 'follower' | 'learner';
+  state: 'healthy' | 'unreachable' | 'no quorum' | 'lagging' | 'starting';
+  address: string;
+  term: number | null;
+  revision: number | null;
+  /** In log entries. */
+  lag: number | null;
+  dbSizeBytes: number | null;
+  quotaBytes: number | null;
+}
+
+/** The document of `keelson status -o json`. The server decides what is a problem. */
+export interface Findings {
+  health: 'healthy' | 'degraded' | 'down';
+  problems: string[];
+  /** The id of the member that serves this page. */
+  self: string;
+  quorum: boolean;
+  members: Member[];
+  certificates: {owner: string; name: string; expires: string; daysLeft: number}[];
+  alarms: {member: string; type: string}[];
+  backups?: {server: string; intervalSeconds?: number; ageSeconds?: number}[];
+}
+
+const STATUS = '/keelson/v1/status';
+
+/** The data is null if the user may not see members, or the server has none. */
+export function useFindings(): Loaded<Findings | null> {
+  const mayRead = useCan({verb: 'get', path: STATUS});
+  const loaded = useOptionalRoute<Findings>(mayRead ? `${STATUS}?findings=true` : undefined, 1500);
+  return mayRead === false ? {data: null} : loaded;
+}
+
+export function roleOf({role, state}: Member): Member['role'] | 'unreachable' {
+  return state === 'unreachable' ? state : role;
+}
+
+export function leaderOf({members}: Findings): Member | undefined {
+  return members.find(member => roleOf(member) === 'leader');
+}

@@ -1,0 +1,33 @@
+import {useCan} from '../../api/access';
+import {useLiveList} from '../../api/live';
+import type {Loaded} from '../../api/load';
+import {core} from '../../api/paths';
+import type {Condition, KubeObject} from '../../api/types';
+
+export const NODES = core('nodes');
+
+export interface Node extends KubeObject {
+  spec?: {unschedulable?: boolean};
+  status?: {conditions?: Condition[]; capacity?: Record<string, string>};
+}
+
+/** The data is null if the user may not list nodes. */
+export function useNodes(): Loaded<Node[] | null> {
+  const mayList = useCan({verb: 'list', ...NODES});
+  const loaded = useLiveList<Node>(mayList ? NODES : undefined);
+  return mayList === false ? {data: null} : loaded;
+}
+
+export function isReady(node: Node): boolean {
+  return node.status?.conditions?.some(({type, status}) => type === 'Ready' && status === 'True') ?? false;
+}
+
+/** What is wrong with a node, if anything. */
+export function complaintOf(node: Node): {reason: string; message?: string} | undefined {
+  const conditions = node.status?.conditions ?? [];
+  if (!isReady(node)) {
+    return {reason: 'NotReady', message: conditions.find(({type}) => type === 'Ready')?.message};
+  }
+  const pressure = conditions.find(({type, status}) => type.endsWith('Pressure') && status === 'True');
+  return pressure && {reason: pressure.type, message: pressure.message};
+}
