@@ -149,6 +149,9 @@ final class ApiFlags {
   SingleSignOnFlags singleSignOn = new SingleSignOnFlags();
 
   @Mixin
+  ConsoleFlags console = new ConsoleFlags();
+
+  @Mixin
   AuditFlags audit = new AuditFlags();
 
   @Mixin
@@ -212,9 +215,10 @@ final class ApiFlags {
   }
 
   private AccessSettings access() throws IOException {
+    var signOn = singleSignOn.settings(serviceAccountIssuer, authorizationModes, authorizationPolicyFile);
     return new AccessSettings(serviceAccountIssuer, Optional.ofNullable(tokenAuthFile), anonymousAuth,
         authorizationModes, Optional.ofNullable(authorizationPolicyFile), bootstrapTokens, frontProxy.headers(),
-        singleSignOn.settings(serviceAccountIssuer, authorizationModes, authorizationPolicyFile));
+        signOn, console.settings(signOn));
   }
 
   /** The address of the service {@code kubernetes}: the first of the range. */

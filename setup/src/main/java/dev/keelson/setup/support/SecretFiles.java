@@ -42,7 +42,7 @@ final class SecretFiles {
     if (key.equals("token-auth-file")) {
       return lines.map(line -> line.split(",", 2)[0].replace("\"", "").strip()).toList();
     }
-    if (key.endsWith("passphrase-file")) {
+    if (key.endsWith("passphrase-file") || key.endsWith("client-secret-file")) {
       return lines.toList();
     }
     if (text.contains("PRIVATE KEY-----")) {

@@ -43,6 +43,7 @@ public final class Aggregator {
   private final Supplier<Identity> own;
   private final ProxyHeaders names;
   private final RandomGenerator random;
+  private final boolean sandboxed;
   private Identity shown;
   private final Map<String, Registration> registrations = new ConcurrentHashMap<>();
 
@@ -55,14 +56,16 @@ public final class Aggregator {
    * @param own the certificate by which aggregated servers recognize this one; a new one before the old one expires
    * @param names of the headers in which aggregated servers look for the user
    * @param random chooses among the endpoints of a service
+   * @param sandboxed see {@link Relay}
    */
   public Aggregator(Lookup lookup, AddressPolicy addressPolicy, Supplier<Identity> own, ProxyHeaders names,
-      RandomGenerator random) {
+      RandomGenerator random, boolean sandboxed) {
     this.lookup = lookup;
     this.addressPolicy = addressPolicy;
     this.own = own;
     this.names = names;
     this.random = random;
+    this.sandboxed = sandboxed;
     this.shown = own.get();
   }
 
@@ -86,7 +89,7 @@ public final class Aggregator {
   private void register(String name, JsonNode spec) {
     try {
       registrations.put(name, new Registration(
-          name, spec, new Relay(dialer(spec), this::introduction, names::include), random));
+          name, spec, new Relay(dialer(spec), sandboxed, this::introduction, names::include), random));
     } catch (IOException | GeneralSecurityException | IllegalArgumentException unfit) {
       LOG.warn("APIService {} is unavailable because its caBundle is invalid: {}", name, unfit.getMessage());
       registrations.remove(name);

@@ -69,6 +69,26 @@ public final class Authentication {
     return User.ANONYMOUS;
   }
 
+  /**
+   * Returns the user whom a credential authenticates now, by the same rules as for a request.
+   *
+   * @return empty if it is unknown, or if it is that of a guest
+   * @throws BadCredentials if its token is not valid
+   */
+  public Optional<User> verify(Credential credential) {
+    return byCertificate(credential)
+        .or(() -> tokens.authenticate(credential.token(), apiAudiences).map(TokenAuthenticator.TokenUser::user))
+        .filter(user -> user.isIn(Names.AUTHENTICATED) && !user.name().equals(Names.ANONYMOUS));
+  }
+
+  private Optional<User> byCertificate(Credential credential) {
+    try {
+      return certificates.authenticate(credential.chain()).map(user -> user.and(Names.AUTHENTICATED));
+    } catch (BadCredentials untrusted) {
+      return Optional.empty();
+    }
+  }
+
   private Optional<User> byToken(HttpCall call) {
     try {
       var token = BearerToken.of(call).filter(text -> !text.isEmpty());

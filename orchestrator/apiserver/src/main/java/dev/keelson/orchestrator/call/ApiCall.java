@@ -115,6 +115,12 @@ public final class ApiCall {
     http.respond(code, contentType, body, exactly);
   }
 
+  /** The same with headers whose names may repeat. */
+  public void replyAsIs(int code, String contentType, byte[] body, List<Header> exactly) {
+    start(code, true);
+    http.respond(code, contentType, body, exactly);
+  }
+
   /** An answer too long to be held; compressed when the client can read that. Closing it ends the answer. */
   public OutputStream stream(int code, String contentType) throws IOException {
     start(code, false);

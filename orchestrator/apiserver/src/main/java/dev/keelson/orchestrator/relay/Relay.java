@@ -48,19 +48,23 @@ public final class Relay {
       "x-kubernetes-pf-flowschema-uid", "x-kubernetes-pf-prioritylevel-uid");
 
   private final Connector dialer;
+  private final boolean sandboxed;
   private final Function<User, List<Header>> introduction;
   private final Predicate<String> reserved;
 
-  public Relay(Connector dialer) {
-    this(dialer, _ -> List.of(), _ -> false);
+  public Relay(Connector dialer, boolean sandboxed) {
+    this(dialer, sandboxed, _ -> List.of(), _ -> false);
   }
 
   /**
+   * @param sandboxed whether browsers must run a backend's pages in an origin of their own, not in the console's
    * @param introduction headers with the caller's name for backends
    * @param reserved names of such headers: from clients they are dropped
    */
-  public Relay(Connector dialer, Function<User, List<Header>> introduction, Predicate<String> reserved) {
+  public Relay(
+      Connector dialer, boolean sandboxed, Function<User, List<Header>> introduction, Predicate<String> reserved) {
     this.dialer = dialer;
+    this.sandboxed = sandboxed;
     this.introduction = introduction;
     this.reserved = reserved;
   }
@@ -154,7 +158,7 @@ public final class Relay {
     try (var backend = dialer.open(destination.backend())) {
       var head = backend.send(http.method(), destination.target(), headers, http.body());
       if (head.isUpgrade()) {
-        pipe(call.upgrade(head.headers()), backend);
+        pipe(call.upgrade(ConsoleIsolation.response(head.headers(), sandboxed)), backend);
       } else {
         answer(call, head, backend, "");
       }
@@ -188,7 +192,7 @@ public final class Relay {
       }
     }
     BearerToken.otherProtocols(http).ifPresent(others -> headers.add(new Header(BearerToken.PROTOCOLS, others)));
-    return headers;
+    return ConsoleIsolation.request(headers);
   }
 
   private static void pipe(Tunnel tunnel, BackendConnection backend) {
@@ -243,7 +247,7 @@ public final class Relay {
     return true;
   }
 
-  private static void page(ApiCall call, ResponseHead head, BackendConnection backend, LinkRewriter links)
+  private void page(ApiCall call, ResponseHead head, BackendConnection backend, LinkRewriter links)
       throws IOException {
     var html = new String(backend.body(head).readNBytes(ANSWER_BYTES_MAX), StandardCharsets.ISO_8859_1);
     var stream = new PacedStream(call.begin(head.status(), head.first("content-type"), responseHeaders(head, links)));
@@ -256,7 +260,7 @@ public final class Relay {
   }
 
   /** The backend's response headers, except those that this server sets. */
-  private static List<Header> responseHeaders(ResponseHead head, LinkRewriter links) {
+  private List<Header> responseHeaders(ResponseHead head, LinkRewriter links) {
     var responseHeaders = new ArrayList<Header>();
     for (var header : head.headers()) {
       var name = header.name().toLowerCase(Locale.ROOT);
@@ -266,15 +270,15 @@ public final class Relay {
         responseHeaders.add(header);
       }
     }
-    return responseHeaders;
+    return ConsoleIsolation.response(responseHeaders, sandboxed);
   }
 
-  private static void answer(ApiCall call, ResponseHead head, BackendConnection backend, String usualType)
+  private void answer(ApiCall call, ResponseHead head, BackendConnection backend, String usualType)
       throws IOException {
     answer(call, head, backend, usualType, new LinkRewriter("", ""));
   }
 
-  private static void answer(
+  private void answer(
       ApiCall call, ResponseHead head, BackendConnection backend, String usualType, LinkRewriter links)
       throws IOException {
     var type = head.first("content-type");

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.server;
 
 import dev.keelson.orchestrator.authn.ProxyHeaders;
+import dev.keelson.orchestrator.session.ConsoleSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.Optional;
  */
 public record AccessSettings(
     String issuer, Optional<Path> tokenFile, boolean anonymous, List<String> modes, Optional<Path> policyFile,
-    boolean bootstrapTokens, ProxyHeaders proxyHeaders, SingleSignOn singleSignOn) {
+    boolean bootstrapTokens, ProxyHeaders proxyHeaders, SingleSignOn singleSignOn, ConsoleSettings console) {
   public AccessSettings {
     modes = List.copyOf(modes);
   }
@@ -26,6 +27,7 @@ public record AccessSettings(
   /** Without single sign-on. */
   public AccessSettings(String issuer, Optional<Path> tokenFile, boolean anonymous, List<String> modes,
       Optional<Path> policyFile, boolean bootstrapTokens, ProxyHeaders proxyHeaders) {
-    this(issuer, tokenFile, anonymous, modes, policyFile, bootstrapTokens, proxyHeaders, SingleSignOn.NONE);
+    this(issuer, tokenFile, anonymous, modes, policyFile, bootstrapTokens, proxyHeaders, SingleSignOn.NONE,
+        ConsoleSettings.USUAL);
   }
 }

@@ -28,13 +28,18 @@ import dev.keelson.orchestrator.review.Reviews;
 import dev.keelson.orchestrator.server.background.Follower;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
 import dev.keelson.orchestrator.server.page.ProgramRoutes;
+import dev.keelson.orchestrator.session.ConsoleLogin;
+import dev.keelson.orchestrator.session.ConsoleSettings;
+import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.user.ClientCertificates;
 import dev.keelson.orchestrator.user.Subject;
 import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
@@ -124,12 +129,21 @@ final class AccessWiring implements AutoCloseable {
     followers.add(Follower.of(catalog, group, plural, observer));
   }
 
-  Gate gate(ProgramRoutes routes) {
+  /** Empty if the console is turned off. */
+  Optional<ConsoleLogin> console(ObjectStore store, Lookup lookup, SecureRandom random) {
+    return Optional.of(settings.console()).filter(ConsoleSettings::enabled).map(console -> new ConsoleLogin(
+        console, store, authentication(), singleSignOn::codeFlow, new ConsoleUrls(lookup), clock, random));
+  }
+
+  Gate gate(ProgramRoutes routes, Optional<ConsoleLogin> console) {
+    return new AccessGate(authentication(), console, new Access(authorizer), routes);
+  }
+
+  private Authentication authentication() {
     var certificates = new ClientCertificates(() -> keys.get().clientAuthorities(), clock);
     var proxies = new ClientCertificates(keys.get().frontProxy().callerAuthorities(), clock);
-    var authentication = new Authentication(new FrontProxyUsers(proxies, settings.proxyHeaders()), certificates,
+    return new Authentication(new FrontProxyUsers(proxies, settings.proxyHeaders()), certificates,
         tokens, audiences(), singleSignOn.anonymousPaths());
-    return new AccessGate(authentication, new Access(authorizer), routes);
   }
 
   /** The authentication settings published for aggregated servers, which must trust this server too. */

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.server;
 
+import dev.keelson.console.ConsoleFiles;
 import dev.keelson.orchestrator.authz.Access;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
@@ -12,6 +13,7 @@ import dev.keelson.orchestrator.server.page.VersionPage;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.grpc.CallMetrics;
+import dev.keelson.serving.http.HttpHandler;
 import dev.keelson.serving.http.server.HttpServer;
 import dev.keelson.serving.http.server.HttpServerLimits;
 import dev.keelson.serving.http.server.ListenAddress;
@@ -86,7 +88,9 @@ public final class ApiServer implements AutoCloseable {
     var tls = Tls.of(serving.key(), serving.chain(), keys.callerAuthorities());
     var wiring = new Wiring(store, settings, keys, clock, identities, parts);
     var handler = wiring.handler(threads);
-    var server = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(), handler,
+    HttpHandler front =
+        settings.access().console().enabled() ? new ConsoleHandler(new ConsoleFiles(), handler, threads) : handler;
+    var server = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(), front,
         HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX),
         CallMetrics.NONE, threads);
     parts.add(wiring.announcer()).start();

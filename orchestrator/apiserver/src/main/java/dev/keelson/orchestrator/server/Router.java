@@ -8,11 +8,13 @@ import dev.keelson.orchestrator.endpoint.Endpoints;
 import dev.keelson.orchestrator.measure.ResourceMetrics;
 import dev.keelson.orchestrator.server.page.Pages;
 import dev.keelson.orchestrator.server.page.ProgramRoutes;
+import dev.keelson.orchestrator.session.ConsoleLogin;
+import java.util.Optional;
 
 /** Finds the handler of a request. */
 record Router(
     Aggregator others, Availability availability, ResourceMetrics metrics, Endpoints endpoints,
-    DiscoveryPages discovery, ProgramRoutes program, Pages pages) {
+    DiscoveryPages discovery, ProgramRoutes program, Optional<ConsoleLogin> console, Pages pages) {
   void answer(ApiCall call) {
     if (others.answer(call, availability)) {
       return;
@@ -23,7 +25,8 @@ record Router(
       if (!endpoints.answer(call)) {
         Pages.unknown(call);
       }
-    } else if (!discovery.answer(call) && !program.answer(call)) {
+    } else if (!discovery.answer(call) && !program.answer(call)
+        && !(console.isPresent() && console.get().answer(call))) {
       pages.answer(call);
     }
   }

@@ -4,6 +4,7 @@ import dev.keelson.gotext.TextFile;
 import dev.keelson.orchestrator.authn.TokenAuthenticator;
 import dev.keelson.orchestrator.authn.WebhookTokens;
 import dev.keelson.orchestrator.authn.oidc.AuthenticationConfig;
+import dev.keelson.orchestrator.authn.oidc.CodeFlow;
 import dev.keelson.orchestrator.authn.oidc.OidcTokens;
 import dev.keelson.orchestrator.authz.Authorizer;
 import dev.keelson.orchestrator.authz.webhook.AuthorizationConfig;
@@ -31,6 +32,7 @@ final class SingleSignOnWiring implements AutoCloseable {
   private final Closer parts = new Closer();
   private final List<Family> families = new ArrayList<>();
   private Optional<AuthenticationConfig.Anonymous> anonymous = Optional.empty();
+  private Optional<OidcTokens> issuers = Optional.empty();
 
   /** Creates the authorizer of a type other than Webhook. */
   @FunctionalInterface
@@ -55,6 +57,7 @@ final class SingleSignOnWiring implements AutoCloseable {
       }
       families.addAll(oidc.families());
       kinds.add(oidc);
+      issuers = Optional.of(oidc);
     }
     settings.tokenWebhook().ifPresent(webhook -> kinds.add(new WebhookTokens(webhook, audiences, clock)));
     return kinds;
@@ -77,6 +80,11 @@ final class SingleSignOnWiring implements AutoCloseable {
   /** The paths that need no credentials. Valid after {@link #tokens}. */
   Predicate<String> anonymousPaths() {
     return anonymous.orElse(new AuthenticationConfig.Anonymous(access.anonymous(), Set.of()))::allows;
+  }
+
+  /** Empty while no issuer is configured. Valid after {@link #tokens}. */
+  Optional<CodeFlow> codeFlow() {
+    return issuers.flatMap(OidcTokens::codeFlow);
   }
 
   Authorizer authorizer(BuiltIn factory) throws IOException {

@@ -71,6 +71,7 @@ import dev.keelson.orchestrator.server.page.Page;
 import dev.keelson.orchestrator.server.page.Pages;
 import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.server.page.VersionPage;
+import dev.keelson.orchestrator.session.ConsoleLogin;
 import dev.keelson.orchestrator.storage.Compactor;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.verb.SystemFields;
@@ -194,11 +195,13 @@ final class Wiring {
     routes.addSelfAuthorizing("GET", NodeUsagePage.PATH,
         new NodeUsagePage(pipelines::usageHistory, figures, access())::answer);
     routes.addSelfAuthorizing("GET", WorkloadsPage.PATH, new WorkloadsPage(lookup::entries, access(), clock)::answer);
+    var console = access.console(store, lookup, random);
+    console.ifPresent(login -> routes.addSelfAuthorizing("POST", ConsoleLogin.TICKETS_PATH, login::issueTicket));
     var router = new Router(aggregator, availability,
         new ResourceMetrics(lookup, figures),
-        pipelines.endpoints(catalog, components()), discovery, routes,
+        pipelines.endpoints(catalog, components()), discovery, routes, console,
         flows.addDebugPages(pages(discovery, availability)).add("/metrics", metrics(traffic)));
-    return new ApiHandler(access.gate(routes), router, traffic, flows, threads, clock, auditor);
+    return new ApiHandler(access.gate(routes, console), router, traffic, flows, threads, clock, auditor);
   }
 
   private void keepHistory() {
@@ -211,7 +214,7 @@ final class Wiring {
 
   private Aggregator aggregator() {
     return new Aggregator(lookup, settings.addressPolicy().without(settings.address()), frontProxy::get,
-        settings.access().proxyHeaders(), random);
+        settings.access().proxyHeaders(), random, hasConsole());
   }
 
   /** Completes when what was defined before the start is served. */
@@ -240,7 +243,11 @@ final class Wiring {
         Stream.concat(now.signer().map(Identity::certificate).stream(), now.clientAuthorities().stream()).distinct()
             .toList());
     return new Relay(new Dialer(this::nodeIdentity, settings.nodes().authorities(), own,
-        settings.addressPolicy().without(settings.address()), clock));
+        settings.addressPolicy().without(settings.address()), clock), hasConsole());
+  }
+
+  private boolean hasConsole() {
+    return settings.access().console().enabled();
   }
 
   /** This server's client certificate for agents. Only a bootstrap binding grants it permissions. */

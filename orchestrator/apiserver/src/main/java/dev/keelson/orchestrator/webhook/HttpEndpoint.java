@@ -58,7 +58,7 @@ public record HttpEndpoint(String url, SSLContext tls, Optional<String> token) {
 
   /** Fails like {@link #post}. */
   public Response get(Duration timeout) throws IOException {
-    return send("GET", new byte[0], timeout);
+    return send("GET", List.of(), new byte[0], timeout);
   }
 
   /**
@@ -67,12 +67,19 @@ public record HttpEndpoint(String url, SSLContext tls, Optional<String> token) {
    * @throws IOException that says why there is no response, without the URL
    */
   public Response post(byte[] json, Duration timeout) throws IOException {
-    return send("POST", json, timeout);
+    return send("POST", List.of(new Header("Content-Type", "application/json")), json, timeout);
   }
 
-  private Response send(String method, byte[] body, Duration timeout) throws IOException {
+  /** As {@link #post}, for a URL-encoded form. */
+  public Response postForm(String form, List<Header> more, Duration timeout) throws IOException {
+    var headers = new ArrayList<>(more);
+    headers.add(new Header("Content-Type", "application/x-www-form-urlencoded"));
+    return send("POST", headers, form.getBytes(UTF_8), timeout);
+  }
+
+  private Response send(String method, List<Header> more, byte[] body, Duration timeout) throws IOException {
     try {
-      return Deadline.within(timeout, () -> exchange(method, body, timeout));
+      return Deadline.within(timeout, () -> exchange(method, more, body, timeout));
     } catch (TimeoutException | SocketTimeoutException late) {
       throw new IOException("context deadline exceeded", late);
     } catch (SSLException refused) {
@@ -82,12 +89,12 @@ public record HttpEndpoint(String url, SSLContext tls, Optional<String> token) {
     }
   }
 
-  private Response exchange(String method, byte[] body, Duration timeout) throws IOException {
+  private Response exchange(String method, List<Header> more, byte[] body, Duration timeout) throws IOException {
     // Unlike URI, URL also finds a host that contains an underscore.
     var target = URI.create(url).toURL();
     var host = target.getHost().replaceAll("[\\[\\]]", "");
     var request = new ClientRequest(method, (target.getPath().isEmpty() ? "/" : "") + target.getFile(),
-        target.getPort() < 0 ? target.getHost() : Sockets.authority(host, target.getPort()), headers(body), body);
+        target.getPort() < 0 ? target.getHost() : Sockets.authority(host, target.getPort()), headers(more), body);
     try (var plain = HttpsCaller.connect(host, target.getPort() < 0 ? target.getDefaultPort() : target.getPort(),
             timeout);
         var connection = new ClientConnection(
@@ -101,12 +108,10 @@ public record HttpEndpoint(String url, SSLContext tls, Optional<String> token) {
     }
   }
 
-  private List<Header> headers(byte[] body) {
+  private List<Header> headers(List<Header> more) {
     var headers = new ArrayList<>(List.of(new Header("Accept", "application/json, */*"),
         new Header("User-Agent", "kube-apiserver"), new Header("Connection", "close")));
-    if (body.length > 0) {
-      headers.add(new Header("Content-Type", "application/json"));
-    }
+    headers.addAll(more);
     token.ifPresent(bearer -> headers.add(new Header("Authorization", "Bearer " + bearer)));
     return headers;
   }

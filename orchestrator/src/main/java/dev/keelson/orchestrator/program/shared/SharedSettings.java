@@ -29,7 +29,7 @@ public final class SharedSettings {
   private static final List<Group> GROUPS = List.of(
       new Group(List.of("oidc-issuer-url", "authentication-config"), List.of("oidc-client-id", "oidc-ca-file",
           "oidc-username-claim", "oidc-username-prefix", "oidc-groups-claim", "oidc-groups-prefix",
-          "oidc-signing-algs", "oidc-required-claim")),
+          "oidc-signing-algs", "oidc-required-claim", "console-oidc-client-secret-file", "console-oidc-scopes")),
       new Group(List.of("authentication-token-webhook-config-file"),
           List.of("authentication-token-webhook-version", "authentication-token-webhook-cache-ttl")),
       new Group(List.of("authorization-mode", "authorization-config"), List.of("authorization-webhook-config-file",

@@ -6,6 +6,7 @@ import dev.keelson.gotext.GoQuote;
 import dev.keelson.orchestrator.user.VerifiedCache;
 import dev.keelson.orchestrator.value.Url;
 import dev.keelson.orchestrator.webhook.HttpEndpoint;
+import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.tls.KnownAuthorities;
 import java.io.IOException;
 import java.net.URI;
@@ -51,8 +52,7 @@ public record IssuerAddress(String url, String discoveryUrl, List<X509Certificat
   /** The body of a document; redirects are followed to https URLs, without the token. */
   String fetch(String document, Optional<String> token) throws IOException {
     try {
-      var tls = SSLContext.getInstance("TLS");
-      tls.init(null, new TrustManager[] {KnownAuthorities.orSystem(authorities)}, null);
+      var tls = tls();
       var target = document;
       for (int i = 0; i <= REDIRECTS_MAX && target.startsWith("https://"); i++) {
         var response = new HttpEndpoint(target, tls, i == 0 ? token : Optional.empty()).get(TIMEOUT);
@@ -68,5 +68,20 @@ public record IssuerAddress(String url, String discoveryUrl, List<X509Certificat
     } catch (IOException | GeneralSecurityException | IllegalArgumentException failed) {
       throw new IOException("Get " + GoQuote.quote(document) + ": " + failed.getMessage(), failed);
     }
+  }
+
+  /** Sends a form to one of the issuer's endpoints. It follows no redirect, because the form contains secrets. */
+  HttpEndpoint.Response post(String endpoint, String form, List<Header> headers) throws IOException {
+    try {
+      return new HttpEndpoint(endpoint, tls(), Optional.empty()).postForm(form, headers, TIMEOUT);
+    } catch (IOException | GeneralSecurityException failed) {
+      throw new IOException("Post " + GoQuote.quote(endpoint) + ": " + failed.getMessage(), failed);
+    }
+  }
+
+  private SSLContext tls() throws IOException, GeneralSecurityException {
+    var tls = SSLContext.getInstance("TLS");
+    tls.init(null, new TrustManager[] {KnownAuthorities.orSystem(authorities)}, null);
+    return tls;
   }
 }

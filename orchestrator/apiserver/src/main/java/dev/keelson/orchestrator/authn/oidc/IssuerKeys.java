@@ -41,6 +41,7 @@ final class IssuerKeys implements AutoCloseable {
   private final ReentrantLock fetching = new ReentrantLock();
   private final Thread thread = Thread.ofVirtual().name("oidc-keys").unstarted(this::run);
   private volatile List<JWK> keys = List.of();
+  private volatile JsonNode discovered = JSON.missingNode();
   private volatile String problem = "";
   private volatile Instant fetched = Instant.EPOCH;
 
@@ -67,6 +68,17 @@ final class IssuerKeys implements AutoCloseable {
       throw new BadCredentials("no key of the issuer matches the token's signature"
           + (problem.isEmpty() ? "" : ", and fetching its keys failed: " + problem));
     }
+  }
+
+  /** The issuer's discovery document, as last fetched. May wait for one fetch. */
+  JsonNode discovery() throws IOException {
+    if (discovered.isMissingNode()) {
+      refresh();
+    }
+    if (discovered.isMissingNode()) {
+      throw new IOException("the provider " + address.url() + " is not available: " + problem);
+    }
+    return discovered;
   }
 
   /** Only asymmetric verifiers are used, and they refuse algorithms for other types of keys (RFC 8725, 3.1). */
@@ -117,6 +129,7 @@ final class IssuerKeys implements AutoCloseable {
         throw new IOException("its discovery document names the issuer " + GoQuote.quote(issuer)
             + ", and the configured URL must be exactly the same");
       }
+      discovered = discovery;
       var published = document(discovery.path("jwks_uri").asText("")).path("keys");
       if (!published.isArray()) {
         throw new IOException("the document at its jwks_uri is not a key set");

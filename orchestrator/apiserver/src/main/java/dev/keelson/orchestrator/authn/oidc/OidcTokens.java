@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +48,7 @@ public final class OidcTokens implements TokenAuthenticator, AutoCloseable {
   public synchronized void configure(List<JwtIssuer> issuers) {
     var unused = new HashMap<IssuerAddress, IssuerKeys>();
     state.byIssuer.values().forEach(old -> unused.put(old.issuer().address(), old.keys()));
-    var byIssuer = new HashMap<String, JwtVerifier>();
+    var byIssuer = new LinkedHashMap<String, JwtVerifier>();
     for (var issuer : issuers) {
       var keys = Optional.ofNullable(unused.remove(issuer.address()))
           .orElseGet(() -> new IssuerKeys(issuer.address(), fetchTimes, clock).start());
@@ -109,6 +110,11 @@ public final class OidcTokens implements TokenAuthenticator, AutoCloseable {
     } catch (IOException failed) {
       throw new BadCredentials("failed to resolve the distributed claim " + name + ": " + failed.getMessage());
     }
+  }
+
+  /** For logging in through the first issuer; empty if there is none. */
+  public Optional<CodeFlow> codeFlow() {
+    return state.byIssuer.values().stream().findFirst().map(first -> new CodeFlow(first.issuer(), first.keys()));
   }
 
   public List<Family> families() {

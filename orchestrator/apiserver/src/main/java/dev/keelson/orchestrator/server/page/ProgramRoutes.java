@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * and authorization, as non-resource URLs. Any thread.
  */
 public final class ProgramRoutes {
-  private static final String PREFIX = "/keelson/";
+  public static final String PREFIX = "/keelson/";
 
   private final List<Route> routes = new CopyOnWriteArrayList<>();
   private volatile boolean complete;

@@ -25,7 +25,7 @@ final class ProxyEndpointsTest {
   private final ProxyEndpoints proxies =
       new ProxyEndpoints(lookup, new Relay(
           new Dialer(Optional::empty, List.of(), List::of, new AddressPolicy(List.of(), false),
-              InstantSource.system())));
+              InstantSource.system()), true));
 
   private Optional<String> first(String... addresses) {
     var all = Trees.json("{'addresses':[" + String.join(",", addresses) + "]}");

@@ -1,0 +1,102 @@
+package dev.keelson.orchestrator.session;
+
+import dev.keelson.console.ConsoleFiles;
+import dev.keelson.console.RequestCheck;
+import dev.keelson.orchestrator.authn.Authentication;
+import dev.keelson.orchestrator.authn.Credential;
+import dev.keelson.orchestrator.authn.oidc.CodeFlow;
+import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.request.RequestInfo;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.storage.ObjectStore;
+import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.http.HttpCall;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The console's login routes, and the user of a request that has its cookie. Any thread that may block. */
+public final class ConsoleLogin {
+  /** Where an authenticated client creates a one-time ticket. */
+  public static final String TICKETS_PATH = "/keelson/v1/console/tickets";
+
+  private static final String SESSION = ConsoleFiles.ROOT + "session";
+  private static final Set<String> PATHS = Set.of(SESSION, OidcLogin.START, OidcLogin.CALLBACK);
+
+  private final Authentication authentication;
+  private final CookieSessions sessions;
+  private final Tickets tickets;
+  private final OidcLogin oidc;
+  private final SessionPage page;
+
+  /**
+   * Reads nothing from the store before the first request.
+   *
+   * @param provider empty while no OIDC issuer is configured
+   * @param servers the URL of the console on each server
+   */
+  public ConsoleLogin(ConsoleSettings settings, ObjectStore store, Authentication authentication,
+      Supplier<Optional<CodeFlow>> provider, Supplier<List<String>> servers, InstantSource clock, SecureRandom random) {
+    this.authentication = authentication;
+    this.sessions = new CookieSessions(
+        new Sessions(new StoredLogins(store, "sessions", Limits.SESSION_LIFETIME, clock, random)), authentication);
+    this.tickets = new Tickets(new StoredLogins(store, "tickets", Limits.TICKET_LIFETIME, clock, random), sessions);
+    this.oidc = new OidcLogin(provider, settings, sessions, random);
+    this.page = new SessionPage(sessions, tickets, oidc, servers);
+  }
+
+  /** Whether the path is a login route. These need no permission, and no credentials. */
+  public static boolean isLoginPath(String path) {
+    return PATHS.contains(path);
+  }
+
+  /** As {@link Authentication#authenticate}; a request without a certificate or a token may have a session instead. */
+  public User authenticate(HttpCall call, RequestInfo info) {
+    try {
+      return usesSession(call, info) ? sessions.user(call).orElseThrow(Refusals::unauthorized)
+          : authentication.authenticate(call);
+    } catch (Refusal refusal) {
+      if (refusal.reason() == Reason.UNAUTHORIZED && isLoginPath(info.path())) {
+        return User.ANONYMOUS;
+      }
+      throw refusal;
+    }
+  }
+
+  /**
+   * True also for the console's requests without the cookie: status 401 makes the page log in again, whereas an
+   * anonymous user would get 403.
+   */
+  private static boolean usesSession(HttpCall call, RequestInfo info) {
+    boolean hasCookie = CookieSessions.COOKIE.read(call).isPresent();
+    if ((!hasCookie && call.header(RequestCheck.HEADER).isEmpty()) || !Credential.of(call).isEmpty()
+        || info.target().filter(target -> target.subresource().equals("proxy")).isPresent()) {
+      return false;
+    }
+    if (RequestCheck.isUnsafe(call)) {
+      CookieSessions.requireOwnPage(call);
+    }
+    return RequestCheck.problem(call).isEmpty();
+  }
+
+  /** Answers a request, or returns false if its path is no login route. */
+  public boolean answer(ApiCall call) {
+    var path = call.info().path();
+    if (path.equals(SESSION)) {
+      page.answer(call);
+    } else if (isLoginPath(path)) {
+      oidc.answer(call);
+    }
+    return isLoginPath(path);
+  }
+
+  /** Answers with a one-time ticket for the caller. */
+  public void issueTicket(ApiCall call) {
+    tickets.issue(call);
+  }
+}

@@ -1,0 +1,65 @@
+package dev.keelson.orchestrator.session;
+
+import dev.keelson.console.ConsoleCookie;
+import dev.keelson.console.RequestCheck;
+import dev.keelson.orchestrator.audit.AuditContext;
+import dev.keelson.orchestrator.authn.Authentication;
+import dev.keelson.orchestrator.authn.Credential;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.user.BadCredentials;
+import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.HttpCall;
+import java.util.Optional;
+
+/** Connects the session cookie to sessions, and sessions to users. */
+record CookieSessions(Sessions sessions, Authentication authentication) {
+  static final ConsoleCookie COOKIE = ConsoleCookie.session("cluster");
+
+  /** The audit annotation with the user who has logged in, since the request itself is anonymous. */
+  private static final String LOGIN = "keelson.dev/console-login";
+
+  /** Empty if there is no valid session. The request must have passed the {@link RequestCheck}. */
+  Optional<User> user(HttpCall call) {
+    return handle(call).flatMap(sessions::find).flatMap(this::user);
+  }
+
+  /** Empty if the credential is not valid any more, or now belongs to another name. */
+  Optional<User> user(Login login) {
+    return user(login.credential()).filter(user -> user.name().equals(login.user()));
+  }
+
+  Optional<User> user(Credential credential) {
+    try {
+      return authentication.verify(credential);
+    } catch (BadCredentials _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Replaces the browser's session, and returns the header that sets the cookie. */
+  Header start(HttpCall call, User user, Credential credential) {
+    handle(call).ifPresent(sessions::end);
+    var handle = sessions.create(user.name(), credential);
+    AuditContext.current().annotate(LOGIN, user.name());
+    return COOKIE.set(call, handle.text(), Limits.SESSION_LIFETIME);
+  }
+
+  /** Returns the header that removes the cookie. */
+  Header end(HttpCall call) {
+    handle(call).ifPresent(sessions::end);
+    return COOKIE.clear(call);
+  }
+
+  /** Throws a refusal with status 403 unless the console's page has sent the request. */
+  static void requireOwnPage(HttpCall call) {
+    RequestCheck.problem(call).ifPresent(problem -> {
+      throw new Refusal(Reason.FORBIDDEN, "forbidden: " + problem);
+    });
+  }
+
+  private static Optional<Handle> handle(HttpCall call) {
+    return COOKIE.read(call).flatMap(Handle::parse);
+  }
+}

@@ -1,0 +1,37 @@
+package dev.keelson.orchestrator.session;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.keelson.orchestrator.user.VerifiedCache;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/**
+ * The text of a cookie or a ticket.
+ *
+ * @param owner a digest of the user's name; it groups a user's keys in the store, so that they can be counted
+ */
+record Handle(String owner, Secret secret) {
+  private static final int OWNER_BYTES = 12;
+
+  static Handle generate(String user, SecureRandom random) {
+    return new Handle(HexFormat.of().formatHex(VerifiedCache.sha256(user.getBytes(UTF_8)), 0, OWNER_BYTES),
+        Secret.generate(random));
+  }
+
+  static Optional<Handle> parse(String text) {
+    var parts = text.split("\\.", 2);
+    return parts.length == 2 && parts[0].length() == 2 * OWNER_BYTES && parts[0].chars().allMatch(HexFormat::isHexDigit)
+        ? Secret.parse(parts[1]).map(secret -> new Handle(parts[0], secret)) : Optional.empty();
+  }
+
+  String text() {
+    return owner + "." + secret.text();
+  }
+
+  /** The end of the key in the store. */
+  String key() {
+    return owner + "/" + secret.derive("key");
+  }
+}

@@ -1,0 +1,32 @@
+package dev.keelson.orchestrator.session;
+
+import java.time.Duration;
+
+/** The limits of console sessions. */
+final class Limits {
+  /** A working day. */
+  static final Duration SESSION_LIFETIME = Duration.ofHours(12);
+
+  /** Enough to copy a link to another machine, and to accept a certificate warning. */
+  static final Duration TICKET_LIFETIME = Duration.ofMinutes(5);
+
+  /** Enough to type a password and a second factor at the provider. */
+  static final Duration OIDC_LIFETIME = Duration.ofMinutes(10);
+
+  /** Sessions of one user, and also tickets; one more ends the oldest. */
+  static final int PER_USER_MAX = 32;
+
+  /** Sessions of all users, and also tickets. Each has a few kilobytes. */
+  static final int TOTAL_MAX = 5_000;
+
+  /** How long a request waits for the store to confirm a session that this server has seen before. */
+  static final Duration STORE_PATIENCE = Duration.ofSeconds(1);
+
+  /** Anybody can send an invented cookie, and it is looked up before flow control. */
+  static final int UNKNOWN_LOOKUPS_MAX = 64;
+
+  /** Anybody can send an invented code, and a slow provider holds a seat of flow control for each. */
+  static final int PROVIDER_CALLS_MAX = 8;
+
+  private Limits() {}
+}

@@ -1,0 +1,135 @@
+package dev.keelson.orchestrator.session;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.keelson.console.ConsoleCookie;
+import dev.keelson.console.ConsoleFiles;
+import dev.keelson.console.SecurityHeaders;
+import dev.keelson.orchestrator.authn.Credential;
+import dev.keelson.orchestrator.authn.oidc.CodeFlow;
+import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.user.BadCredentials;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.HttpCall;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * Logs a browser in through the OIDC provider. State, nonce and PKCE verifier are derived from a secret in a cookie, so
+ * any server can finish a login, and an anonymous client causes no write to the store.
+ */
+final class OidcLogin {
+  static final String START = ConsoleFiles.ROOT + "oidc/start";
+  static final String CALLBACK = ConsoleFiles.ROOT + "oidc/callback";
+
+  private static final ConsoleCookie COOKIE = ConsoleCookie.login();
+
+  /** A page of the console, so that a link cannot redirect to another site. */
+  private static final Pattern NEXT = Pattern.compile("/ui/(?!oidc/)[!-~&&[^\\\\#]]{0,800}");
+  private static final int ERROR_CHARACTERS_MAX = 500;
+
+  private final Supplier<Optional<CodeFlow>> provider;
+  private final ConsoleSettings settings;
+  private final CookieSessions sessions;
+  private final SecureRandom random;
+  private final Semaphore providerCalls = new Semaphore(Limits.PROVIDER_CALLS_MAX);
+
+  OidcLogin(Supplier<Optional<CodeFlow>> provider, ConsoleSettings settings, CookieSessions sessions,
+      SecureRandom random) {
+    this.provider = provider;
+    this.settings = settings;
+    this.sessions = sessions;
+    this.random = random;
+  }
+
+  boolean isConfigured() {
+    return provider.get().isPresent();
+  }
+
+  /** Answers {@link #START} or {@link #CALLBACK}, always with a redirect. */
+  void answer(ApiCall call) {
+    if (!call.http().method().equals("GET")) {
+      throw Refusals.methodNotAllowed();
+    }
+    if (!providerCalls.tryAcquire()) {
+      fail(call, "too many logins are in progress; try again");
+      return;
+    }
+    try {
+      var flow = provider.get().orElseThrow(() -> new IOException("no OIDC provider is configured"));
+      if (call.http().path().equals(START)) {
+        start(call, flow);
+      } else {
+        finish(call, flow);
+      }
+    } catch (IOException | Refusal failed) {
+      fail(call, String.valueOf(failed.getMessage()));
+    } catch (BadCredentials bad) {
+      fail(call, bad.why());
+    } finally {
+      providerCalls.release();
+    }
+  }
+
+  private void start(ApiCall call, CodeFlow flow) throws IOException {
+    var secret = Secret.generate(random);
+    var next = URLEncoder.encode(page(call.query().text("next")), UTF_8);
+    redirect(call, flow.authorizationUrl(attempt(call.http(), secret), settings.scopes()),
+        COOKIE.set(call.http(), secret.text() + "." + next, Limits.OIDC_LIFETIME));
+  }
+
+  private void finish(ApiCall call, CodeFlow flow) throws IOException {
+    var http = call.http();
+    var query = call.query();
+    var cookie = COOKIE.read(http).orElse("").split("\\.", 2);
+    var attempt = Secret.parse(cookie[0]).map(secret -> attempt(http, secret))
+        .filter(own -> MessageDigest.isEqual(own.state().getBytes(UTF_8), query.text("state").getBytes(UTF_8)))
+        .orElseThrow(() -> new IOException("this browser has not started the login, or took too long; try again"));
+    if (query.text("code").isEmpty()) {
+      throw new IOException("the provider refused: " + query.text("error") + " " + query.text("error_description"));
+    }
+    var credential = Credential.ofToken(flow.redeem(attempt, query.text("code"), settings.clientSecret()));
+    var user = sessions.authentication().verify(credential)
+        .orElseThrow(() -> new IOException("the ID token is too long, or its issuer is no longer configured"));
+    redirect(call, page(decode(cookie[cookie.length - 1])), sessions.start(http, user, credential), COOKIE.clear(http));
+  }
+
+  private static CodeFlow.Attempt attempt(HttpCall http, Secret secret) {
+    return new CodeFlow.Attempt(http.scheme() + "://" + http.header("host").orElse("") + CALLBACK,
+        secret.derive("state"), secret.derive("nonce"), secret.derive("verifier"));
+  }
+
+  private static String page(String wanted) {
+    return NEXT.matcher(wanted).matches() ? wanted : ConsoleFiles.ROOT;
+  }
+
+  private static String decode(String encoded) {
+    try {
+      return URLDecoder.decode(encoded, UTF_8);
+    } catch (IllegalArgumentException _) {
+      return "";
+    }
+  }
+
+  private static void fail(ApiCall call, String cause) {
+    var text = "Single sign-on failed: " + cause.substring(0, Math.min(cause.length(), ERROR_CHARACTERS_MAX)).strip();
+    redirect(call, ConsoleFiles.ROOT + "#error=" + URLEncoder.encode(text, UTF_8).replace("+", "%20"));
+  }
+
+  private static void redirect(ApiCall call, String location, Header... cookies) {
+    var headers = SecurityHeaders.data();
+    headers.add(new Header("Location", location));
+    headers.addAll(List.of(cookies));
+    call.replyAsIs(303, "", new byte[0], headers);
+  }
+}
