@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.PkiDirectory;
 import dev.keelson.orchestrator.pki.ServingNames;
@@ -38,6 +39,12 @@ final class AuditedApi implements AutoCloseable {
 
   /** @param policy without apiVersion and kind */
   AuditedApi(Path directory, String policy, String... flags) throws IOException {
+    this(directory, new MemoryStore(true), InstantSource.system(), policy, flags);
+  }
+
+  /** Servers of one cluster have the same directory and the same store. */
+  AuditedApi(Path directory, MemoryStore store, InstantSource clock, String policy, String... flags)
+      throws IOException {
     log = directory.resolve("log/audit.log");
     var words = new ArrayList<>(List.of(flags));
     words.addAll(List.of("--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", "--audit-log-path=" + log,
@@ -47,7 +54,7 @@ final class AuditedApi implements AutoCloseable {
             alice,alice,u1,system:masters
             bob,bob,u2
             """)));
-    server = open(directory, words);
+    server = open(directory, store, clock, words);
     server.routes().complete();
     var kubeconfig = Files.writeString(directory.resolve("kubeconfig"), """
         clusters: [{name: c, cluster: {server: "https://127.0.0.1", certificate-authority: ca.crt}}]
@@ -58,8 +65,8 @@ final class AuditedApi implements AutoCloseable {
   }
 
   /** Another process can take the port before the server opens it. */
-  private static ApiServer open(Path directory, List<String> words) throws IOException {
-    var clock = InstantSource.system();
+  private static ApiServer open(Path directory, MemoryStore store, InstantSource clock, List<String> words)
+      throws IOException {
     var loopback = InetAddress.getLoopbackAddress();
     while (true) {
       var flags = new ApiFlags();
@@ -70,7 +77,7 @@ final class AuditedApi implements AutoCloseable {
         flags.securePort = free.getLocalPort();
       }
       try {
-        return ApiServer.open(new MemoryStore(true), flags.settings(List.of()), keys, clock, new SecureRandom());
+        return ApiServer.open(store, flags.settings(List.of()), keys, clock, new SecureRandom());
       } catch (IOException refused) {
         if (!String.valueOf(refused.getMessage()).endsWith("address already in use")) {
           throw refused;
@@ -81,6 +88,10 @@ final class AuditedApi implements AutoCloseable {
 
   ProgramRoutes routes() {
     return server.routes();
+  }
+
+  ClusterKeys keys() {
+    return server.keys().get();
   }
 
   URI uri(String scheme, String target) {

@@ -49,6 +49,9 @@ final class FakeProvider implements AutoCloseable {
   final Path authority;
   final Path kubeconfig;
   volatile String status = "{}";
+  /** The Authorization header and the form of each request to the token endpoint, which responds with this token. */
+  final List<String> tokenRequests = new CopyOnWriteArrayList<>();
+  volatile String idToken = "";
   volatile boolean isDown;
   /** Completes when a request has arrived after {@link #hang}. */
   final CompletableFuture<Boolean> isHanging = new CompletableFuture<>();
@@ -130,7 +133,13 @@ final class FakeProvider implements AutoCloseable {
           yield Yaml.node("{status: " + status + "}").toString();
         }
         case "/groups" -> token("groups: [remote]");
-        default -> Yaml.node("{issuer: '" + url() + "', jwks_uri: '" + url() + "/keys'}").toString();
+        case "/token" -> {
+          tokenRequests.add(exchange.getRequestHeaders().getFirst("Authorization") + " "
+              + new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+          yield "{\"id_token\": \"" + idToken + "\"}";
+        }
+        default -> Yaml.node("{issuer: '" + url() + "', jwks_uri: '" + url() + "/keys', authorization_endpoint: '"
+            + url() + "/authorize', token_endpoint: '" + url() + "/token'}").toString();
       };
       exchange.sendResponseHeaders(isDown ? 404 : Objects.requireNonNullElse(failures.poll(), 200), 0);
       exchange.getResponseBody().write(body.getBytes(UTF_8));
