@@ -9,6 +9,7 @@ import dev.keelson.agent.program.HollowCommand;
 import dev.keelson.agent.program.TokenCommand;
 import dev.keelson.discovery.NameCache;
 import dev.keelson.dist.addons.AddonsCommand;
+import dev.keelson.dist.console.ConsoleCommand;
 import dev.keelson.dist.images.ImagesCommand;
 import dev.keelson.dist.training.ModuleClasses;
 import dev.keelson.localcluster.command.DownCommand;
@@ -86,6 +87,7 @@ public final class Main implements Callable<Integer> {
       AddonsCommand.class,
       CrictlCommand.class,
       AnyClusterStatus.class,
+      ConsoleCommand.class,
       RestoreCommand.class,
       RejoinCommand.class,
       SupportBundleCommand.class,

@@ -14,19 +14,19 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The flags that select a cluster. */
-final class ClusterOptions {
+public final class ClusterOptions {
   @Option(names = "--kubeconfig", paramLabel = "FILE", description = "Path to an administrator's kubeconfig file.")
   private @Nullable Path kubeconfig;
 
   @Mixin
   private DirectoryOption directory = new DirectoryOption();
 
-  int flagsGiven() {
+  public int flagsGiven() {
     return (kubeconfig == null ? 0 : 1) + (directory.given().isPresent() ? 1 : 0);
   }
 
   /** KUBECONFIG comes before this machine's cluster, so that an add-on goes where the user's kubectl looks for it. */
-  Path kubeconfig(MachineLayout machine, Map<String, String> environment) throws IOException {
+  public Path kubeconfig(MachineLayout machine, Map<String, String> environment) throws IOException {
     if (kubeconfig != null) {
       return kubeconfig;
     }

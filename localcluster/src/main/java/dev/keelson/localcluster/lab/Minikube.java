@@ -158,11 +158,17 @@ public final class Minikube implements Runnable {
     return keelson.applyAsInt(command);
   }
 
-  @Command(name = "dashboard", description = "Prints the URL of the Kubernetes dashboard, if you have installed it.")
-  void dashboard(@Mixin UrlFlag url) throws IOException {
-    printUrls(named(DASHBOARD).orElseThrow(() -> new UserError("Keelson includes no dashboard, and the cluster has no"
-        + " Service \"" + DASHBOARD + "\": install one, or use \"kubectl get all --all-namespaces\"")), false);
+  @Command(name = "dashboard", description = "Prints a one-time link to the web console (keelson console), or the URL"
+      + " of the Kubernetes dashboard if you have installed it.")
+  int dashboard(@Mixin UrlFlag url) throws IOException {
+    var installed = named(DASHBOARD);
+    if (installed.isEmpty()) {
+      var where = "--dir=" + cluster().directory();
+      return keelson.applyAsInt(url.isBare ? List.of("console", where, "--url") : List.of("console", where));
+    }
+    printUrls(installed.get(), false);
     url.explain(err());
+    return 0;
   }
 
   @Command(name = "service", description = "Prints the URLs of a Service, or with \"list\" of all Services.")
