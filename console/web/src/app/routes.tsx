@@ -13,8 +13,10 @@ import {navigate, useLocation} from './location';
 const PAGES: Record<string, ComponentType<{segments: string[]}>> = {
   '': lazy(() => import('../views/overview/OverviewPage')),
   'r': ResourcePage,
+  'kinds': lazy(() => import('../views/kinds/KindsPage')),
 };
 
+const ListPage = lazy<{kind: Kind}>(() => import('../views/list/ListPage'));
 const ObjectPage = lazy<{kind: Kind; name: string}>(() => import('../views/object/ObjectPage'));
 
 export function Routes(): JSX.Element {
@@ -44,7 +46,7 @@ function ResourcePage({segments: [group = '', resource = '', name]}: {segments: 
       : <Loading />;
   }
   const key = `${group}/${resource}/${name}`;
-  return name ? <ObjectPage key={key} kind={kind} name={name} /> : <Empty title="No such page" />;
+  return name ? <ObjectPage key={key} kind={kind} name={name} /> : <ListPage key={key} kind={kind} />;
 }
 
 function decode(segment: string): string {

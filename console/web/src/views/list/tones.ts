@@ -33,7 +33,8 @@ export function toneOfCell(column: Column, text: string, cells: string[]): Tone 
   const [, ready, wanted] = /^(\d+)\/(\d+)$/.exec(text) ?? [];
   if (wanted) {
     // The containers of a pod that has finished are not meant to be ready.
-    return wanted === '0' || cells.includes('Completed') ? 'neutral' : Number(ready) >= Number(wanted) ? 'good' : 'warn';
+    const isIdle = wanted === '0' || cells.includes('Completed');
+    return isIdle ? 'neutral' : Number(ready) >= Number(wanted) ? 'good' : 'warn';
   }
   return /^true/i.test(text) ? 'good' : /^false/i.test(text) ? 'bad' : text === 'Unknown' ? 'warn' : undefined;
 }
