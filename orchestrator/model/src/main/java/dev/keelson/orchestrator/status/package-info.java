@@ -1,5 +1,5 @@
 /**
- * Kubernetes' errors: the Status object with its reasons and messages.
+ * Kubernetes' errors: the Status object with its reasons and messages. Also the remedies that explanations suggest.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.status.Refusals}. No state.
  *

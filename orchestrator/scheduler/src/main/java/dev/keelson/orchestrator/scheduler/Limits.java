@@ -16,5 +16,12 @@ final class Limits {
   /** With nothing to do, the thread looks again after so long at the latest. */
   static final Duration IDLE_MAX = Duration.ofSeconds(30);
 
+  /** Requests for an explanation that wait while another one is computed. */
+  static final int EXPLANATIONS_WAITING_MAX = 16;
+  /** How long such a request waits for its turn, and then for the informers. */
+  static final Duration EXPLANATION_WAIT_MAX = Duration.ofSeconds(10);
+  /** How long the informers stay open after an explanation, so that a view that refreshes does not list all pods. */
+  static final Duration EXPLANATION_LINGER = Duration.ofSeconds(30);
+
   private Limits() {}
 }

@@ -86,12 +86,7 @@ public record Feasibility(
    * there already, and also without them, because they may never come.
    */
   public Optional<Rejection> rejection(NodeInfo node, PodInfo pod, List<PodInfo> nominated) {
-    var full = node;
-    for (var other : nominated) {
-      if (other.priority() >= pod.priority() && !other.uid().equals(pod.uid())) {
-        full = full.plus(other.on(node.name()));
-      }
-    }
+    var full = withNominated(node, pod, nominated);
     if (full.pods().size() > node.pods().size()) {
       var rejection = after(node, full).rejection(full);
       if (rejection.isPresent()) {
@@ -99,5 +94,21 @@ public record Feasibility(
       }
     }
     return rejection(node);
+  }
+
+  /** The node with those of its nominated pods that go before this pod. */
+  public static NodeInfo withNominated(NodeInfo node, PodInfo pod, List<PodInfo> nominated) {
+    var full = node;
+    for (var other : nominated) {
+      if (other.priority() >= pod.priority() && !other.uid().equals(pod.uid())) {
+        full = full.plus(other.on(node.name()));
+      }
+    }
+    return full;
+  }
+
+  /** The first {@link Check#detail} for the node. */
+  public Optional<String> detail(NodeInfo node) {
+    return questions.stream().flatMap(question -> question.check().detail(node).stream()).findFirst();
   }
 }

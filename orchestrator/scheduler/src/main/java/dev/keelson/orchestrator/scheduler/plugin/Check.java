@@ -8,6 +8,11 @@ import java.util.Optional;
 public interface Check {
   Optional<FilterFailure> objection(NodeInfo node);
 
+  /** The counts behind an objection to this node, if only this check knows them. Scheduling does not call it. */
+  default Optional<String> detail(NodeInfo node) {
+    return Optional.empty();
+  }
+
   /** The same question in a cluster where one node has other pods. */
   default Check after(NodeInfo before, NodeInfo after) {
     return this;

@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.scheduler.plugin.Check;
 import dev.keelson.orchestrator.scheduler.plugin.FilterFailure;
 import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
+import dev.keelson.orchestrator.scheduler.snapshot.PodTerm;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 import java.util.Optional;
 
@@ -68,6 +69,24 @@ record AffinityCheck(PodInfo pod, TermMatches matches, TopologyCounts wanted, To
       }
     }
     return averse.isAnyAt(node) ? AVERSE : Optional.empty();
+  }
+
+  @Override
+  public Optional<String> detail(NodeInfo node) {
+    var terms = pod.constraints().pods();
+    if (!isNear(node)) {
+      return terms.required().stream().filter(term -> wanted.at(term.topologyKey(), node) == 0).findFirst()
+          .map(term -> describe(term, 0, node));
+    }
+    return terms.forbidden().stream().filter(term -> unwanted.at(term.topologyKey(), node) > 0).findFirst()
+        .map(term -> describe(term, unwanted.at(term.topologyKey(), node), node));
+  }
+
+  private static String describe(PodTerm term, long pods, NodeInfo node) {
+    var domain = node.facts().labels().get(term.topologyKey());
+    return domain == null ? "The node has no label " + term.topologyKey()
+        : "Pods that match {" + term.selector().map(Object::toString).orElse("") + "}: " + pods + " in "
+            + term.topologyKey() + "=" + domain;
   }
 
   private boolean isNear(NodeInfo node) {

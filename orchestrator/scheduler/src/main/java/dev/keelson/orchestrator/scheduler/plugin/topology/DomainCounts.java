@@ -53,6 +53,11 @@ final class DomainCounts {
     return (long) counts.getOrDefault(domain, 0) + self - least() > rule.skewMax();
   }
 
+  String describe(String domain) {
+    return "Matching pods: " + counts.getOrDefault(domain, 0) + " in " + rule.topologyKey() + "=" + domain
+        + ", global minimum " + least() + ", maxSkew " + rule.skewMax();
+  }
+
   private int least() {
     var known = least;
     if (known == null) {

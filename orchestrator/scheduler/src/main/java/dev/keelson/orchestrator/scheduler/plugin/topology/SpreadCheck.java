@@ -56,4 +56,18 @@ record SpreadCheck(PodInfo pod, List<DomainCounts> domains) implements Check {
     }
     return Optional.empty();
   }
+
+  @Override
+  public Optional<String> detail(NodeInfo node) {
+    for (var each : domains) {
+      var domain = node.facts().labels().get(each.rule().topologyKey());
+      if (domain == null) {
+        return Optional.of("The node has no label " + each.rule().topologyKey());
+      }
+      if (each.isTooManyWithOneMoreIn(domain)) {
+        return Optional.of(each.describe(domain));
+      }
+    }
+    return Optional.empty();
+  }
 }

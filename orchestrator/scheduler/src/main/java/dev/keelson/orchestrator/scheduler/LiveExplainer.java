@@ -1,0 +1,137 @@
+package dev.keelson.orchestrator.scheduler;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.informer.InformerPool;
+import dev.keelson.orchestrator.client.informer.Informers;
+import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.scheduler.explain.Explainer;
+import dev.keelson.orchestrator.scheduler.explain.Explanation;
+import dev.keelson.orchestrator.scheduler.explain.Explanation.State;
+import dev.keelson.orchestrator.scheduler.plugin.Profile;
+import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
+import dev.keelson.orchestrator.scheduler.snapshot.ClusterState;
+import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
+import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
+import dev.keelson.orchestrator.scheduler.snapshot.read.NodeReader;
+import dev.keelson.orchestrator.scheduler.snapshot.read.PodReader;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.status.Remedy;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains pods that have no node, one at a time, whether or not this process leads. It shares the informers of the
+ * scheduler and the controllers where they run, and otherwise starts them for as long as requests arrive. Any thread.
+ */
+public final class LiveExplainer implements AutoCloseable {
+  private final InformerPool pool;
+  private final SchedulerConfiguration configuration;
+  /** Guards the fields below. */
+  private final ReentrantLock turn = new ReentrantLock(true);
+  private @Nullable Informers informers;
+  private long requests;
+
+  public LiveExplainer(InformerPool pool, SchedulerConfiguration configuration) {
+    this.pool = pool;
+    this.configuration = configuration;
+  }
+
+  /**
+   * Blocks.
+   *
+   * @param seesCluster whether the user may list nodes and the pods of all namespaces
+   * @throws Refusal 429 if too many requests wait, 503 if the cluster's state cannot be read in time
+   */
+  public Explanation explain(ObjectNode object, boolean seesCluster) throws InterruptedException {
+    var pod = PodReader.read(object);
+    var own = new Remedy.Target("Pod", pod.id().namespace(), pod.id().name());
+    var gates = object.path("spec").path("schedulingGates").findValues("name").stream().map(JsonNode::asText).toList();
+    if (!gates.isEmpty()) {
+      return Explanation.of(State.BLOCKED, "Scheduling gates hold this pod back",
+          List.of("The scheduler ignores a pod until all of its gates are removed: " + String.join(", ", gates) + "."),
+          List.of(Remedy.of("Check the controller that should remove them, or remove spec.schedulingGates.", own)));
+    }
+    var scheduler = Observation.schedulerName(object);
+    var profile = configuration.profiles().get(scheduler);
+    if (profile == null) {
+      return Explanation.of(State.BLOCKED, "This pod is waiting for the scheduler \"" + scheduler + "\"",
+          List.of("The built-in scheduler handles only " + String.join(", ", configuration.profiles().keySet()) + "."),
+          List.of(Remedy.of("Check that this scheduler is running, or remove spec.schedulerName.", own)));
+    }
+    return inTurn(pod, profile, seesCluster);
+  }
+
+  private Explanation inTurn(PodInfo pod, Profile profile, boolean seesCluster) throws InterruptedException {
+    if (turn.getQueueLength() >= Limits.EXPLANATIONS_WAITING_MAX
+        || !turn.tryLock(Limits.EXPLANATION_WAIT_MAX.toMillis(), MILLISECONDS)) {
+      throw Refusals.tooManyRequests("too many pods are being explained; try again later", 1);
+    }
+    try {
+      var snapshot = snapshot(pod);
+      return seesCluster ? Explainer.inFull(pod, snapshot, profile) : Explainer.restricted(pod, snapshot, profile);
+    } finally {
+      long request = ++requests;
+      turn.unlock();
+      CompletableFuture.delayedExecutor(Limits.EXPLANATION_LINGER.toMillis(), MILLISECONDS, Thread::startVirtualThread)
+          .execute(() -> releaseAfter(request));
+    }
+  }
+
+  private Snapshot snapshot(PodInfo explained) throws InterruptedException {
+    var open = informers == null ? pool.open() : informers;
+    informers = open;
+    var nodes = open.of(ResourceTypes.NODES);
+    var pods = open.of(ResourceTypes.PODS);
+    var cluster = new InformedCluster(open, new InformedVolumes(open));
+    try {
+      open.synced().get(Limits.EXPLANATION_WAIT_MAX.toMillis(), MILLISECONDS);
+    } catch (ExecutionException | TimeoutException _) {
+      throw Refusals.unavailable("the server has not read all nodes and pods yet; try again later");
+    }
+    var state = new ClusterState();
+    nodes.all().forEach(node -> state.put(NodeReader.read(node)));
+    pods.all().stream().filter(pod -> !PodPhase.isEnded(pod)).map(PodReader::read)
+        .filter(pod -> !pod.uid().equals(explained.uid())).forEach(pod -> {
+          if (!pod.placement().node().isEmpty()) {
+            state.put(pod);
+          } else if (!pod.placement().nominatedNode().isEmpty() && !pod.placement().deleting()) {
+            state.nominate(pod, pod.placement().nominatedNode());
+          }
+        });
+    return state.snapshot(cluster);
+  }
+
+  private void releaseAfter(long request) {
+    turn.lock();
+    try {
+      if (request == requests) {
+        close();
+      }
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  /** Releases the informers. */
+  @Override
+  public void close() {
+    turn.lock();
+    try {
+      if (informers != null) {
+        informers.close();
+        informers = null;
+      }
+    } finally {
+      turn.unlock();
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package dev.keelson.orchestrator.scheduler.explain;
+
+import dev.keelson.orchestrator.value.Quantity;
+import java.math.BigDecimal;
+
+/** Writes amounts of resources as they are written in a pod's requests. */
+final class Amount {
+  private static final long MEBIBYTE = 1 << 20;
+
+  private Amount() {}
+
+  static String label(String resource) {
+    return resource.equals("cpu") ? "CPU" : resource;
+  }
+
+  static String withLabel(String resource, long amount) {
+    return text(resource, amount) + " " + label(resource);
+  }
+
+  /** Exact. {@code cpu} is in thousandths. */
+  static String text(String resource, long amount) {
+    var form = isBytes(resource) && amount % 1_000_000 != 0 ? Quantity.Form.BINARY : Quantity.Form.DECIMAL;
+    return new Quantity(BigDecimal.valueOf(amount, resource.equals("cpu") ? 3 : 0), form).text();
+  }
+
+  /** Rounds bytes down to whole mebibytes, so that a request of this size still fits. */
+  static long down(String resource, long amount) {
+    return isBytes(resource) && amount > MEBIBYTE ? amount - amount % MEBIBYTE : amount;
+  }
+
+  /** Rounds bytes up to whole mebibytes, so that freeing this much is enough. */
+  static long up(String resource, long amount) {
+    return isBytes(resource) ? Math.ceilDiv(amount, MEBIBYTE) * MEBIBYTE : amount;
+  }
+
+  private static boolean isBytes(String resource) {
+    return resource.equals("memory") || resource.equals("ephemeral-storage") || resource.startsWith("hugepages-");
+  }
+}

@@ -1,0 +1,52 @@
+package dev.keelson.orchestrator.scheduler.explain;
+
+import dev.keelson.orchestrator.scheduler.explain.Verdict.Objection;
+import dev.keelson.orchestrator.scheduler.plugin.Preparation;
+import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeBinding;
+import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects;
+import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects.Claim;
+import dev.keelson.orchestrator.scheduler.snapshot.PodDemand.VolumeClaim;
+import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
+import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
+import dev.keelson.orchestrator.status.Remedy;
+import dev.keelson.orchestrator.status.Remedy.Target;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Describes the claims that keep a pod from all nodes. */
+final class Claims {
+  private static final String PROBLEM = "a volume claim is not ready";
+
+  private Claims() {}
+
+  /** Whether the filter rejects the pod before it looks at any node. */
+  static boolean isRefusal(Objection objection, PodInfo pod, Snapshot snapshot) {
+    return objection.filter() instanceof VolumeBinding binding
+        && binding.prepare(pod, snapshot) instanceof Preparation.Refuse;
+  }
+
+  /** Never empty: a claim may have been bound since the filter objected. */
+  static List<Obstacle> describe(Objection objection, PodInfo pod, ClusterObjects cluster) {
+    var remedies = pod.demand().claims().stream().flatMap(claim -> remedy(claim, pod, cluster))
+        .limit(Limits.REASONS_MAX).toList();
+    return (remedies.isEmpty() ? List.of(Remedy.of("Wait for the scheduler's next attempt.")) : remedies).stream()
+        .map(remedy -> new Obstacle(PROBLEM, objection.reason(), remedy)).toList();
+  }
+
+  private static Stream<Remedy> remedy(VolumeClaim wanted, PodInfo pod, ClusterObjects cluster) {
+    var name = wanted.name();
+    var target = new Target("PersistentVolumeClaim", pod.id().namespace(), name);
+    return switch (cluster.claim(pod.id().namespace(), name)) {
+      case Claim.Missing _ when wanted.ephemeral() -> Stream.of(Remedy.of(
+          "Wait until the claim " + name + " is created; the pod's events give the cause if that fails."));
+      case Claim.Missing _ -> Stream.of(new Remedy(
+          "Create the PersistentVolumeClaim " + name + ", or correct the pod's claimName.", Reasons.own(pod)));
+      case Claim.Deleting _ -> Stream.of(Remedy.of("Create the claim " + name + " again once it is deleted.", target));
+      case Claim.Lost _ -> Stream.of(Remedy.of("Restore the volume of the claim " + name + ", or replace the claim.",
+          target));
+      case Claim.Unbound _ -> Stream.of(Remedy.of("Create a PersistentVolume that fits the claim " + name
+          + ", or use a StorageClass that can provision one. The claim's events give the cause.", target));
+      case Claim.Waiting _, Claim.Bound _ -> Stream.empty();
+    };
+  }
+}

@@ -1,0 +1,121 @@
+package dev.keelson.orchestrator.scheduler.explain;
+
+import dev.keelson.orchestrator.scheduler.explain.Verdict.Objection;
+import dev.keelson.orchestrator.scheduler.plugin.node.NodeAffinity;
+import dev.keelson.orchestrator.scheduler.plugin.node.NodePorts;
+import dev.keelson.orchestrator.scheduler.plugin.node.NodeUnschedulable;
+import dev.keelson.orchestrator.scheduler.plugin.node.TaintToleration;
+import dev.keelson.orchestrator.scheduler.plugin.resource.NodeResourcesFit;
+import dev.keelson.orchestrator.scheduler.plugin.topology.InterPodAffinity;
+import dev.keelson.orchestrator.scheduler.plugin.topology.PodTopologySpread;
+import dev.keelson.orchestrator.scheduler.plugin.volume.NodeVolumeLimits;
+import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeBinding;
+import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeRestrictions;
+import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeZone;
+import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
+import dev.keelson.orchestrator.status.Remedy;
+import dev.keelson.orchestrator.status.Remedy.Target;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Describes an objection from its text and the pod alone. It gets no node, so it cannot reveal more about one than the
+ * FailedScheduling event does.
+ */
+final class Reasons {
+  static final String CORDONED = "cordoned";
+  private static final String INSUFFICIENT = "Insufficient ";
+  private static final String SYSTEM_TAINT = "node.kubernetes.io/";
+
+  private Reasons() {}
+
+  static Obstacle describe(Objection objection, PodInfo pod) {
+    var reason = objection.reason();
+    return switch (objection.filter()) {
+      case NodeUnschedulable _ -> obstacle(CORDONED, reason, "Uncordon a node.", List.of());
+      case TaintToleration _ -> taint(reason.substring(reason.indexOf('{') + 1, reason.lastIndexOf('}')), pod);
+      case NodeAffinity _ -> obstacle("does not match the pod's node selector or affinity", reason,
+          pod.constraints().nodes().required().isEmpty() && !pod.constraints().nodes().selector().isEverything()
+              ? "Label a node with " + pod.constraints().nodes().selector() + ", or change the pod's nodeSelector."
+              : "Change the pod's nodeSelector or nodeAffinity, or label a node to match them.", own(pod));
+      case NodePorts _ -> obstacle("host port in use", reason, "Remove or change the pod's hostPort.", own(pod));
+      case NodeResourcesFit _ -> resource(objection).map(name -> insufficient(name, reason, pod)).orElseGet(() ->
+          obstacle("pod limit reached", reason, "Delete other pods, or add a node.", List.of()));
+      case PodTopologySpread _ -> spread(reason, pod);
+      case InterPodAffinity _ -> affinity(reason, pod);
+      case VolumeBinding _, VolumeZone _, VolumeRestrictions _, NodeVolumeLimits _ -> volume(objection, pod);
+      default -> obstacle(reason, reason, "Change the pod so that it passes " + objection.filter().name() + ".",
+          own(pod));
+    };
+  }
+
+  /** The resource of which the node has too little, if that is the objection. */
+  static Optional<String> resource(Objection objection) {
+    return Optional.of(objection.reason()).filter(reason -> reason.startsWith(INSUFFICIENT))
+        .map(reason -> reason.substring(INSUFFICIENT.length()));
+  }
+
+  private static Obstacle insufficient(String resource, String reason, PodInfo pod) {
+    return obstacle("not enough free " + Amount.label(resource), reason,
+        "Request less than " + Amount.withLabel(resource, pod.demand().requests().amount(resource))
+            + ", delete other pods, or add a node.", own(pod));
+  }
+
+  /** {@code text} is {@code key: value}. Tolerating a taint that reports a node's condition would not help the pod. */
+  static Obstacle taint(String text, PodInfo pod) {
+    var taint = text.replaceFirst(": $", "").replace(": ", "=");
+    var detail = "Taint " + taint;
+    return switch (taint.startsWith(SYSTEM_TAINT) ? taint.substring(SYSTEM_TAINT.length()) : "") {
+      case "unschedulable" -> obstacle(CORDONED, detail, "Uncordon a node.", List.of());
+      case "not-ready", "unreachable", "network-unavailable" ->
+          obstacle("not ready", detail, "Repair the node; its conditions give the cause.", List.of());
+      case "memory-pressure", "disk-pressure", "pid-pressure" -> obstacle("under resource pressure", detail,
+          "Free the resource that the taint " + taint + " names.", List.of());
+      default -> obstacle("taint not tolerated", detail, "Add a toleration for " + taint + ".", own(pod));
+    };
+  }
+
+  private static Obstacle spread(String reason, PodInfo pod) {
+    return reason.contains("missing required label")
+        ? obstacle("topology label missing", reason,
+            "Label the node with the topologyKey of the pod's topologySpreadConstraints, or change that key.", own(pod))
+        : obstacle("pods would be spread unevenly", reason,
+            "Raise maxSkew, set whenUnsatisfiable: ScheduleAnyway, or make room in the emptiest domain.", own(pod));
+  }
+
+  private static Obstacle affinity(String reason, PodInfo pod) {
+    if (reason.contains("existing pods")) {
+      return obstacle("another pod's anti-affinity", reason,
+          "Change the labels that the other pod's podAntiAffinity selects, or add a node.", own(pod));
+    }
+    return reason.contains("anti-affinity")
+        ? obstacle("too close to a pod that it must avoid", reason,
+            "Make the podAntiAffinity preferred instead of required, run fewer replicas, or add a node.", own(pod))
+        : obstacle("not near a pod that it requires", reason,
+            "Start a pod that the podAffinity selects, or make it preferred instead of required.", own(pod));
+  }
+
+  private static Obstacle volume(Objection objection, PodInfo pod) {
+    var reason = objection.reason();
+    var claims = pod.demand().claims().stream().limit(Limits.NAMES_MAX)
+        .map(claim -> new Target("PersistentVolumeClaim", pod.id().namespace(), claim.name())).toList();
+    return switch (objection.filter()) {
+      case NodeVolumeLimits _ -> obstacle("volume limit reached", reason,
+          "Move pods with volumes to other nodes, or add a node.", claims);
+      case VolumeRestrictions _ -> obstacle("volume in use by another pod", reason,
+          "Stop the pod that uses the volume, or give this pod its own.", claims);
+      case VolumeBinding _ when reason.contains("to bind") -> obstacle("no volume available", reason,
+          "Create a PersistentVolume that fits the claim, or use a StorageClass that can provision one.", claims);
+      default -> obstacle("volume not reachable", reason,
+          "Make room on a node that can reach the volume, or use another claim.", claims);
+    };
+  }
+
+  static List<Target> own(PodInfo pod) {
+    return List.of(new Target("Pod", pod.id().namespace(), pod.id().name()));
+  }
+
+  private static Obstacle obstacle(String problem, String detail, String remedy, List<Target> targets) {
+    return new Obstacle(problem, detail, new Remedy(Limits.clip(remedy), targets));
+  }
+}
