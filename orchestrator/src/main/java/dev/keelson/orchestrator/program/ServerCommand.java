@@ -22,6 +22,7 @@ import dev.keelson.orchestrator.program.shared.SharedSettings;
 import dev.keelson.orchestrator.program.status.MemberRoutes;
 import dev.keelson.orchestrator.program.status.ServerFacts;
 import dev.keelson.orchestrator.program.store.StorePages;
+import dev.keelson.orchestrator.program.why.WhyRoutes;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.value.IpSyntax;
@@ -209,7 +210,8 @@ public final class ServerCommand implements Callable<Integer> {
   }
 
   private void startInside(String identity, ApiServer server, Closer closing) throws IOException {
-    var roster = new ControllerRoster(controllerFlags.settings(ControllerKeys.of(server.keys()), flags.serviceRange));
+    var controllers = controllerFlags.settings(ControllerKeys.of(server.keys()), flags.serviceRange);
+    var roster = new ControllerRoster(controllers);
     var accounts = new LocalAccounts(server);
     var informers = new InformerPool(accounts.program(), SystemRandom.seeded());
     // With none, it would lead and do nothing, while those of another process wait.
@@ -217,8 +219,9 @@ public final class ServerCommand implements Callable<Integer> {
       closing.add(new Controllers(accounts, informers, roster, SystemTime.CLOCK, SystemRandom.seeded(), server.work())
           .elect(identity));
     }
+    var usual = SchedulerConfiguration.usual();
+    closing.add(WhyRoutes.addTo(server, informers, usual, controllers.network()));
     if (scheduler) {
-      var usual = SchedulerConfiguration.usual();
       closing.add(new Scheduling(accounts.scheduler(), informers, usual, SystemTime.CLOCK, SystemRandom.seeded(),
           server.work().scheduler()).elect(identity));
     }
