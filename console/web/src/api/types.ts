@@ -66,4 +66,5 @@ export interface Change extends Resource {
   operation: 'create' | 'update' | 'delete' | 'existing';
   subresource?: string;
   manager?: string;
+  terminating?: boolean;
 }

@@ -12,6 +12,8 @@ import {navigate, useLocation} from './location';
 /** The pages below /ui/, by the first segment of their path. A page gets the other segments. */
 const PAGES: Record<string, ComponentType<{segments: string[]}>> = {
   '': lazy(() => import('../views/overview/OverviewPage')),
+  'create': lazy(() => import('../views/yaml/CreatePage')),
+  'history': lazy(() => import('../views/history/ChangesPage')),
   'r': ResourcePage,
   'kinds': lazy(() => import('../views/kinds/KindsPage')),
 };

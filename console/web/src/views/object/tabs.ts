@@ -23,6 +23,8 @@ export interface ObjectTab {
 
 /** In the order shown: summary, why, yaml, history, logs, terminal. */
 export const TABS: ObjectTab[] = [
+  {id: 'yaml', label: 'YAML', View: lazy(() => import('../yaml/YamlTab'))},
+  {id: 'history', label: 'History', View: lazy(() => import('../history/HistoryTab')), showsDeleted: true},
   {
     id: 'logs', label: 'Logs', View: lazy(() => import('../logs/LogsTab')),
     appliesTo: props => isPod(props) || podSelector(props.object) !== '', access: podAccess('get', 'log'),

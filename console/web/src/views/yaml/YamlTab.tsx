@@ -1,7 +1,6 @@
 import type {JSX} from 'preact';
-import {useEffect, useMemo, useRef, useState} from 'preact/hooks';
+import {useMemo, useState} from 'preact/hooks';
 import {useCan} from '../../api/access';
-import {useLoad, type Loaded} from '../../api/load';
 import {apiPath} from '../../api/paths';
 import type {Kind, KubeObject} from '../../api/types';
 import {CodeEditor} from '../../editor/CodeEditor';
@@ -11,6 +10,7 @@ import type {ObjectTabProps} from '../object/tabs';
 import {draft, useDraft} from './draft';
 import {EditorBar} from './EditorBar';
 import {MANAGED_FIELDS, without} from './fields';
+import {useFollowing} from './following';
 import {read} from './objects';
 import {OwnerNotice} from './OwnerNotice';
 import {useReview} from './review';
@@ -19,23 +19,12 @@ import {isSecret, masked} from './secrets';
 export default function YamlTab({kind, object}: ObjectTabProps): JSX.Element {
   const {namespace, name, resourceVersion} = object.metadata;
   const path = apiPath(kind, namespace, name);
+  // The page's own copy of the object has rounded large integers.
+  const exact = useFollowing(signal => read(path, signal), path, resourceVersion);
   return <div class="stack">
     <OwnerNotice object={object} />
-    <Async of={useExact(path, resourceVersion)}>{live => <Editor key={path} kind={kind} live={live} />}</Async>
+    <Async of={exact}>{live => <Editor key={path} kind={kind} live={live} />}</Async>
   </div>;
-}
-
-/** The page's own copy of the object has rounded large integers. The last version stays while the next one loads. */
-function useExact(path: string, resourceVersion: string | undefined): Loaded<KubeObject> {
-  const {data, error, reload} = useLoad(signal => read(path, signal), [path]);
-  const requested = useRef(resourceVersion);
-  useEffect(() => {
-    if (requested.current !== resourceVersion) {
-      requested.current = resourceVersion;
-      reload();
-    }
-  }, [resourceVersion]);
-  return {data, error};
 }
 
 /** Follows the live object until the user types. */

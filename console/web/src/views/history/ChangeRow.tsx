@@ -1,0 +1,38 @@
+import type {ComponentChildren, JSX} from 'preact';
+import {useState} from 'preact/hooks';
+import type {Change} from '../../api/types';
+import {objectLink} from '../../app/links';
+import {useNamespace} from '../../app/location';
+import {Age} from '../../ui/Age';
+import {Icon} from '../../ui/Icon';
+import {Author} from './change';
+
+interface Props {
+  change: Change;
+  badge: ComponentChildren;
+  /** Rendered only while the row is expanded. */
+  children: ComponentChildren;
+}
+
+/** One version of an object in a list of many objects. Its name links to that version in the object's history. */
+export function ChangeRow({change, badge, children}: Props): JSX.Element {
+  const {kind, namespace, name, revision, time} = change;
+  const [isOpen, setOpen] = useState(false);
+  const showsNamespace = useNamespace() === '' && namespace !== '';
+  return <li>
+    <div class="change">
+      <button class="quiet" aria-expanded={isOpen} aria-label={`Differences of ${kind} ${name}`}
+        onClick={() => setOpen(!isOpen)}><Icon name={isOpen ? 'down' : 'right'} /></button>
+      <span>{badge}</span>
+      <span class="change-object">
+        <span class="muted">{kind} </span>
+        <a href={objectLink(change, namespace, name, {tab: 'history', to: revision})}>
+          {showsNamespace && `${namespace}/`}{name}
+        </a>
+      </span>
+      <span class="change-author"><Author change={change} /></span>
+      <span class="change-time muted small"><Age time={time} suffix=" ago" /></span>
+    </div>
+    {isOpen && <div class="stack change-details">{children}</div>}
+  </li>;
+}

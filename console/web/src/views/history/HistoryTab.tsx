@@ -1,0 +1,92 @@
+import type {JSX} from 'preact';
+import {useState} from 'preact/hooks';
+import {useCan} from '../../api/access';
+import {apiPath} from '../../api/paths';
+import type {Change} from '../../api/types';
+import {here, navigate, useParameter} from '../../app/location';
+import {CodeEditor} from '../../editor/CodeEditor';
+import {Age} from '../../ui/Age';
+import {Card} from '../../ui/layout';
+import {Empty, Notice} from '../../ui/states';
+import type {ObjectTabProps} from '../object/tabs';
+import {useDraft} from '../yaml/draft';
+import {useFollowing} from '../yaml/following';
+import {Author, Operation, Reach, WithHistory, clockTime} from './change';
+import {usePaged} from './paging';
+import {versionsOf} from './queries';
+import {RestoreDialog} from './RestoreDialog';
+import {VersionDiff, predecessor} from './VersionDiff';
+
+/** The URL has the revision of the chosen version in `to`, and that of the version it is compared with in `from`. */
+export default function HistoryTab({kind, object}: ObjectTabProps): JSX.Element {
+  const {namespace, name, resourceVersion} = object.metadata;
+  const loaded = useFollowing(
+    signal => versionsOf({...kind, namespace, name}, signal), apiPath(kind, namespace, name), resourceVersion);
+  const unsaved = useDraft(apiPath(kind, namespace, name));
+
+  return <div class="stack">
+    {unsaved && <Card title="Your unsaved text"><CodeEditor label="Unsaved text" value={unsaved.text} /></Card>}
+    <WithHistory of={loaded}>{({items, more, since}) => <>
+      {items.length === 0
+        ? <Card><Empty title="No versions">
+          The object has not existed since the history began, or its kind is not recorded.
+        </Empty></Card>
+        : <Versions kind={kind} object={object} versions={items} />}
+      {more && <Notice tone="info">Only the newest {items.length} versions are listed.</Notice>}
+      <Reach since={since} />
+    </>}</WithHistory>
+  </div>;
+}
+
+function choose(to: string | undefined, from?: string): void {
+  navigate(here({to, from}), {replace: true});
+}
+
+function Versions({kind, object, versions}: ObjectTabProps & {versions: Change[]}): JSX.Element | null {
+  const {namespace, name, uid} = object.metadata;
+  const wanted = [useParameter('to')[0], useParameter('from')[0]];
+  const [chosen, compared] = wanted.map(revision => versions.find(each => each.revision === revision));
+  const expired = wanted.filter(revision => revision && !versions.some(each => each.revision === revision));
+  const to = chosen ?? versions[0];
+  const [restoring, setRestoring] = useState<Change>();
+  const mayRestore = useCan(uid ? {verb: 'update', ...kind, namespace, name} : {verb: 'create', ...kind, namespace});
+  const {shown, moreButton} = usePaged(versions);
+  if (!to) {
+    return null;
+  }
+  const from = compared ?? predecessor(versions, to);
+  const current = uid ? versions[0] : undefined;
+
+  return <div class="versions">
+    <section class="card flush" aria-label="Versions">
+      <ol>{shown.map(version => <li key={version.revision}>
+        <button aria-current={version === to} onClick={() => choose(version.revision)}>
+          <span class="row">
+            <Operation change={version} />
+            <span class="grow muted small">{version === current ? 'current' : version === from && 'compared'}</span>
+            <span class="muted small"><Age time={version.time} suffix=" ago" /></span>
+          </span>
+          <Author change={version} />
+        </button>
+      </li>)}</ol>
+      {moreButton}
+    </section>
+    <Card title={`Revision ${to.revision}, ${clockTime(to.time)}`} actions={mayRestore && to !== current &&
+      <button class="primary" onClick={() => setRestoring(to)}>Restore this version</button>}>
+      <div class="stack">
+        {expired.length > 0 && <Notice tone="warn">Revision {expired.join(' and ')} is not in the history.</Notice>}
+        {versions.length > 1 && <label class="row muted small">Compared with
+          <select value={compared?.revision ?? ''} onChange={event => choose(to.revision, event.currentTarget.value)}>
+            <option value="">the previous version</option>
+            {versions.filter(each => each !== to).map(each => <option key={each.revision} value={each.revision}>
+              revision {each.revision}, {clockTime(each.time)}{each === current && ' (current)'}
+            </option>)}
+          </select>
+        </label>}
+        <VersionDiff from={from} to={to} />
+      </div>
+    </Card>
+    {restoring && <RestoreDialog kind={kind} version={restoring} onRestored={() => choose(undefined)}
+      onClose={() => setRestoring(undefined)} />}
+  </div>;
+}

@@ -1,0 +1,76 @@
+// How a change is described, wherever it is listed.
+import './history.css';
+import type {ComponentChildren, JSX} from 'preact';
+import {ApiError} from '../../api/http';
+import type {Loaded} from '../../api/load';
+import type {Change} from '../../api/types';
+import {Age} from '../../ui/Age';
+import {Badge} from '../../ui/layout';
+import {Async, Empty, type Tone} from '../../ui/states';
+import type {Listing} from './queries';
+
+const OPERATIONS: Record<Change['operation'], [string, Tone]> = {
+  create: ['Created', 'good'], update: ['Updated', 'info'], delete: ['Deleted', 'bad'],
+  existing: ['Existing', 'neutral'],
+};
+const SUBRESOURCES: Record<string, string> = {scale: 'Scaled', binding: 'Scheduled', status: 'Status'};
+const CONTROLLERS = /^system:(apiserver$|kube-|node:|serviceaccount:kube-system:)/;
+
+/** Whether the control plane or a node made the change. */
+export function isByController({user}: Change): boolean {
+  return !user || CONTROLLERS.test(user);
+}
+
+export function objectKey({group, resource, namespace, name}: Change): string {
+  return `${group}/${resource}/${namespace}/${name}`;
+}
+
+export function matches(change: Change, search: string): boolean {
+  const text = `${change.kind} ${change.namespace}/${change.name} ${change.user ?? ''}`.toLowerCase();
+  return search.toLowerCase().split(/\s+/).every(word => text.includes(word));
+}
+
+/** The local time, with the date unless it is today. */
+export function clockTime(time: string | number): string {
+  const date = new Date(time);
+  return date.toDateString() === new Date().toDateString() ? date.toLocaleTimeString() : date.toLocaleString();
+}
+
+export function Operation({change: {operation, subresource, terminating}}: {change: Change}): JSX.Element {
+  const [label, tone] = OPERATIONS[operation];
+  if (operation !== 'update') {
+    return <Badge tone={tone}>{label}</Badge>;
+  }
+  return terminating ? <Badge tone="warn">Terminating</Badge>
+    : <Badge tone={tone}>{SUBRESOURCES[subresource ?? ''] ?? label}</Badge>;
+}
+
+export function Author({change: {user, manager}}: {change: Change}): JSX.Element {
+  return user
+    ? <span class="author" title={user}>
+      {user.replace(/^system:serviceaccount:kube-system:/, '')}
+      {manager && !user.endsWith(manager) && <span class="muted"> with {manager}</span>}
+    </span>
+    : <span class="muted">Author not recorded</span>;
+}
+
+export function Reach({since}: {since: string}): JSX.Element {
+  return <p class="muted small">
+    The history reaches back to {clockTime(since)} (<Age time={since} suffix=" ago" />).
+  </p>;
+}
+
+interface Props {
+  of: Loaded<Listing>;
+  children: (listing: Listing) => ComponentChildren;
+}
+
+/** Like Async, but it explains a server that keeps no history. */
+export function WithHistory({of, children}: Props): JSX.Element {
+  return of.error instanceof ApiError && of.error.status === 404
+    ? <div class="card"><Empty title="This server keeps no history">
+      To record changes from now on, restart each server with <code>--history-retention</code> and{' '}
+      <code>--history-max-bytes</code> greater than 0, or without these flags.
+    </Empty></div>
+    : <Async of={of}>{children}</Async>;
+}
