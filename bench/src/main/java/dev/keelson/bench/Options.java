@@ -26,7 +26,7 @@ record Options(Plan plan, Optional<Path> json, Optional<Path> markdown) {
       Usage: bench [--quick] [--only=NAME,...] [--rounds=N] [--seconds=N] [--keelson=PROGRAM] [--etcd=PROGRAM]
                    [--data=DIRECTORY] [--json=FILE] [--markdown=FILE]
 
-             bench api [--quick] [--only=idle,creates,gets,list,watch,three,definitions,fairness,upstream]
+             bench api [--quick] [--only=idle,creates,gets,list,watch,three,definitions,history,fairness,upstream]
                        [--keelson=PROGRAM] [--kube-apiserver=PROGRAM]
              bench growth [--quick] [--only=keys,watchers,objects] [--keelson=PROGRAM]
              bench profile [--only=NAME] [--seconds=N] [--keelson=PROGRAM] [--kube-apiserver=PROGRAM]

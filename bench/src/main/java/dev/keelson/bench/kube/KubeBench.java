@@ -39,7 +39,7 @@ public final class KubeBench {
   private final List<Line> lines = new ArrayList<>();
 
   /** What can be chosen. */
-  public enum Part { IDLE, CREATES, GETS, LIST, WATCH, THREE, DEFINITIONS, FAIRNESS, UPSTREAM }
+  public enum Part { IDLE, CREATES, GETS, LIST, WATCH, THREE, DEFINITIONS, HISTORY, FAIRNESS, UPSTREAM }
 
   /** Kubernetes' own API server, and the stores that it runs on in turn. */
   public record Upstream(Peer apiserver, Peer ours, Peer etcd) {}
@@ -68,6 +68,9 @@ public final class KubeBench {
     }
     if (wants(Part.DEFINITIONS)) {
       definitions();
+    }
+    if (wants(Part.HISTORY)) {
+      new HistoryBench(choice, time, progress).run(this::add);
     }
     if (wants(Part.UPSTREAM) && choice.upstream().isPresent()) {
       upstream(choice.upstream().get());

@@ -1,0 +1,58 @@
+package dev.keelson.bench.kube;
+
+import dev.keelson.bench.contest.Settling;
+import dev.keelson.bench.kube.KubeBench.Choice;
+import dev.keelson.bench.measure.Outcome;
+import dev.keelson.bench.measure.Time;
+import dev.keelson.bench.peer.KubeCluster;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * What the history of objects costs: creates on a server with it and on one without. They take turns, so that a change
+ * in the machine's speed affects both.
+ */
+record HistoryBench(Choice choice, Time time, Consumer<String> progress) {
+  /** Odd, so that there is a median. */
+  private static final int ROUNDS = 5;
+
+  /** Lets the server that was measured last finish its background work. */
+  private static final Duration PAUSE = Duration.ofSeconds(3);
+
+  void run(Consumer<Line> report) throws IOException, InterruptedException {
+    try (var on = KubeCluster.start(choice.program(), 1, choice.under(), time);
+        var off = KubeCluster.start(choice.program(), 1, choice.under(), time, "--history-retention=0")) {
+      var with = new Side("with history", on, ApiLoads.prepare(on), new ArrayList<>());
+      var without = new Side("without history", off, ApiLoads.prepare(off), new ArrayList<>());
+      var sides = List.of(with, without);
+      if (choice.settled()) {
+        for (var side : sides) {
+          new Settling(List.of(side.loads().createsAndDeletes()), time, progress)
+              .run(side.title(), side.cluster().target());
+        }
+      }
+      for (int round = 0; round < ROUNDS; round++) {
+        for (var side : round % 2 == 0 ? sides : sides.reversed()) {
+          time.pause(PAUSE);
+          var outcome = side.loads().creates().run(side.cluster().target(), choice.window()).orFail(side.title());
+          side.outcomes().add(outcome);
+          progress.accept(String.join("  ", Line.of(side.title(), outcome, "-").cells()));
+        }
+      }
+      sides.forEach(side -> report.accept(Line.of("creates " + side.title() + ", median", side.median(), "-")));
+      double cost = 1 - with.median().operationsPerSecond() / without.median().operationsPerSecond();
+      report.accept(Line.of("history: loss of the create rate", "%.1f %%".formatted(cost * 100), "10 %"));
+    }
+  }
+
+  private record Side(String title, KubeCluster cluster, ApiLoads loads, List<Outcome> outcomes) {
+    Outcome median() {
+      return outcomes.stream().sorted(Comparator.comparingDouble(Outcome::operationsPerSecond)).toList()
+          .get(outcomes.size() / 2);
+    }
+  }
+}
