@@ -50,6 +50,7 @@ public final class ConfigReload {
       if (!config.equals(encryption.config())) {
         permission.accept(config);
         encryption.useIfSound(config);
+        encryption.rewriteHistory();
         encryption.metrics().reloaded(true);
         LOG.info("Reloaded the encryption configuration from {}", file);
       }

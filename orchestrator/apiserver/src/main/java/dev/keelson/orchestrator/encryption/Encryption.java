@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.encryption.EncryptionConfig.Spec;
+import dev.keelson.orchestrator.history.HistoryRewrite;
 import dev.keelson.orchestrator.registry.ProtobufValues;
 import dev.keelson.orchestrator.registry.ResourceKeys;
 import dev.keelson.orchestrator.status.Refusal;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The encryption of one API server. Until it is given a configuration, it writes plain text, and refuses to read what
@@ -32,6 +34,7 @@ public final class Encryption implements AutoCloseable {
   private final EncryptionMetrics metrics;
   private final TransformedStore decrypted;
   private volatile Providers current;
+  private volatile @Nullable Thread rewriting;
 
   public Encryption(ObjectStore raw, InstantSource clock) {
     this.raw = raw;
@@ -97,6 +100,18 @@ public final class Encryption implements AutoCloseable {
     }
   }
 
+  /** Brings the history of objects to the current keys, in the background. */
+  public synchronized void rewriteHistory() {
+    stopRewriting();
+    if (!current.config().providers().isEmpty()) {
+      rewriting = Thread.ofVirtual().name("history-rewrite").start(() -> HistoryRewrite.untilDone(decrypted));
+    }
+  }
+
+  private void stopRewriting() {
+    Optional.ofNullable(rewriting).ifPresent(Thread::interrupt);
+  }
+
   EncryptionMetrics metrics() {
     return metrics;
   }
@@ -130,6 +145,7 @@ public final class Encryption implements AutoCloseable {
 
   @Override
   public void close() {
+    stopRewriting();
     current.kms().forEach(KmsProvider::close);
   }
 

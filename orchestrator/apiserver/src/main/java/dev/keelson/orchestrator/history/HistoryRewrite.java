@@ -5,11 +5,33 @@ import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.storage.StoreRefusals;
 import dev.keelson.orchestrator.storage.StoreScan;
 import dev.keelson.orchestrator.storage.Stored;
+import java.time.Duration;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Writes entries of the history again that are not encrypted with the current key. Throws the store's refusals. */
 public final class HistoryRewrite {
+  private static final Logger LOG = LoggerFactory.getLogger(HistoryRewrite.class);
+  private static final Duration RETRY_PAUSE = Duration.ofMinutes(1);
+
   private HistoryRewrite() {}
+
+  /** Repeats {@link #all} until it succeeds, or the thread is interrupted. */
+  public static void untilDone(ObjectStore store) {
+    try {
+      for (; ; Thread.sleep(RETRY_PAUSE)) {
+        try {
+          all(store);
+          return;
+        } catch (Refusal refusal) {
+          LOG.info("Failed to encrypt the history of objects with the current key; will retry: {}", refusal.text());
+        }
+      }
+    } catch (InterruptedException _) {
+      // Closed.
+    }
+  }
 
   /** Rewrites all entries, through a store that decrypts. */
   public static void all(ObjectStore store) {

@@ -43,8 +43,9 @@ public final class EncryptionFlags {
     return Files.notExists(managed) ? EncryptionConfig.NONE : EncryptionConfig.read(managed);
   }
 
-  /** Starts to follow the operator's file, if the flags ask for that. */
+  /** Applies the configuration to the history, and starts to follow the operator's file if the flags ask for that. */
   void follow(Encryption encryption, Consumer<EncryptionConfig> permission, Closer closing) {
+    encryption.rewriteHistory();
     if (file != null && reloads) {
       closing.add(new ConfigReload(file, encryption, permission).start());
     }
