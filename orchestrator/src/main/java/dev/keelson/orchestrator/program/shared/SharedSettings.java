@@ -40,14 +40,17 @@ public final class SharedSettings {
       "service-cluster-ip-range", "service-node-port-range",
       "cluster-cidr", "allocate-node-cidrs", "load-balancer-pool", "service-account-issuer",
       "enable-admission-plugins", "disable-admission-plugins", "runtime-config", "api-virtual-address",
-      "pod-network", "disable-network-policy", "disable-kube-proxy")).toList();
+      "pod-network", "disable-network-policy", "disable-kube-proxy",
+      "history-retention", "history-max-bytes", "history-include")).toList();
 
   /** What a cluster has if its record was written by a version without these flags. */
   private static final Map<String, String> UNRECORDED =
-      Map.of("pod-network", "auto", "disable-network-policy", "false", "disable-kube-proxy", "false");
+      Map.of("pod-network", "auto", "disable-network-policy", "false", "disable-kube-proxy", "false",
+          "history-retention", "24h", "history-max-bytes", "64Mi", "history-include", "");
 
   /** Lists whose order has no meaning. */
-  private static final Set<String> UNORDERED = Set.of("enable-admission-plugins", "disable-admission-plugins");
+  private static final Set<String> UNORDERED =
+      Set.of("enable-admission-plugins", "disable-admission-plugins", "history-include");
 
   private final CommandSpec command;
 
