@@ -80,6 +80,22 @@ class ObjectStoreTest {
 
   @ParameterizedTest
   @EnumSource
+  void attachments_get_the_revision_of_a_swap_that_is_made_and_are_deleted_by_range(StoreUnderTest.Kind kind) {
+    ObjectStore store = store(kind);
+    var created = store.replace("/owner", bytes("one"), 0, 0, List.of(new Attachment("/attached/1", bytes("a"))));
+    long revision = assertInstanceOf(Swap.Made.class, created).revision();
+    store.delete("/owner", revision - 1, List.of(new Attachment("/attached/2", bytes("b"))));
+    var deleted = store.delete("/owner", revision, List.of(new Attachment("/attached/3", bytes("c"))));
+
+    assertEquals(revision, store.get("/attached/1").object().orElseThrow().revision());
+    assertEquals(2, store.count("/attached/"));
+    assertEquals(new Swap.Made(store.get("/attached/3").object().orElseThrow().revision()), deleted);
+    store.deleteRange("/attached/", "/attached/3");
+    assertEquals(List.of("/attached/3"), keys((PageAnswer.Page) store.page(PageQuery.first("/attached/", 0))));
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void pages_show_one_moment(StoreUnderTest.Kind kind) {
     ObjectStore store = store(kind);
     for (int i = 0; i < 5; i++) {

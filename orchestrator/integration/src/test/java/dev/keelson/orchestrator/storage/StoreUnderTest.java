@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A fresh store of each kind, for tests. Closing it ends what was started for it. */
 public final class StoreUnderTest implements AutoCloseable {
@@ -57,11 +58,11 @@ public final class StoreUnderTest implements AutoCloseable {
         InstantSource.system());
   }
 
-  public static RunningMember member(Path directory) throws Exception {
-    var request = Settings.read(List.of("--data-dir=" + directory, "--listen-client-urls=http://127.0.0.1:0",
+  public static RunningMember member(Path directory, String... flags) throws Exception {
+    var usual = Stream.of("--data-dir=" + directory, "--listen-client-urls=http://127.0.0.1:0",
         "--advertise-client-urls=http://127.0.0.1:2379", "--listen-peer-urls=http://127.0.0.1:0",
-        "--initial-advertise-peer-urls=http://127.0.0.1:2380", "--initial-cluster=default=http://127.0.0.1:2380"),
-        Map.of());
+        "--initial-advertise-peer-urls=http://127.0.0.1:2380", "--initial-cluster=default=http://127.0.0.1:2380");
+    var request = Settings.read(Stream.concat(usual, Stream.of(flags)).toList(), Map.of());
     RunningMember member = RunningMember.start(((Settings.Request.Start) request).settings(), (what, cause) -> {
       throw new AssertionError(what, cause);
     });

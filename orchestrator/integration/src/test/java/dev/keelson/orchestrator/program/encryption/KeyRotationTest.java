@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.encryption.Encryption;
 import dev.keelson.orchestrator.encryption.Prefix;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
+import dev.keelson.orchestrator.history.HistoryKey;
+import dev.keelson.orchestrator.history.RecordedObjects;
 import dev.keelson.orchestrator.pki.EncryptionKeys;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.KeyFlags;
@@ -132,7 +135,7 @@ final class KeyRotationTest {
   void a_rotation_that_was_interrupted_after_any_step_is_finished_at_another_server() throws IOException {
     var a = new TestServer(1, raw, firstFiles);
     var b = new TestServer(2, raw, firstFiles);
-    for (int steps = 1; steps <= 7; steps++) {
+    for (int steps = 1; steps <= 8; steps++) {
       var progress = Progress.START;
       for (int i = 0; i < steps; i++) {
         progress = a.rotation.step(progress);
@@ -148,6 +151,26 @@ final class KeyRotationTest {
       assertEquals(Map.of(new Prefix("secretbox:v1", done.key()), (long) COUNT), a.rotation.census());
       assertEquals(COUNT, a.readable());
     }
+  }
+
+  @Test
+  void the_history_of_secrets_is_encrypted_with_each_new_key_and_keeps_its_revisions() throws IOException {
+    var a = new TestServer(1, raw, firstFiles);
+    var b = new TestServer(2, raw, firstFiles);
+    var objects = new RecordedObjects(a.encryption.store(), RecordedObjects.USUAL);
+    var secrets = objects.of("secrets");
+    secrets.remove(secrets.create(RecordedObjects.object("db", "first")));
+    for (var key : List.of("key-1", "key-2")) {
+      var before = objects.entries();
+      rotate(a, b);
+      assertEquals(before, objects.entries());
+      secrets.remove(secrets.create(RecordedObjects.object("db", key)));
+      StoreScan.forEach(raw, HistoryKey.ROOT, stored -> assertEquals(key, Prefix.of(stored.value()).name()));
+    }
+    assertEquals(List.of("first", "key-1", "key-2"), objects.replacedValues());
+
+    var withoutKey = parts.add(new Encryption(raw, Clock.systemUTC())).store();
+    assertEquals(List.of(), new RecordedObjects(withoutKey, RecordedObjects.USUAL).entries());
   }
 
   @Test

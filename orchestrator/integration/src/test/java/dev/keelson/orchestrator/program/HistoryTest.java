@@ -1,0 +1,180 @@
+package dev.keelson.orchestrator.program;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.orchestrator.fixture.Patience;
+import dev.keelson.serving.lifecycle.Closer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+/** The history through the API. alice may do everything, and bob what a test grants. */
+final class HistoryTest {
+  private static final String HISTORY = "GET /keelson/v1/history/";
+  private static final String NAMESPACES = "/api/v1/namespaces";
+  private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1/namespaces/";
+  private static final Closer PARTS = new Closer();
+
+  private static AuditedApi api;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) throws IOException {
+    api = PARTS.add(new AuditedApi(directory, "rules: [{level: RequestResponse}]", "--audit-log-mode=blocking"));
+  }
+
+  @AfterAll
+  static void stop() {
+    PARTS.close();
+  }
+
+  @Test
+  void each_change_has_its_user_and_its_content_but_dry_runs_and_repetitions_are_no_changes() throws Exception {
+    var maps = namespace("edited") + "/configmaps";
+    admin("POST " + maps, "{metadata: {name: a}, data: {k: one}}");
+    grant("edited", "{apiGroups: [''], resources: [configmaps], verbs: [get, patch]}", "GET " + maps + "/a");
+    admin("PATCH " + maps + "/a?dryRun=All", "{data: {k: dry}}");
+    var changed = json("bob", "PATCH " + maps + "/a", "{data: {k: two}}");
+    admin("PATCH " + maps + "/a", "{data: {k: two}}");
+    admin("DELETE " + maps + "/a", "");
+    admin("POST " + maps, "{metadata: {name: a}, data: {k: again}}");
+
+    var object = "?resource=configmaps&namespace=edited&name=a";
+    var versions = json("bob", HISTORY + "versions" + object, "").path("versions");
+    assertEquals(List.of("create alice", "delete alice", "update bob", "create alice"),
+        cells(versions, "operation", "user"));
+    assertEquals(changed.at("/metadata/resourceVersion"), versions.at("/2/revision"));
+    var values = new ArrayList<String>();
+    for (var version : versions) {
+      var line = HISTORY + "object" + object + "&revision=" + version.path("revision").asText();
+      values.add(json("bob", line, "").at("/data/k").asText());
+    }
+    assertEquals(List.of("again", "two", "two", "one"), values);
+    assertEquals(404, api.send("x", "bob", HISTORY + "object" + object + "&revision=1", ""));
+    var feed = admin(HISTORY + "changes?namespace=edited&limit=2", "");
+    assertEquals(List.of("create a", "delete a"), cells(feed.path("changes"), "operation", "name"));
+    assertTrue(feed.path("more").asBoolean());
+  }
+
+  @Test
+  void roles_limit_what_is_seen_and_the_audit_log_gets_no_content() throws Exception {
+    var path = namespace("limited");
+    for (var name : List.of("named", "other")) {
+      admin("POST " + path + "/secrets", "{metadata: {name: %s}, stringData: {k: v}}".formatted(name));
+      admin("POST " + path + "/configmaps", "{metadata: {name: %s}}".formatted(name));
+    }
+    grant("limited", "{apiGroups: [''], resources: [secrets], resourceNames: [named], verbs: [get]},"
+        + " {apiGroups: [''], resources: [configmaps], verbs: [get]},"
+        + " {apiGroups: [rbac.authorization.k8s.io], resources: [roles], verbs: [list]}",
+        "GET " + path + "/secrets/named");
+
+    var visible = List.of("Role limited/bob", "Secret limited/named");
+    for (var query : List.of("changes?", "state?time=2999-01-01T00:00:00Z&")) {
+      var answer = json("bob", HISTORY + query + "namespace=limited", "");
+      assertEquals(visible, answer.elements().next().valueStream().map(each -> each.path("kind").asText() + " "
+          + each.path("namespace").asText() + "/" + each.path("name").asText()).toList());
+    }
+    var object = "?resource=secrets&namespace=limited&name=";
+    assertEquals(403, api.send("x", "bob", HISTORY + "versions" + object + "other", ""));
+    assertEquals(403, api.send("x", "bob", HISTORY + "object" + object + "other&revision=1", ""));
+    var revision = json("bob", HISTORY + "versions" + object + "named", "").at("/versions/0/revision").asText();
+    assertEquals(200, api.send("read", "bob", HISTORY + "object" + object + "named&revision=" + revision, ""));
+    assertFalse(api.awaitComplete("read").has("responseObject"));
+  }
+
+  @Test
+  void a_role_does_not_reach_into_an_earlier_namespace_of_the_same_name() throws Exception {
+    var path = namespace("reused");
+    var revision = admin("POST " + path + "/secrets", "{metadata: {name: db}}").at("/metadata/resourceVersion");
+    admin("DELETE " + path + "/secrets/db", "");
+    admin("DELETE " + path, "");
+    admin("PUT " + path + "/finalize", "{metadata: {name: reused}, spec: {finalizers: []}}");
+    namespace("reused");
+    grant("reused", "{apiGroups: [''], resources: [secrets], verbs: [get, list]}", "GET " + path + "/secrets");
+
+    var object = "?resource=secrets&namespace=reused&name=db";
+    assertEquals(2, admin(HISTORY + "versions" + object, "").path("versions").size());
+    assertEquals(0, json("bob", HISTORY + "versions" + object, "").path("versions").size());
+    assertEquals(0, json("bob", HISTORY + "changes?namespace=reused", "").path("changes").size());
+    assertEquals(404, api.send("x", "bob", HISTORY + "object" + object + "&revision=" + revision.asText(), ""));
+  }
+
+  @Test
+  void custom_resources_have_a_history() throws Exception {
+    admin("POST /apis/apiextensions.k8s.io/v1/customresourcedefinitions", """
+        {metadata: {name: boats.example.com}, spec: {group: example.com, scope: Cluster,
+          names: {plural: boats, kind: Boat}, versions: [{name: v1, served: true, storage: true,
+            schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}""");
+    var boats = "/apis/example.com/v1/boats";
+    await("alice", "GET " + boats);
+    admin("POST " + boats, "{apiVersion: example.com/v1, kind: Boat, metadata: {name: b}, spec: {length: 1.0}}");
+    admin("PATCH " + boats + "/b", "{spec: {length: 2.5}}");
+    var versions = admin(HISTORY + "versions?group=example.com&resource=boats&name=b", "").path("versions");
+    assertEquals(List.of("update Boat", "create Boat"), cells(versions, "operation", "kind"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"versions?name=a, resource is required", "state?time=noon, RFC 3339", "changes?limit=0, at least 1",
+      "versions?resource=pods&name=a, are namespaced", "versions?resource=nodes&namespace=a&name=a, cluster-scoped",
+      "changes?namespace=a/b, slash"})
+  void a_wrong_query_is_explained(String query, String cause) throws Exception {
+    var response = api.send(api.request("x", "alice", HISTORY + query, ""));
+    assertEquals(400, response.statusCode());
+    assertTrue(response.body().contains(cause), response.body());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--history-retention=7d", "--history-retention=-1h", "--history-max-bytes=64m",
+      "--history-max-bytes=lots", "--history-include=pods"})
+  void a_wrong_flag_is_named(String flag) {
+    var flags = CommandLine.populateCommand(new HistoryFlags(), flag);
+    assertTrue(String.valueOf(assertThrows(IOException.class, flags::settings).getMessage()).startsWith(flag));
+  }
+
+  private static String namespace(String name) throws Exception {
+    admin("POST " + NAMESPACES, "{metadata: {name: " + name + "}}");
+    await("alice", "GET " + NAMESPACES + "/" + name + "/serviceaccounts/default");
+    return NAMESPACES + "/" + name;
+  }
+
+  private static void grant(String namespace, String rules, String allowedLine) throws Exception {
+    admin("POST " + RBAC + namespace + "/roles", "{metadata: {name: bob}, rules: [" + rules + "]}");
+    admin("POST " + RBAC + namespace + "/rolebindings",
+        "{metadata: {name: bob}, roleRef: {kind: Role, name: bob}, subjects: [{kind: User, name: bob}]}");
+    await("bob", allowedLine);
+  }
+
+  private static void await(String user, String line) throws Exception {
+    var patience = new Patience();
+    while (api.send("x", user, line, "") != 200) {
+      assertTrue(patience.lasts(), line);
+    }
+  }
+
+  private static JsonNode admin(String line, String body) throws Exception {
+    return json("alice", line, body);
+  }
+
+  private static JsonNode json(String user, String line, String body) throws Exception {
+    var response = api.send(api.request("x", user, line, body));
+    assertTrue(response.statusCode() < 300, response::body);
+    return new ObjectMapper().readTree(response.body());
+  }
+
+  private static List<String> cells(JsonNode versions, String first, String second) {
+    return versions.valueStream().map(each -> each.path(first).asText() + " " + each.path(second).asText()).toList();
+  }
+}
