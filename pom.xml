@@ -76,6 +76,7 @@
     <nimbus.version>10.10</nimbus.version>
     <cel.version>0.15.0</cel.version>
     <re2j.version>1.8</re2j.version>
+    <java-diff-utils.version>4.12</java-diff-utils.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-codec.version>1.22.0</commons-codec.version>
     <commons-io.version>2.22.0</commons-io.version>
@@ -268,6 +269,11 @@
         <groupId>dev.keelson</groupId>
         <artifactId>keelson-etcdutl</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.java-diff-utils</groupId>
+        <artifactId>java-diff-utils</artifactId>
+        <version>${java-diff-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

@@ -55,6 +55,10 @@
       <artifactId>keelson-picocli</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
+    </dependency>
+    <dependency>
       <!-- keelson apiserver connects to an external store with it. -->
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>

@@ -10,6 +10,7 @@ import dev.keelson.agent.program.TokenCommand;
 import dev.keelson.discovery.NameCache;
 import dev.keelson.dist.addons.AddonsCommand;
 import dev.keelson.dist.console.ConsoleCommand;
+import dev.keelson.dist.history.HistoryCommand;
 import dev.keelson.dist.images.ImagesCommand;
 import dev.keelson.dist.training.ModuleClasses;
 import dev.keelson.localcluster.command.DownCommand;
@@ -85,6 +86,7 @@ public final class Main implements Callable<Integer> {
       ImagesCommand.class,
       BackupCommand.class,
       AddonsCommand.class,
+      HistoryCommand.class,
       CrictlCommand.class,
       AnyClusterStatus.class,
       ConsoleCommand.class,

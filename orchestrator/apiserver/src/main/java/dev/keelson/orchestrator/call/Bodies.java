@@ -1,54 +1,19 @@
 package dev.keelson.orchestrator.call;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.fasterxml.jackson.dataformat.yaml.util.StringQuotingChecker;
 import dev.keelson.orchestrator.codec.encode.JsonText;
+import dev.keelson.orchestrator.codec.encode.YamlText;
 import dev.keelson.orchestrator.request.Acceptance;
-import java.util.regex.Pattern;
 
 /** Encodes response bodies. */
 final class Bodies {
-  /** Times, and numbers to the base of 60, which readers of YAML 1.1 do not take for text either. */
-  private static final Pattern NOT_TEXT =
-      Pattern.compile("\\d{4}-\\d\\d?-\\d\\d?([Tt ].*)?|[-+]?\\d[\\d_]*(:[0-5]?\\d)+(\\.[\\d_]*)?");
-
-  private static final StringQuotingChecker QUOTING = new StringQuotingChecker.Default() {
-    private static final long serialVersionUID = 1L;
-
-    @Override
-    public boolean needToQuoteValue(String value) {
-      return super.needToQuoteValue(value) || NOT_TEXT.matcher(value).matches();
-    }
-  };
-
-  private static final ObjectWriter YAML = new YAMLMapper(YAMLFactory.builder()
-      .stringQuotingChecker(QUOTING)
-      .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
-      .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
-      .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
-      .build())
-      .writer();
-
   private Bodies() {}
 
   static byte[] write(JsonNode document, Acceptance acceptance) {
     return switch (acceptance.encoding()) {
-      case YAML -> yaml(document);
+      case YAML -> YamlText.of(document);
       case PROTOBUF -> Messages.of(document);
       case JSON -> acceptance.pretty() ? JsonText.pretty(document) : JsonText.compact(document);
     };
-  }
-
-  private static byte[] yaml(JsonNode document) {
-    try {
-      return YAML.writeValueAsBytes(document);
-    } catch (JsonProcessingException impossible) {
-      throw new IllegalStateException(impossible);
-    }
   }
 }

@@ -84,8 +84,10 @@ public record Discovery(List<ServedResource> resources, Map<String, String> prob
       }
       var verbs = new TreeSet<String>();
       resource.path("verbs").forEach(verb -> verbs.add(verb.asText()));
+      var aliases = new TreeSet<>(Set.of(resource.path("singularName").asText(plural)));
+      resource.path("shortNames").forEach(name -> aliases.add(name.asText()));
       var type = new ResourceType(group, version, plural, resource.path("kind").asText());
-      resources.add(new ServedResource(type, resource.path("namespaced").asBoolean(), verbs));
+      resources.add(new ServedResource(type, resource.path("namespaced").asBoolean(), verbs, aliases));
     }
   }
 }

@@ -66,6 +66,13 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
     return config.certificates(config.current("cluster"), "certificate-authority");
   }
 
+  /** The namespace of the current context, or else {@code default}. */
+  public static String namespace(Path file) throws IOException {
+    var config = Contents.of(file);
+    var namespace = config.named("context", config.root(), "current-context").path("namespace").asText("");
+    return namespace.isEmpty() ? "default" : namespace;
+  }
+
   /**
    * Reads the file of a webhook. As in kube-apiserver, its server is a complete URL that may use http, and it needs no
    * user.

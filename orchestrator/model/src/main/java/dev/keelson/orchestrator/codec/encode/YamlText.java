@@ -1,0 +1,44 @@
+package dev.keelson.orchestrator.codec.encode;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.fasterxml.jackson.dataformat.yaml.util.StringQuotingChecker;
+import java.util.regex.Pattern;
+
+/** Writes trees as YAML. */
+public final class YamlText {
+  /** Times, and numbers to the base of 60, which readers of YAML 1.1 do not take for text either. */
+  private static final Pattern NOT_TEXT =
+      Pattern.compile("\\d{4}-\\d\\d?-\\d\\d?([Tt ].*)?|[-+]?\\d[\\d_]*(:[0-5]?\\d)+(\\.[\\d_]*)?");
+
+  private static final StringQuotingChecker QUOTING = new StringQuotingChecker.Default() {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public boolean needToQuoteValue(String value) {
+      return super.needToQuoteValue(value) || NOT_TEXT.matcher(value).matches();
+    }
+  };
+
+  private static final ObjectWriter YAML = new YAMLMapper(YAMLFactory.builder()
+      .stringQuotingChecker(QUOTING)
+      .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
+      .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
+      .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
+      .build())
+      .writer();
+
+  private YamlText() {}
+
+  public static byte[] of(JsonNode document) {
+    try {
+      return YAML.writeValueAsBytes(document);
+    } catch (JsonProcessingException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+}
