@@ -6,35 +6,27 @@ import {objectLink} from '../../app/links';
 import {Age} from '../../ui/Age';
 import {Card} from '../../ui/layout';
 import {Async, Empty} from '../../ui/states';
-import {useOptionalRoute} from './optionalRoute';
+import {KEPT, useRecentChanges} from './changes';
 
-const SHOWN_MAX = 6;
 const VERBS = {create: 'created', update: 'changed', delete: 'deleted', existing: 'kept'};
 const TONES = {create: 'good', update: 'info', delete: 'bad', existing: 'neutral'};
 
 export function RecentChanges({namespace}: {namespace: string}): JSX.Element | null {
-  const {data, error} =
-    useOptionalRoute<{changes: Change[]}>(withQuery('/keelson/v1/history/changes', {namespace, limit: 200}), 3000);
+  const {data, error} = useRecentChanges(namespace);
   if (data === null) {
     return null;
   }
   return <Card title="Recent changes" flush
     actions={<a class="small" href={withQuery('/ui/history', {namespace})}>All changes</a>}>
-    <Async of={{data: data?.changes, error}}>{changes => {
-      const byPeople = changes.filter(isByPerson).slice(0, SHOWN_MAX);
-      const others = changes.filter(change => !isByPerson(change)).slice(0, SHOWN_MAX - byPeople.length);
-      return changes.length ? <>
+    <Async of={{data, error}}>{({byPeople, bySystem}) => {
+      const others = bySystem.slice(0, KEPT - byPeople.length);
+      return byPeople.length + others.length ? <>
         <Changes changes={byPeople} namespace={namespace} />
         {others.length > 0 && <h3 class="changes-heading muted">By controllers and nodes</h3>}
         <Changes changes={others} namespace={namespace} />
       </> : <Empty title="No recent changes" />;
     }}</Async>
   </Card>;
-}
-
-/** Service accounts outside kube-system count, because people log in with their tokens. */
-function isByPerson({user = 'system:'}: Change): boolean {
-  return !user.startsWith('system:') || /^system:(admin$|serviceaccount:(?!kube-system:))/.test(user);
 }
 
 function Changes({changes, namespace}: {changes: Change[]; namespace: string}): JSX.Element {

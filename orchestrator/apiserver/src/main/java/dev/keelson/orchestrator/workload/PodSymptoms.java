@@ -47,9 +47,10 @@ final class PodSymptoms {
   }
 
   private static Symptom unscheduled(JsonNode condition) {
-    var symptom = Symptom.failing(condition, "Unschedulable");
-    return symptom.reason().equals("SchedulingGated")
-        ? Symptom.progressing(symptom.reason(), symptom.message()) : symptom;
+    var reason = condition.path("reason").asText("Unschedulable");
+    // The part about preemption repeats the count of nodes, and hides the cause.
+    var message = condition.path("message").asText().replaceFirst("(?s) preemption: .*", "");
+    return reason.equals("SchedulingGated") ? Symptom.progressing(reason, message) : Symptom.failing(reason, message);
   }
 
   private static Symptom failed(JsonNode pod) {

@@ -29,7 +29,8 @@ enum Workload {
     return switch (this) {
       case DEPLOYMENT -> Symptom.condition(object, "ReplicaFailure", "True")
           .or(() -> Symptom.condition(object, "Progressing", "False")).map(cause -> Symptom.failing(cause, "Failed"))
-          .or(() -> replicas(object, "/spec/replicas", "/status/replicas", "/status/readyReplicas"));
+          .or(() -> replicas(object, "/spec/replicas", "/status/replicas", "/status/readyReplicas"))
+          .or(() -> rollout(object));
       case STATEFUL_SET -> replicas(object, "/spec/replicas", "/status/replicas", "/status/readyReplicas");
       case DAEMON_SET ->
           replicas(object, "/status/desiredNumberScheduled", "/status/currentNumberScheduled", "/status/numberReady");
@@ -37,6 +38,15 @@ enum Workload {
           Symptom.failing(cause, "Failed").until(cause.path("lastTransitionTime"), Symptom.FAILURE_SHOWN));
       case POD -> PodSymptoms.of(object);
     };
+  }
+
+  /** The old pods may all be ready while the new ones never start. */
+  private static Optional<Symptom> rollout(JsonNode deployment) {
+    int desired = deployment.at("/spec/replicas").asInt();
+    int updated = deployment.at("/status/updatedReplicas").asInt();
+    return updated < deployment.at("/status/replicas").asInt()
+        ? Optional.of(Symptom.progressing("RollingOut", "Rolling out: " + updated + " of " + desired + " updated."))
+        : Optional.empty();
   }
 
   private static Optional<Symptom> replicas(JsonNode object, String desiredAt, String createdAt, String readyAt) {
