@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 
 /** The flags that select a cluster. */
 public final class ClusterOptions {
-  @Option(names = "--kubeconfig", paramLabel = "FILE", description = "Path to an administrator's kubeconfig file.")
+  @Option(names = "--kubeconfig", paramLabel = "FILE", description = "Path to a kubeconfig file.")
   private @Nullable Path kubeconfig;
 
   @Mixin

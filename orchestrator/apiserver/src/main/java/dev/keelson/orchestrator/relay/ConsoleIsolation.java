@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.relay;
 
 import dev.keelson.console.ConsoleCookie;
+import dev.keelson.console.RequestCheck;
 import dev.keelson.serving.http.Header;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,13 +22,13 @@ final class ConsoleIsolation {
 
   private ConsoleIsolation() {}
 
-  /** The headers of a request, without the console's cookies. */
+  /** The headers of a request, without the console's cookies and its page key. */
   static List<Header> request(List<Header> headers) {
     var kept = new ArrayList<Header>();
     for (var header : headers) {
       if (header.name().equalsIgnoreCase("cookie")) {
         ConsoleCookie.removeFrom(header.value()).ifPresent(others -> kept.add(new Header(header.name(), others)));
-      } else {
+      } else if (!header.name().equalsIgnoreCase(RequestCheck.HEADER)) {
         kept.add(header);
       }
     }

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.session;
 
 import dev.keelson.console.ConsoleCookie;
+import dev.keelson.console.PageKey;
 import dev.keelson.console.RequestCheck;
 import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.authn.Authentication;
@@ -22,7 +23,8 @@ record CookieSessions(Sessions sessions, Authentication authentication) {
 
   /** Empty if there is no valid session. The request must have passed the {@link RequestCheck}. */
   Optional<User> user(HttpCall call) {
-    return handle(call).flatMap(sessions::find).flatMap(this::user);
+    return handle(call).flatMap(sessions::find).filter(login -> PageKey.matches(call, login.pageKey()))
+        .flatMap(this::user);
   }
 
   /** Empty if the credential is not valid any more, or now belongs to another name. */
@@ -41,7 +43,7 @@ record CookieSessions(Sessions sessions, Authentication authentication) {
   /** Replaces the browser's session, and returns the header that sets the cookie. */
   Header start(HttpCall call, User user, Credential credential) {
     handle(call).ifPresent(sessions::end);
-    var handle = sessions.create(user.name(), credential);
+    var handle = sessions.create(user.name(), credential, PageKey.of(call));
     AuditContext.current().annotate(LOGIN, user.name());
     return COOKIE.set(call, handle.text(), Limits.SESSION_LIFETIME);
   }

@@ -10,14 +10,18 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 
-/** The content of a session or a ticket: the credential of a user, until a time. */
-record Login(String user, Credential credential, Instant expires) {
+/**
+ * The content of a session or a ticket: the credential of a user, until a time.
+ *
+ * @param pageKey see {@link dev.keelson.console.PageKey}; empty for a ticket
+ */
+record Login(String user, Credential credential, String pageKey, Instant expires) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   byte[] encode() {
     try {
       var json = JSON.createObjectNode().put("user", user).put("token", credential.token())
-          .put("expires", expires.toEpochMilli());
+          .put("pageKey", pageKey).put("expires", expires.toEpochMilli());
       var chain = json.putArray("chain");
       for (var certificate : credential.chain()) {
         chain.add(certificate.getEncoded());
@@ -37,7 +41,7 @@ record Login(String user, Credential credential, Instant expires) {
             .generateCertificate(new ByteArrayInputStream(der.binaryValue())));
       }
       return new Login(json.path("user").asText(), new Credential(json.path("token").asText(), chain),
-          Instant.ofEpochMilli(json.path("expires").asLong()));
+          json.path("pageKey").asText(), Instant.ofEpochMilli(json.path("expires").asLong()));
     } catch (IOException | CertificateException broken) {
       throw new IllegalStateException("failed to decode a console session", broken);
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.keelson.console.ConsoleCookie;
 import dev.keelson.console.ConsoleFiles;
 import dev.keelson.console.SecurityHeaders;
+import dev.keelson.orchestrator.authn.Authentication;
 import dev.keelson.orchestrator.authn.Credential;
 import dev.keelson.orchestrator.authn.oidc.CodeFlow;
 import dev.keelson.orchestrator.call.ApiCall;
@@ -40,15 +41,17 @@ final class OidcLogin {
 
   private final Supplier<Optional<CodeFlow>> provider;
   private final ConsoleSettings settings;
-  private final CookieSessions sessions;
+  private final Authentication authentication;
+  private final Tickets tickets;
   private final SecureRandom random;
   private final Semaphore providerCalls = new Semaphore(Limits.PROVIDER_CALLS_MAX);
 
-  OidcLogin(Supplier<Optional<CodeFlow>> provider, ConsoleSettings settings, CookieSessions sessions,
-      SecureRandom random) {
+  OidcLogin(Supplier<Optional<CodeFlow>> provider, ConsoleSettings settings, Authentication authentication,
+      Tickets tickets, SecureRandom random) {
     this.provider = provider;
     this.settings = settings;
-    this.sessions = sessions;
+    this.authentication = authentication;
+    this.tickets = tickets;
     this.random = random;
   }
 
@@ -99,9 +102,11 @@ final class OidcLogin {
       throw new IOException("the provider refused: " + query.text("error") + " " + query.text("error_description"));
     }
     var credential = Credential.ofToken(flow.redeem(attempt, query.text("code"), settings.clientSecret()));
-    var user = sessions.authentication().verify(credential)
+    var user = authentication.verify(credential)
         .orElseThrow(() -> new IOException("the ID token is too long, or its issuer is no longer configured"));
-    redirect(call, page(decode(cookie[cookie.length - 1])), sessions.start(http, user, credential), COOKIE.clear(http));
+    // The page starts the session itself, because only it has the key that the session will require.
+    redirect(call, page(decode(cookie[cookie.length - 1])) + "#ticket=" + tickets.create(user, credential),
+        COOKIE.clear(http));
   }
 
   private static CodeFlow.Attempt attempt(HttpCall http, Secret secret) {

@@ -28,8 +28,8 @@ final class Sessions {
     this.stored = stored;
   }
 
-  Handle create(String user, Credential credential) {
-    return stored.create(user, credential);
+  Handle create(String user, Credential credential, String pageKey) {
+    return stored.create(user, credential, pageKey);
   }
 
   Optional<Login> find(Handle handle) {

@@ -36,14 +36,14 @@ final class StoredLogins {
     this.random = random;
   }
 
-  Handle create(String user, Credential credential) {
+  Handle create(String user, Credential credential, String pageKey) {
     var handle = Handle.generate(user, random);
     makeRoom(handle.owner());
     if (store.count(prefix) >= Limits.TOTAL_MAX) {
       throw Refusals.tooManyRequests("the cluster has reached its limit of " + Limits.TOTAL_MAX + " console " + plural
           + ": try again when some have expired", RETRY_AFTER_SECONDS);
     }
-    var login = new Login(user, credential, clock.instant().plus(lifetime));
+    var login = new Login(user, credential, pageKey, clock.instant().plus(lifetime));
     var _ = store.create(prefix + handle.key(), handle.secret().encrypt(login.encode()), lifetime.toSeconds());
     return handle;
   }

@@ -6,10 +6,11 @@ import dev.keelson.orchestrator.authn.Credential;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.user.User;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** One-time tickets, by which a command passes its credential to a browser. */
+/** One-time tickets, by which a command or the OIDC login passes a credential to the console's page. */
 record Tickets(StoredLogins stored, CookieSessions sessions) {
   /**
    * Only for a caller who has presented a credential of that very user. A session, an impersonation and a front proxy
@@ -25,11 +26,14 @@ record Tickets(StoredLogins stored, CookieSessions sessions) {
     if (sessions.user(credential).filter(call.user()::equals).isEmpty()) {
       throw refusal("a console session, an impersonated user or the user of a front proxy");
     }
-    var ticket = stored.create(call.user().name(), credential);
-    var document = JsonNodeFactory.instance.objectNode().put("ticket", ticket.text()).put("user", call.user().name())
-        .put("expiresInSeconds", Limits.TICKET_LIFETIME.toSeconds());
+    var document = JsonNodeFactory.instance.objectNode().put("ticket", create(call.user(), credential))
+        .put("user", call.user().name()).put("expiresInSeconds", Limits.TICKET_LIFETIME.toSeconds());
     call.replyAsIs(201, "application/json", document.toString().getBytes(StandardCharsets.UTF_8),
         SecurityHeaders.data());
+  }
+
+  String create(User user, Credential credential) {
+    return stored.create(user.name(), credential, "").text();
   }
 
   Optional<Login> redeem(String ticket) {

@@ -36,6 +36,12 @@ final class RelayTest {
     assertEquals(List.of(), passedOn("sec-websocket-protocol", TOKEN));
   }
 
+  @Test
+  void no_backend_gets_the_secrets_of_a_console_session() {
+    assertEquals(List.of("cookie: a=b"), passedOn("cookie", "__Host-keelson-console-cluster=s; a=b",
+        "cookie", "__Host-keelson-console-login=s", "x-keelson-console", "key"));
+  }
+
   /** The body has come: the client was told to go on by this server. */
   @Test
   void nobody_is_asked_twice_whether_to_go_on() {

@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -17,6 +18,7 @@ import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.user.VerifiedCache;
 import dev.keelson.serving.http.tls.KeyStores;
 import dev.keelson.serving.http.tls.KnownAuthorities;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
@@ -44,6 +46,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import picocli.CommandLine;
 
 /** Logins and their guards, on three servers of one cluster, the last with {@code --console=false}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -135,15 +138,28 @@ final class ConsoleSessionTest {
       assertEquals(403, browser.send(line, map, "X-Keelson-Console", "1", "Origin", FOREIGN).statusCode(), line);
     }
     assertEquals(404, browser.status("GET " + MAPS + "/forged"));
-    assertEquals(101, socketStatus(browser, browser.origin()));
-    assertEquals(403, socketStatus(browser, FOREIGN));
-    assertEquals(403, socketStatus(browser, "null"));
+    assertEquals(101, socketStatus(browser, browser.origin(), ""));
+    assertEquals(403, socketStatus(browser, FOREIGN, ""));
+    assertEquals(403, socketStatus(browser, "null", ""));
   }
 
-  private int socketStatus(FakeBrowser browser, String origin) throws InterruptedException {
+  /** Whatever listens on another port of the host receives the cookie. */
+  @Test
+  void the_cookie_is_useless_without_the_key_of_the_page() throws Exception {
+    var browser = new FakeBrowser(api);
+    assertEquals(200, browser.send("POST /ui/session", "{'token': 'alice'}", "X-Keelson-Console", "k1",
+        "Origin", browser.origin()).statusCode());
+    assertEquals(200, browser.send("GET " + MAPS, "", "X-Keelson-Console", "k1").statusCode());
+    assertEquals(401, browser.status("GET " + MAPS));
+    assertEquals(101, socketStatus(browser, browser.origin(), "&consoleKey=k1"));
+    assertEquals(401, socketStatus(browser, browser.origin(), "&consoleKey=k2"));
+    assertEquals(401, socketStatus(browser, browser.origin(), ""));
+  }
+
+  private int socketStatus(FakeBrowser browser, String origin, String query) throws InterruptedException {
     try {
       api.client.newWebSocketBuilder().header("Cookie", browser.cookieHeader()).header("Origin", origin)
-          .buildAsync(api.uri("wss", MAPS + "?watch=true"), new WebSocket.Listener() {}).get().abort();
+          .buildAsync(api.uri("wss", MAPS + "?watch=true" + query), new WebSocket.Listener() {}).get().abort();
       return 101;
     } catch (ExecutionException refused) {
       return ((WebSocketHandshakeException) requireNonNull(refused.getCause())).getResponse().statusCode();
@@ -291,6 +307,18 @@ final class ConsoleSessionTest {
   }
 
   @Test
+  void flags_for_oidc_are_checked() {
+    Map.of("--console-oidc-client-secret-file=/missing", "needs --oidc-issuer-url",
+        "--console-oidc-scopes=email --oidc-issuer-url=https://a --oidc-client-id=a", "must contain openid",
+        "--console-oidc-client-secret-file=/missing --oidc-issuer-url=https://a --oidc-client-id=a", "/missing")
+        .forEach((line, phrase) -> {
+          var flags = CommandLine.populateCommand(new ApiFlags(), (line + " --bind-address=127.0.0.1").split(" ", -1));
+          var message = String.valueOf(assertThrows(IOException.class, () -> flags.settings(List.of())).getMessage());
+          assertTrue(message.contains(phrase), message);
+        });
+  }
+
+  @Test
   void the_files_need_no_credentials_and_the_flag_removes_all_routes() throws Exception {
     assertEquals("/ui/", location(new FakeBrowser(other).send("GET /ui", "")));
     for (var line : List.of("GET /ui/", "GET /ui/session", TICKETS)) {
@@ -322,8 +350,14 @@ final class ConsoleSessionTest {
     return parameters;
   }
 
+  /** Returns the page at which the login ends. */
   private static String finishOidc(FakeBrowser browser, Map<String, String> started) throws Exception {
-    return location(browser.send("GET /ui/oidc/callback?code=c1&state=" + started.get("state"), ""));
+    var link = location(browser.send("GET /ui/oidc/callback?code=c1&state=" + started.get("state"), ""))
+        .split("#ticket=", 2);
+    if (link.length == 2) {
+      assertEquals(200, browser.logIn("ticket", link[1]).statusCode());
+    }
+    return link[0];
   }
 
   @Test
