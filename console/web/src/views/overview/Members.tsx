@@ -25,8 +25,10 @@ interface Duty {
 }
 
 export function Members({findings}: {findings: Loaded<Findings>}): JSX.Element {
-  const duties = useDuties();
   const {data} = findings;
+  const leased = useDuties();
+  // Without a quorum, nobody can renew a lease.
+  const duties = data?.quorum ? leased : [];
   const voters = data?.members.filter(({role}) => role !== 'learner') ?? [];
   const responding = voters.filter(({state}) => state !== 'unreachable').length;
   const elsewhere = duties.filter(duty => !data?.members.some(member => performs(member, duty)));
@@ -48,7 +50,7 @@ export function Members({findings}: {findings: Loaded<Findings>}): JSX.Element {
 /** Polled, because a watch would deliver every renewal also to a hidden tab. */
 function useDuties(): Duty[] {
   const mayList = useCan({verb: 'list', ...LEASES, namespace: 'kube-system'});
-  const path = `${apiPath(LEASES, 'kube-system')}?resourceVersion=0`; // From the cache, which needs no quorum.
+  const path = `${apiPath(LEASES, 'kube-system')}?resourceVersion=0`; // From the cache.
   const {data} = useLoad(async signal => mayList ? await request<{items: Lease[] | null}>(path, {signal}) : undefined,
     [mayList], mayList ? 3000 : undefined);
   return (data?.items ?? []).flatMap(({metadata, spec}) => {

@@ -9,6 +9,7 @@ import {Async, Empty} from '../../ui/states';
 import {KEPT, useRecentChanges} from './changes';
 
 const VERBS = {create: 'created', update: 'changed', delete: 'deleted', existing: 'kept'};
+const SUBRESOURCE_VERBS = new Map<string | undefined, string>([['scale', 'scaled'], ['binding', 'scheduled']]);
 const TONES = {create: 'good', update: 'info', delete: 'bad', existing: 'neutral'};
 
 export function RecentChanges({namespace}: {namespace: string}): JSX.Element | null {
@@ -33,7 +34,7 @@ function Changes({changes, namespace}: {changes: Change[]; namespace: string}): 
   return <ul class="overview-list">
     {changes.map(change => {
       const {kind, name, operation, user = 'unknown'} = change;
-      const verb = change.subresource === 'scale' ? 'scaled' : VERBS[operation];
+      const verb = SUBRESOURCE_VERBS.get(change.subresource) ?? VERBS[operation];
       return <li key={`${change.revision} ${change.uid}`} class={`recent-change ${TONES[operation]}`}>
         <span class="dot" />
         <span class="truncate">

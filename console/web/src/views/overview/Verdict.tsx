@@ -87,8 +87,8 @@ function summaryOf({findings, nodes, workloads, namespace}: Sources): string[] {
   if (findings.data) {
     const leader = leaderOf(findings.data);
     const {length} = findings.data.members;
-    parts.push(!leader ? 'No member leads'
-      : length === 1 ? `${leader.name} is the only member` : `${leader.name} leads ${length} members`);
+    parts.push(!leader ? 'No leader'
+      : length === 1 ? `${leader.name} is the only member` : `${leader.name} is the leader of ${length} members`);
   }
   if (nodes.data) {
     const {length} = nodes.data;

@@ -3,6 +3,7 @@ import {request} from '../../api/http';
 import type {Loaded} from '../../api/load';
 import {withQuery} from '../../api/paths';
 import type {Change} from '../../api/types';
+import {isByController} from '../history/change';
 import {useOptionalRoute} from './optionalRoute';
 
 /** Each list has the newest first. */
@@ -26,23 +27,24 @@ export function useRecentChanges(namespace: string): Loaded<Recent | null> {
       request(withQuery(path, {since, limit}), {signal});
     let page = await read(PAGE);
     // One command, such as scaling up, can bury itself under the controllers' changes.
-    if (page.more && !page.changes.some(isByPerson)) {
+    if (page.more && page.changes.every(isByController)) {
       page = await read(LONG_PAGE);
     }
     const {changes} = page;
     known.newest = changes[0] ? Date.parse(changes[0].time) : known.newest;
-    known.byPeople = merged(changes.filter(isByPerson), known.byPeople);
-    known.bySystem = merged(changes.filter(change => !isByPerson(change)), known.bySystem);
+    known.byPeople = merged(changes.filter(change => !isByController(change)), known.byPeople);
+    known.bySystem = merged(changes.filter(isByController), known.bySystem);
     return {...known};
   });
 }
 
+/** A graceful deletion is an update and then a removal. It is listed once. */
 function merged(newer: Change[], older: Change[]): Change[] {
-  const distinct = new Map([...newer, ...older].map(change => [`${change.revision} ${change.uid}`, change]));
+  const distinct = new Map<string, Change>();
+  for (const change of [...newer, ...older]) {
+    const isDeletion = change.operation === 'delete' || change.terminating;
+    distinct.set(`${isDeletion ? change.user : change.revision} ${change.uid}`,
+      isDeletion ? {...change, operation: 'delete'} : change);
+  }
   return [...distinct.values()].sort((a, b) => Number(b.revision) - Number(a.revision)).slice(0, KEPT);
-}
-
-/** Service accounts outside kube-system count, because people log in with their tokens. */
-function isByPerson({user}: Change): boolean {
-  return !!user && (!user.startsWith('system:') || /^system:(admin$|serviceaccount:(?!kube-system:))/.test(user));
 }
