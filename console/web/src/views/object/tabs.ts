@@ -23,6 +23,10 @@ export interface ObjectTab {
 
 /** In the order shown: summary, why, yaml, history, logs, terminal. */
 export const TABS: ObjectTab[] = [
+  {
+    id: 'why', label: 'Why?', View: lazy(() => import('../why/WhyTab')),
+    appliesTo: ({kind}) => kind.group === '' && ['pods', 'services'].includes(kind.resource),
+  },
   {id: 'yaml', label: 'YAML', View: lazy(() => import('../yaml/YamlTab'))},
   {id: 'history', label: 'History', View: lazy(() => import('../history/HistoryTab')), showsDeleted: true},
   {
