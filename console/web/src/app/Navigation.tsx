@@ -20,7 +20,7 @@ function list(section: string, label: string, group: string, resource: string, n
 }
 
 const STORE: Entry[] = [
-  {section: 'Store', label: 'Keys', path: '/ui/store'},
+  {section: '', label: 'Store', path: '/ui/store'},
 ];
 
 const CLUSTER: Entry[] = [
@@ -41,7 +41,8 @@ const CLUSTER: Entry[] = [
   list('Cluster', 'Nodes', '', 'nodes', false),
   list('Cluster', 'Namespaces', '', 'namespaces', false),
   {section: 'Cluster', label: 'All kinds', path: '/ui/kinds'},
-  {section: 'Cluster', label: 'Store', path: '/ui/store', access: () => ({verb: 'get', path: '/keelson/v1/store/'})},
+  {section: 'Cluster', label: 'Store', path: '/ui/store',
+    access: () => ({verb: 'post', path: '/keelson/v1/store/read/keys'})},
 ];
 
 export function Navigation(): JSX.Element {

@@ -15,7 +15,7 @@ import {theme, toggleTheme} from './theme';
 
 /** What surrounds every page: navigation, namespace, user and the state of the connection. */
 export function Shell({children}: {children: ComponentChildren}): JSX.Element {
-  const {mode, user} = useSession();
+  const {mode, user, methods} = useSession();
   const {pathname, searchParams} = useLocation();
   const [showsMenu, setShowsMenu] = useState(false);
   const isDark = useShared(theme) === 'dark';
@@ -37,7 +37,7 @@ export function Shell({children}: {children: ComponentChildren}): JSX.Element {
       <button class="quiet" aria-label={isDark ? 'Light theme' : 'Dark theme'} onClick={toggleTheme}>
         <Icon name={isDark ? 'sun' : 'moon'} />
       </button>
-      <button class="quiet" aria-label="Log out" title="Log out"
+      <button class="quiet" aria-label="Log out" title="Log out" hidden={mode === 'store' && methods.length === 0}
         onClick={() => logOut().catch((cause: unknown) => toast(asError(cause).message, 'bad'))}>
         <Icon name="exit" />
       </button>

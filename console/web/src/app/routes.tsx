@@ -16,6 +16,7 @@ const PAGES: Record<string, ComponentType<{segments: string[]}>> = {
   'history': lazy(() => import('../views/history/ChangesPage')),
   'r': ResourcePage,
   'kinds': lazy(() => import('../views/kinds/KindsPage')),
+  'store': lazy(() => import('../views/store/StorePage')),
 };
 
 const ListPage = lazy<{kind: Kind}>(() => import('../views/list/ListPage'));
