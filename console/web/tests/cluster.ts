@@ -18,8 +18,8 @@ export function keelson(...args: string[]): Promise<string> {
 }
 
 /** A new one-time link for the user of the kubeconfig. */
-export async function loginLink(): Promise<string> {
-  const out = await keelson('console', '--no-open');
+export async function loginLink(...flags: string[]): Promise<string> {
+  const out = await keelson('console', '--url', ...flags);
   const link = /https?:\S+#ticket=\S+/.exec(out)?.[0];
   if (!link) {
     throw new Error(`keelson console printed no link: ${out}`);

@@ -22,7 +22,8 @@ interface Fixtures {
   viewer: Page;
   /** What the guard has recorded. The test fails unless it is empty at the end. */
   violations: string[];
-  newPage: () => Promise<Page>;
+  /** Opens a page without cookies, for the console of the first server or of the given one. */
+  newPage: (origin?: string) => Promise<Page>;
 }
 
 interface Login {
@@ -65,10 +66,10 @@ export const test = base.extend<Fixtures, {login: Login}>({
 
   newPage: async ({browser, login, violations}, use) => {
     const contexts: BrowserContext[] = [];
-    await use(async () => {
-      const context = await browser.newContext();
+    await use(async (origin = login.origin) => {
+      const context = await browser.newContext({baseURL: origin});
       contexts.push(context);
-      await guard(context, login.origin, violations);
+      await guard(context, origin, violations);
       return context.newPage();
     });
     await Promise.all(contexts.map(context => context.close()));
