@@ -2,30 +2,53 @@ import type {JSX} from 'preact';
 import {useAllowed} from '../../api/access';
 import {useLiveObject} from '../../api/live';
 import type {Kind} from '../../api/types';
-import {objectLink} from '../../app/links';
+import {listLink, objectLink} from '../../app/links';
 import {useNamespace, useParameter} from '../../app/location';
 import {Page, Tabs} from '../../ui/layout';
-import {Async} from '../../ui/states';
+import {Async, Boundary, Empty, Notice} from '../../ui/states';
+import {pluralOf} from '../list/names';
+import {Actions} from './actions/Actions';
+import {StatusBadges, useServerRow} from './serverRow';
 import {TABS, type ObjectTabProps} from './tabs';
 
 export default function ObjectPage({kind, name}: {kind: Kind; name: string}): JSX.Element {
-  const chosen = useNamespace();
-  const namespace = kind.namespaced ? chosen : undefined;
-  return <Page title={name} subtitle={kind.kind}>
-    <Async of={useLiveObject(kind, namespace, name)}>{object =>
-      <ObjectTabs kind={kind} object={object ?? {metadata: {name, namespace}}} isDeleted={!object} />}</Async>
+  const namespace = useNamespace();
+  if (kind.namespaced && !namespace) {
+    return <Empty title={`This link does not name the namespace of the ${kind.kind}`}>
+      <a href={listLink(kind, '', {search: name})}>Search all namespaces for {name}</a>
+    </Empty>;
+  }
+  return <LivePage key={namespace} kind={kind} name={name} namespace={kind.namespaced ? namespace : undefined} />;
+}
+
+function LivePage({kind, name, namespace}: {kind: Kind; name: string; namespace?: string}): JSX.Element {
+  const live = useLiveObject(kind, namespace, name);
+  const table = useServerRow(kind, live.data);
+  const subtitle = <div class="row">
+    <span><a href={listLink(kind, useNamespace())}>{pluralOf(kind)}</a>{namespace && ` in ${namespace}`}</span>
+    {table && <StatusBadges columns={table.columns} row={table.rows[0]} />}
+  </div>;
+  return <Page title={name} subtitle={subtitle} actions={live.data && <Actions kind={kind} object={live.data} />}>
+    <Async of={live}>{object => <>
+      {!object && <Notice tone="neutral" title={`This ${kind.kind} does not exist`}>
+        It has been deleted, or was never created.
+      </Notice>}
+      <ObjectTabs kind={kind} object={object ?? {metadata: {name, namespace}}} isDeleted={!object} />
+    </>}</Async>
   </Page>;
 }
 
 function ObjectTabs({isDeleted, ...props}: ObjectTabProps & {isDeleted: boolean}): JSX.Element {
-  const {name, namespace} = props.object.metadata;
+  const namespace = useNamespace();
   const [wanted] = useParameter('tab');
   const applicable = TABS.filter(tab => isDeleted ? tab.showsDeleted : tab.appliesTo?.(props) ?? true);
-  const tabs = useAllowed(applicable, tab => tab.access?.(props)) ?? [];
+  // The permissions of all tabs are checked, so that the open tab keeps its state when another starts to apply.
+  const allowed = useAllowed(TABS, tab => tab.access?.(props)) ?? [];
+  const tabs = applicable.filter(tab => allowed.includes(tab));
   const current = tabs.find(tab => tab.id === wanted) ?? tabs[0];
-  return <>
-    <Tabs current={current?.id ?? ''}
-      tabs={tabs.map(tab => ({...tab, href: objectLink(props.kind, namespace, name, {tab: tab.id})}))} />
-    {current && <current.View {...props} />}
-  </>;
+  const hrefOf = (tab: string): string => objectLink(props.kind, namespace, props.object.metadata.name, {tab});
+  return <>{current && <>
+    <Tabs current={current.id} tabs={tabs.map(tab => ({...tab, href: hrefOf(tab.id)}))} />
+    <Boundary reset={current.id}><current.View {...props} /></Boundary>
+  </>}</>;
 }

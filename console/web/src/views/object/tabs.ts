@@ -23,6 +23,7 @@ export interface ObjectTab {
 
 /** In the order shown: summary, why, yaml, history, logs, terminal. */
 export const TABS: ObjectTab[] = [
+  {id: 'summary', label: 'Summary', View: lazy(() => import('./summary/SummaryTab'))},
   {
     id: 'why', label: 'Why?', View: lazy(() => import('../why/WhyTab')),
     appliesTo: ({kind}) => kind.group === '' && ['pods', 'services'].includes(kind.resource),

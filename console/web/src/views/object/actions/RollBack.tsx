@@ -1,0 +1,48 @@
+import type {JSX} from 'preact';
+import {useState} from 'preact/hooks';
+import {useLoad} from '../../../api/load';
+import {Age} from '../../../ui/Age';
+import {Confirm} from '../../../ui/Confirm';
+import {Badge} from '../../../ui/layout';
+import {Async, Notice} from '../../../ui/states';
+import {toast} from '../../../ui/toasts';
+import type {Workload} from '../fields';
+import type {DialogProps} from './available';
+import {Paused} from './dialogs';
+import {patch} from './patch';
+import {loadRevisions} from './revisions';
+
+export default function RollBack({kind, object, onClose}: DialogProps): JSX.Element {
+  const {metadata: {name}, spec} = object as Workload;
+  const loaded = useLoad(signal => loadRevisions(kind, object, signal), []);
+  const [number, setNumber] = useState<number>();
+  const chosen = loaded.data?.find(revision => revision.number === number) ?? loaded.data?.[1];
+
+  async function confirm(): Promise<void> {
+    if (chosen) {
+      await patch(kind, object, chosen.patch);
+      toast(`Rolling back ${name} to revision ${chosen.number}`);
+    }
+  }
+
+  return <Confirm title={`Roll back ${kind.kind} ${name}?`} verb="Roll back" wide disabled={!chosen || spec?.paused}
+    onConfirm={confirm} onClose={onClose}>
+    {spec?.paused && <Paused />}
+    <Async of={loaded}>{revisions => revisions.length < 2
+      ? <Notice tone="neutral">It has no earlier revision.</Notice>
+      : <div class="action-list" role="radiogroup" aria-label="Revision">{revisions.map((revision, index) =>
+        <label key={revision.number} class="row">
+          <input type="radio" name="revision" disabled={index === 0} checked={revision === chosen}
+            onChange={() => setNumber(revision.number)} />
+          <strong>Revision {revision.number}</strong>
+          {index === 0 && <Badge tone="info">Current</Badge>}
+          <span class="grow">
+            <span class="mono">{revision.template.spec?.containers?.map(({image}) => image).join(', ')}</span>
+            {revision.cause && <span class="muted"> · {revision.cause}</span>}
+          </span>
+          <span class="muted"><Age time={revision.created} suffix=" ago" /></span>
+        </label>)}
+      </div>}
+    </Async>
+  </Confirm>;
+}
