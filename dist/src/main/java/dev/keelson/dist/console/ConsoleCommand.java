@@ -49,7 +49,7 @@ public final class ConsoleCommand implements Callable<Integer> {
   @Mixin
   private ClusterOptions cluster = new ClusterOptions();
 
-  @Option(names = "--url", description = "Print only the link, and do not start a browser.")
+  @Option(names = {"--url", "--no-open"}, description = "Print only the link, and do not start a browser.")
   private boolean isBare;
 
   @Override
