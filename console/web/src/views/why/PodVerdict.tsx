@@ -62,7 +62,7 @@ function Reasons({reasons}: Pick<Explanation, 'reasons'>): JSX.Element {
           <dd><div class="why-problem">{problem}</div><div class="muted small">{message}</div></dd>
         </>)}
       </dl>
-      <p class="muted small">Each node's verdict is shown to users who may list nodes and the pods of all namespaces.</p>
+      <p class="muted small">To see each node's verdict, you need permission to list nodes and all pods.</p>
     </div>
   </Card>;
 }
