@@ -8,13 +8,29 @@ import dev.keelson.orchestrator.program.why.service.Step.State;
 import dev.keelson.orchestrator.value.ClusterNetwork;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The steps at which a packet arrives: the Service's name, addresses and ports. */
 final class AddressSteps {
+  private static final String OTHER_PROXY = "service.kubernetes.io/service-proxy-name";
+
   private AddressSteps() {}
 
-  static Step alias(ServiceFacts facts) {
+  /** The only step of a Service that needs no endpoints. */
+  static Optional<Step> withoutEndpoints(ServiceFacts facts) {
+    if (facts.spec().path("type").asText("").equals("ExternalName")) {
+      return Optional.of(alias(facts));
+    }
+    return Optional.of(facts).filter(_ -> otherProxy(facts).asText().equals("node-dns")).map(_ -> Step.of("Service",
+        State.FINE, "Each node's agent responds to DNS queries at " + texts(facts.spec().path("clusterIPs"))));
+  }
+
+  private static JsonNode otherProxy(ServiceFacts facts) {
+    return facts.service().path("metadata").path("labels").path(OTHER_PROXY);
+  }
+
+  private static Step alias(ServiceFacts facts) {
     var alias = facts.spec().path("externalName").asText("");
     if (IpSyntax.parse(alias).isPresent()) {
       return Step.of("DNS", State.BROKEN, "The externalName " + alias + " is looked up as a host name, not an address")
@@ -57,8 +73,9 @@ final class AddressSteps {
               .remedy("Connect to port " + port.path("targetPort") + ", or make both ports the same.", facts.target()))
           .orElse(step).with(ports);
     }
-    if (!network.serviceProxy()) {
-      return Step.of(title, State.UNKNOWN, "Not checked: with --disable-kube-proxy, another proxy has to forward "
+    if (!network.serviceProxy() || !otherProxy(facts).isMissingNode()) {
+      var cause = network.serviceProxy() ? "the label " + OTHER_PROXY : "--disable-kube-proxy";
+      return Step.of(title, State.UNKNOWN, "Not checked: with " + cause + ", another proxy has to forward "
           + texts(facts.spec().path("clusterIPs"))).with(ports);
     }
     return Step.of(title, State.FINE, dnsName(facts) + " resolves to " + texts(facts.spec().path("clusterIPs")))

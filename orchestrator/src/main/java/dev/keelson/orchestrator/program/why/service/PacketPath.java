@@ -14,9 +14,9 @@ import java.util.List;
  */
 public record PacketPath(State state, String headline, List<Step> steps) {
   public static PacketPath of(ServiceFacts facts, ClusterNetwork network) {
-    if (facts.spec().path("type").asText("").equals("ExternalName")) {
-      var alias = AddressSteps.alias(facts);
-      return new PacketPath(alias.state(), alias.summary(), List.of(alias));
+    var only = AddressSteps.withoutEndpoints(facts);
+    if (only.isPresent()) {
+      return new PacketPath(only.get().state(), only.get().summary(), List.of(only.get()));
     }
     var steps = new ArrayList<Step>();
     if (facts.spec().path("type").asText("").equals("LoadBalancer") && facts.source().isEmpty()) {
