@@ -9,5 +9,6 @@ if ! command -v npm >/dev/null; then
   echo "Building the console needs Node.js 18 or later and npm: install the Debian package npm, or run ./dev build." >&2
   exit 1
 fi
-npm ci --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel=error
+# Not --prefer-offline: with it, npm trusts a cached list of versions that is older than the lock file.
+npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
 cp package-lock.json $installed
