@@ -1,0 +1,64 @@
+import {loginLink} from './cluster';
+import {MARKUP, busyboxPod, expect, expectLoggedIn, test} from './fixtures';
+
+const CONSOLE = {'X-Keelson-Console': '1'};
+
+test('a link logs in once, and logging out ends the session', async ({anonymous: page, newPage}) => {
+  const link = await loginLink();
+  await page.goto(link);
+  await expectLoggedIn(page);
+  expect(page.url()).not.toContain('ticket');
+  const cookies = await page.context().cookies();
+  expect(cookies).toMatchObject([
+    {name: expect.stringMatching(/^__Host-/), httpOnly: true, secure: true, sameSite: 'Strict', path: '/'}]);
+
+  const second = await newPage();
+  await second.goto(link);
+  await expect(second.getByRole('alert')).toContainText('link');
+  await expect(second.getByLabel('Token')).toBeVisible();
+
+  await second.context().addCookies(cookies);
+  const withCopy = async () => (await second.request.get('/api/v1/namespaces', {headers: CONSOLE})).status();
+  expect(await withCopy()).toBe(200);
+  await page.getByRole('button', {name: 'Log out'}).click();
+  await expect(page.getByLabel('Token')).toBeVisible();
+  expect(await page.context().cookies()).toEqual([]);
+  await expect.poll(withCopy).toBe(401);
+});
+
+test('a wrong token is refused', async ({anonymous: page}) => {
+  await page.goto('/ui/');
+  await page.getByLabel('Token').fill(MARKUP);
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('alert')).toContainText('token');
+  expect(await page.context().cookies()).toEqual([]);
+});
+
+test('only the console can write with its cookie', async ({page, login, namespace, kubectl}) => {
+  const create = async (name: string, headers: Record<string, string>) => (await page.request.post(
+    `/api/v1/namespaces/${namespace}/secrets`, {headers, data: {metadata: {name}}})).status();
+  expect(await create('own', {...CONSOLE, Origin: login.origin})).toBe(201);
+  const otherPort = Object.assign(new URL(login.origin), {port: '1'}).origin;
+  expect([401, 403]).toContain(await create('other-port', {...CONSOLE, Origin: otherPort}));
+  expect([401, 403]).toContain(await create('opaque', {...CONSOLE, Origin: 'null'}));
+  expect([401, 403]).toContain(await create('form', {Origin: login.origin}));
+  expect(await kubectl('get', 'secrets', '-o', 'name')).toBe('secret/own\n');
+});
+
+test("a pod's page gets neither the cookie nor the origin", async ({page, baseURL, namespace, apply, kubectl}) => {
+  await apply(busyboxPod('web', String.raw`mkdir -p /www/cgi-bin && cd /www && cat >cgi-bin/page <<'END'
+#!/bin/sh
+printf 'Content-Type: text/html\r\n\r\n<p>cookies: %s.</p>' "$HTTP_COOKIE"
+END
+chmod +x cgi-bin/page && exec httpd -f -p 8080`));
+  const path = `/api/v1/namespaces/${namespace}/pods/web:8080/proxy/cgi-bin/page`;
+  await expect(() => kubectl('get', '--raw', path)).toPass();
+  await page.context().addCookies([{name: 'other', value: 'kept', url: baseURL}]);
+  await page.goto('/ui/');
+  await expectLoggedIn(page);
+  // A link cannot carry this header. With it, the cookie is accepted and the page is served.
+  await page.setExtraHTTPHeaders(CONSOLE);
+  await page.evaluate(href => location.assign(href), path);
+  await expect(page.getByText('cookies:')).toHaveText('cookies: other=kept.');
+  expect(await page.evaluate(() => self.origin)).toBe('null');
+});
