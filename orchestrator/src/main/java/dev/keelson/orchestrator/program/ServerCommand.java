@@ -163,8 +163,8 @@ public final class ServerCommand implements Callable<Integer> {
 
   private int serve(Settings settings) throws Exception {
     if (settings.features().console()) {
-      throw new UserError("--console is only for a plain etcd: a server always serves the console at /ui on its"
-          + " Kubernetes API port; remove the flag");
+      throw new UserError("a server does not serve the console on etcd's client URLs, only on its Kubernetes API"
+          + " port; remove ETCD_CONSOLE from the environment, or console from the file of --config-file");
     }
     var identity = SystemRandom.identity(settings.member().name());
     var certDir = certDir(settings.member().dataDirectory());

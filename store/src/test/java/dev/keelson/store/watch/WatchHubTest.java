@@ -180,6 +180,22 @@ class WatchHubTest {
   }
 
   @Test
+  void the_list_of_watchers_is_limited_and_begins_with_those_that_lag() {
+    var quiet = KeyRange.single(Bytes.utf8("z"));
+    watch(1, quiet, 0);
+    watch(2, ALL, 0);
+    watch(3, quiet, 0);
+    sink.capacity = 0;
+    put("a");
+    put("b");
+    settle();
+    var listed = hub.list(2);
+    settle();
+    var entries = List.of(new WatcherList.Entry(ALL, 0, 1, ""), new WatcherList.Entry(quiet, 0, 3, ""));
+    assertEquals(new WatcherList(3, 3, entries), listed.resultNow());
+  }
+
+  @Test
   void a_slow_watcher_blocks_the_progress_of_its_stream() {
     watch(1, ALL, 0);
     watch(2, KeyRange.single(Bytes.utf8("z")), 0);

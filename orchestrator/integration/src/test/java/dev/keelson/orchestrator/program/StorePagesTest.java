@@ -86,6 +86,14 @@ final class StorePagesTest {
   }
 
   @Test
+  void the_client_urls_have_no_console_by_default() throws Exception {
+    for (var path : List.of("/ui/", "/keelson/v1/store/read/keys")) {
+      var url = URI.create("http://127.0.0.1:" + member.clientAddresses().getFirst().getPort() + path);
+      assertEquals(404, api.send(HttpRequest.newBuilder(url)).statusCode());
+    }
+  }
+
+  @Test
   void the_audit_event_of_a_write_has_user_status_and_keys_but_no_value() throws Exception {
     assertEquals(200, api.send("put", "alice", STORE + "write/txn", PUT));
     var event = api.awaitComplete("put");
