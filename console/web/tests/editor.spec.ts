@@ -1,0 +1,62 @@
+import {fromJson, fromYaml, toJson, toYaml} from '../src/editor/yaml';
+import {button, confirmDialog, editorOf, replaceText} from './editing';
+import {MARKUP, expect, test} from './fixtures';
+
+test('YAML is read as the server reads it, and values survive a round trip', () => {
+  expect(fromYaml('[yes, off, 0755, 0o17, 1e3, 1_000, 2026-01-31, 1:20, 100m]'))
+    .toEqual([[true, false, 493, 15, 1000, 1000, '2026-01-31', '1:20', '100m']]);
+  const json = String.raw`{"y":["on","0755","1e3","","~"," \n","a\r\nb",9223372036854775807],"<<":{}}`;
+  expect(toJson(fromYaml(toYaml(fromJson(json)))[0])).toBe(json);
+  expect(() => fromYaml('a: 1\na: 2')).toThrow(/line 2/);
+});
+
+test('an edit keeps the changes of others, and does not overwrite a conflicting one', async (
+  {page, namespace, kubectl},
+) => {
+  await kubectl('create', 'configmap', 'app', '--from-literal=color=red', `--from-literal=note=${MARKUP}`);
+  const patch = (data: object) => kubectl('patch', 'configmap', 'app', '-p', JSON.stringify({data}));
+  const stored = () => kubectl('get', 'configmap', 'app', '-o', 'jsonpath={.data.color} {.data.size}');
+  await page.goto(`/ui/r/core/configmaps/app?namespace=${namespace}&tab=yaml`);
+  await expect(editorOf(page)).toContainText(MARKUP);
+  await expect(editorOf(page)).not.toContainText('managedFields');
+
+  await replaceText(page, 'kind:', String.raw`imutable: true\nkind:`);
+  await button(page, 'Review changes').click();
+  await expect(page.getByRole('alert')).toContainText('unknown field "imutable"');
+  page.once('dialog', dialog => void dialog.accept());
+  await button(page, 'Discard').click();
+
+  await replaceText(page, 'color: red', 'color: green');
+  // The guard of the fixtures declines to leave.
+  await page.getByRole('navigation', {name: 'Main'}).getByRole('link', {name: 'Changes'}).click();
+  await patch({size: 'large'});
+  await button(page, 'Review changes').click();
+  await expect(page.getByRole('dialog').locator('ins')).toHaveText('color: green');
+
+  await patch({color: 'blue'});
+  await confirmDialog(page, 'Apply');
+  await expect(page.getByRole('alert').getByRole('cell')).toHaveText(['data.color', 'blue', 'green']);
+  expect(await stored()).toBe('blue large');
+  await button(page, 'Keep my values').click();
+  await expect(page.getByRole('dialog').locator('del')).toHaveText('color: blue');
+  await confirmDialog(page, 'Apply');
+  expect(await stored()).toBe('green large');
+});
+
+test('several objects are created, and a viewer can only read them', async ({page, viewer, namespace, kubectl}) => {
+  await page.goto(`/ui/create?namespace=${namespace}`);
+  await editorOf(page).fill(['one', 'two']
+    .map(name => `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}, immutable: yes}`).join('\n---\n'));
+  await editorOf(page).press('Control+Enter');
+  await confirmDialog(page, 'Create');
+  expect(await kubectl('get', 'configmap', 'one', 'two', '-o', 'jsonpath={..immutable}')).toBe('true true');
+  await kubectl('label', 'configmap', 'one', 'tier=web');
+
+  await viewer.goto(`/ui/r/core/configmaps/one?namespace=${namespace}&tab=yaml`);
+  await expect(viewer.getByText('Read-only: you may not update this ConfigMap.')).toBeVisible();
+  await expect(editorOf(viewer)).toHaveAttribute('aria-readonly', 'true');
+  await viewer.getByRole('link', {name: 'History'}).click();
+  await viewer.getByRole('button', {name: /^Created/}).click();
+  await expect(viewer.locator('ins').first()).toHaveText('apiVersion: v1');
+  await expect(button(viewer, 'Restore this version')).toBeHidden();
+});
