@@ -1,13 +1,32 @@
+import {compare} from '../src/editor/compare';
 import {fromJson, fromYaml, toJson, toYaml} from '../src/editor/yaml';
+import {recreated} from '../src/views/history/restored';
 import {button, confirmDialog, editorOf, replaceText} from './editing';
 import {MARKUP, expect, test} from './fixtures';
 
 test('YAML is read as the server reads it, and values survive a round trip', () => {
   expect(fromYaml('[yes, off, 0755, 0o17, 1e3, 1_000, 2026-01-31, 1:20, 100m]'))
     .toEqual([[true, false, 493, 15, 1000, 1000, '2026-01-31', '1:20', '100m']]);
-  const json = String.raw`{"y":["on","0755","1e3","","~"," \n","a\r\nb",9223372036854775807],"<<":{}}`;
+  const json = String.raw`{"<<":{},"y":["on","0755","1e3","","~"," \n","a\r\nb",9223372036854775807]}`;
   expect(toJson(fromYaml(toYaml(fromJson(json)))[0])).toBe(json);
   expect(() => fromYaml('a: 1\na: 2')).toThrow(/line 2/);
+});
+
+test('a comparison that would take too long shows the changed part as replaced', () => {
+  const numbers = Array.from({length: 40_000}, (_, index) => `${index}\n`);
+  const [before, after] = [`same\n${numbers.join('')}`, `same\n${numbers.toReversed().join('')}`];
+  const {lines, isCoarse} = compare(before, after);
+  const textWithout = (type: string) => lines.filter(line => line.type !== type).map(line => line.text).join('');
+  expect([isCoarse, lines[0]?.type]).toEqual([true, 'same']);
+  expect(textWithout('added') === before && textWithout('removed') === after).toBe(true);
+});
+
+test('a recreated pod loses its identity, its stale owner and the node that the scheduler chose', () => {
+  const ownerReferences = [{apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'gone', uid: '2'}];
+  const metadata = {name: 'web', uid: '1', resourceVersion: '7', finalizers: ['orphan'], ownerReferences};
+  const pod = {apiVersion: 'v1', kind: 'Pod', metadata, spec: {nodeName: 'a', hostname: 'web'}, status: {}};
+  expect(recreated(pod, [], true))
+    .toEqual({apiVersion: 'v1', kind: 'Pod', metadata: {name: 'web'}, spec: {hostname: 'web'}});
 });
 
 test('an edit keeps the changes of others, and does not overwrite a conflicting one', async (

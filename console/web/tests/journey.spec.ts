@@ -29,6 +29,8 @@ test('a pending pod is explained and fixed, and the fix is found in the history 
     await button(page, 'Review changes').click();
     await expect(page.getByRole('dialog').locator('ins')).toHaveText('kubernetes.io/os: linux');
     expect(await kubectl('get', 'deployment', 'web', '-o', 'jsonpath={.metadata.generation}')).toBe('1');
+    await kubectl('patch', 'deployment', 'web', '--subresource=status', '-p',
+      JSON.stringify({status: {conditions: [{type: 'Audited', status: 'True'}]}}));
     await confirmDialog(page, 'Apply');
     await expect.poll(() => pods('Running')).toContain('web-');
   });

@@ -1,13 +1,21 @@
-import {Scalar, isCollection, parseAllDocuments, stringify, visit} from 'yaml';
+import {Scalar, isCollection, parseAllDocuments, stringify, visit, type Pair} from 'yaml';
 import {SCALARS} from './scalars';
 
 const SCHEMA = {schema: 'failsafe', customTags: SCALARS, resolveKnownTags: false};
+const FIRST_KEYS = ['apiVersion', 'kind', 'name', 'namespace', 'metadata'];
 
 /** Strings that any reader of YAML 1.1 would take for something else are quoted. Long lines are not folded. */
 export function toYaml(value: unknown): string {
   return stringify(value, quoteBlank, {
     ...SCHEMA, compat: 'yaml-1.1', lineWidth: 0, blockQuote: 'literal', indentSeq: false, aliasDuplicateObjects: false,
+    sortMapEntries: (one, other) => rank(one) < rank(other) ? -1 : 1,
   });
+}
+
+/** Keys are sorted so that equal objects have equal texts. Those that identify an object come first. */
+function rank({key}: Pair): string {
+  const index = FIRST_KEYS.indexOf(String(key));
+  return index < 0 ? `~${String(key)}` : String(index);
 }
 
 /** As a block scalar, a string of only white space would lose its spaces. */

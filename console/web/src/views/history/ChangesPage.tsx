@@ -25,7 +25,7 @@ export default function ChangesPage(): JSX.Element {
     POLL_MILLISECONDS * (minutes > 60 ? 5 : 1));
 
   return <Page title="Changes" subtitle={namespace ? `Namespace ${namespace}` : 'Whole cluster'} actions={<>
-    <input type="search" aria-label="Search" placeholder="Kind, name or author" value={search}
+    <input type="search" class="change-search" aria-label="Search" placeholder="Kind, name or author" value={search}
       onInput={event => setSearch(event.currentTarget.value)} />
     <select aria-label="Period" value={minutes} onChange={event => setPeriod(event.currentTarget.value)}>
       {[...PERIODS].map(([value, label]) => <option value={value}>{label}</option>)}

@@ -47,7 +47,9 @@ function Versions({kind, object, versions}: ObjectTabProps & {versions: Change[]
   const wanted = [useParameter('to')[0], useParameter('from')[0]];
   const [chosen, compared] = wanted.map(revision => versions.find(each => each.revision === revision));
   const expired = wanted.filter(revision => revision && !versions.some(each => each.revision === revision));
-  const to = chosen ?? versions[0];
+  // A controller answers most changes with an update of the status, which is rarely what the user is looking for.
+  const latest = versions.find(each => each.subresource !== 'status') ?? versions[0];
+  const to = chosen ?? latest;
   const [restoring, setRestoring] = useState<Change>();
   const mayRestore = useCan(uid ? {verb: 'update', ...kind, namespace, name} : {verb: 'create', ...kind, namespace});
   const {shown, moreButton} = usePaged(versions);
@@ -56,6 +58,7 @@ function Versions({kind, object, versions}: ObjectTabProps & {versions: Change[]
   }
   const from = compared ?? predecessor(versions, to);
   const current = uid ? versions[0] : undefined;
+  const isLive = current && (to === current || to === latest);
 
   return <div class="versions">
     <section class="card flush" aria-label="Versions">
@@ -71,7 +74,7 @@ function Versions({kind, object, versions}: ObjectTabProps & {versions: Change[]
       </li>)}</ol>
       {moreButton}
     </section>
-    <Card title={`Revision ${to.revision}, ${clockTime(to.time)}`} actions={mayRestore && to !== current &&
+    <Card title={`Revision ${to.revision}, ${clockTime(to.time)}`} actions={mayRestore && !isLive &&
       <button class="primary" onClick={() => setRestoring(to)}>Restore this version</button>}>
       <div class="stack">
         {expired.length > 0 && <Notice tone="warn">Revision {expired.join(' and ')} is not in the history.</Notice>}

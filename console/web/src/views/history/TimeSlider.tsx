@@ -42,10 +42,10 @@ export function TimeSlider({earliest, value, changes, onChange}: Props): JSX.Ele
     <div class="row">
       <h2 class="grow number">{text}</h2>
       <div class="row">
-        <button disabled={previous === undefined} onClick={() => setMoving({time: (previous ?? now) - 1})}>
-          Previous change
-        </button>
-        <button disabled={next === undefined} onClick={() => setMoving({time: next})}>Next change</button>
+        <button aria-label="Previous change" title="Go to just before the previous change"
+          disabled={previous === undefined} onClick={() => setMoving({time: (previous ?? now) - 1})}>Previous</button>
+        <button aria-label="Next change" title="Go to the next change"
+          disabled={next === undefined} onClick={() => setMoving({time: next})}>Next</button>
         <button disabled={time === undefined} onClick={() => setMoving({time: undefined})}>Now</button>
       </div>
     </div>

@@ -42,14 +42,15 @@ export function Operation({change: {operation, subresource, terminating}}: {chan
     return <Badge tone={tone}>{label}</Badge>;
   }
   return terminating ? <Badge tone="warn">Terminating</Badge>
-    : <Badge tone={tone}>{SUBRESOURCES[subresource ?? ''] ?? label}</Badge>;
+    : <Badge tone={subresource === 'status' ? 'neutral' : tone}>{SUBRESOURCES[subresource ?? ''] ?? label}</Badge>;
 }
 
-export function Author({change: {user, manager}}: {change: Change}): JSX.Element {
+export function Author({change}: {change: Change}): JSX.Element {
+  const {user, manager} = change;
   return user
     ? <span class="author" title={user}>
       {user.replace(/^system:serviceaccount:kube-system:/, '')}
-      {manager && !user.endsWith(manager) && <span class="muted"> with {manager}</span>}
+      {manager && !isByController(change) && <span class="muted"> with {manager}</span>}
     </span>
     : <span class="muted">Author not recorded</span>;
 }

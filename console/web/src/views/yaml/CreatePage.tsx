@@ -35,6 +35,9 @@ export default function CreatePage(): JSX.Element {
   }
 
   async function review(): Promise<void> {
+    if (isBusy) {
+      return;
+    }
     setBusy(true);
     setOutcome(await Promise.resolve(text).then(objectsOf).then(objects => tryOut(objects, namespace)).catch(asError));
     setBusy(false);
@@ -62,7 +65,7 @@ export default function CreatePage(): JSX.Element {
   const failed = creations.filter(each => each.error);
   return <Page title="Create objects" subtitle={
     `Separate objects with ---. Those without a namespace are created in ${namespace}.`}>
-    <EditorBar isEdited={!!edit} canReview={text.trim() !== '' && !isBusy} onReview={() => void review()} />
+    <EditorBar isEdited={!!edit} canReview={text.trim() !== ''} onReview={() => void review()} />
     {outcome instanceof Error && <Rejection error={outcome} />}
     {failed.map(each => <Preview creation={each} />)}
     <CodeEditor label="YAML" value={text} onChange={change} onSubmit={() => void review()} />

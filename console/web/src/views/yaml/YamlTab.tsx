@@ -50,7 +50,7 @@ function Editor({kind, live}: {kind: Kind; live: KubeObject}): JSX.Element {
       <span class="muted small">The values of a Secret are encoded in base64.</span>
     </div>}
     {mayUpdate === false && <p class="muted small">Read-only: you may not update this {kind.kind}.</p>}
-    {isEditable && <EditorBar isEdited={!!edit} canReview={!!edit && !review.isBusy} onReview={review.start} />}
+    {isEditable && <EditorBar isEdited={!!edit} canReview={!!edit} onReview={review.start} />}
     {review.outcome}
     <CodeEditor label="YAML" value={edit?.text ?? original} readOnly={!isEditable} onChange={change}
       onSubmit={review.start} />

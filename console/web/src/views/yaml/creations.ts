@@ -20,7 +20,7 @@ const ATTEMPTS = 20;
 const RETRY_MILLISECONDS = 250;
 
 /** The kind in the version that the object is written in. */
-export function exactKind(object: KubeObject): Kind | undefined {
+function exactKind(object: KubeObject): Kind | undefined {
   const kind = kindOf(object);
   return kind && {...kind, version: object.apiVersion?.split('/').at(-1) ?? kind.version};
 }

@@ -10,10 +10,11 @@ const PAUSE_MILLISECONDS = 250;
 export function useFollowing<T>(
   load: (signal: AbortSignal) => Promise<T>, subject: string, version: string | undefined,
 ): Loaded<T> {
-  const {data, error, reload} = useLoad(async signal => ({version, value: await load(signal)}), [subject]);
+  const {data, error, reload} = useLoad(async signal =>
+    ({version, value: await load(signal), time: performance.now()}), [subject]);
   const isStale = data !== undefined && data.version !== version;
   useEffect(() => {
-    const timer = isStale ? setTimeout(reload, PAUSE_MILLISECONDS) : undefined;
+    const timer = isStale ? setTimeout(reload, data.time + PAUSE_MILLISECONDS - performance.now()) : undefined;
     return () => clearTimeout(timer);
   }, [isStale, data]);
   return {data: data?.value, error};

@@ -13,7 +13,6 @@ import {update, type Collision, type Updated} from './update';
 
 interface Review {
   start: () => void;
-  isBusy: boolean;
   /** The dialog with the result of the dry run, or what stands in its way. */
   outcome: JSX.Element | undefined;
 }
@@ -70,7 +69,7 @@ export function useReview(kind: Kind, edit: Draft | undefined): Review {
   if (state && !edit) {
     setState(undefined);
   }
-  return {start: () => void start(), isBusy, outcome: state && outcome(state)};
+  return {start: () => void start(), outcome: state && outcome(state)};
 }
 
 async function save(kind: Kind, {text, base}: Draft, dryRun: boolean): Promise<Updated | Collision> {
