@@ -3,9 +3,8 @@ import {useState} from 'preact/hooks';
 import type {Change} from '../../api/types';
 import {objectLink} from '../../app/links';
 import {useNamespace} from '../../app/location';
-import {Age} from '../../ui/Age';
 import {Icon} from '../../ui/Icon';
-import {Author} from './change';
+import {Author, When} from './change';
 
 interface Props {
   change: Change;
@@ -16,7 +15,7 @@ interface Props {
 
 /** One version of an object in a list of many objects. Its name links to that version in the object's history. */
 export function ChangeRow({change, badge, children}: Props): JSX.Element {
-  const {kind, namespace, name, revision, time} = change;
+  const {kind, namespace, name, revision} = change;
   const [isOpen, setOpen] = useState(false);
   const showsNamespace = useNamespace() === '' && namespace !== '';
   return <li>
@@ -31,7 +30,7 @@ export function ChangeRow({change, badge, children}: Props): JSX.Element {
         </a>
       </span>
       <span class="change-author"><Author change={change} /></span>
-      <span class="change-time muted small"><Age time={time} suffix=" ago" /></span>
+      <span class="change-time muted small"><When change={change} /></span>
     </div>
     {isOpen && <div class="stack change-details">{children}</div>}
   </li>;

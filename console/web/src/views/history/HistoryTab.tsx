@@ -5,13 +5,12 @@ import {apiPath} from '../../api/paths';
 import type {Change} from '../../api/types';
 import {here, navigate, useParameter} from '../../app/location';
 import {CodeEditor} from '../../editor/CodeEditor';
-import {Age} from '../../ui/Age';
 import {Card} from '../../ui/layout';
 import {Empty, Notice} from '../../ui/states';
 import type {ObjectTabProps} from '../object/tabs';
 import {useDraft} from '../yaml/draft';
 import {useFollowing} from '../yaml/following';
-import {Author, Operation, Reach, WithHistory, clockTime} from './change';
+import {Author, Operation, Reach, When, WithHistory, revisionAndTime} from './change';
 import {usePaged} from './paging';
 import {versionsOf} from './queries';
 import {RestoreDialog} from './RestoreDialog';
@@ -67,14 +66,14 @@ function Versions({kind, object, versions}: ObjectTabProps & {versions: Change[]
           <span class="row">
             <Operation change={version} />
             <span class="grow muted small">{version === current ? 'current' : version === from && 'compared'}</span>
-            <span class="muted small"><Age time={version.time} suffix=" ago" /></span>
+            <span class="muted small"><When change={version} /></span>
           </span>
           <Author change={version} />
         </button>
       </li>)}</ol>
       {moreButton}
     </section>
-    <Card title={`Revision ${to.revision}, ${clockTime(to.time)}`} actions={mayRestore && !isLive &&
+    <Card title={`Revision ${revisionAndTime(to)}`} actions={mayRestore && !isLive &&
       <button class="primary" onClick={() => setRestoring(to)}>Restore this version</button>}>
       <div class="stack">
         {expired.length > 0 && <Notice tone="warn">Revision {expired.join(' and ')} is not in the history.</Notice>}
@@ -82,7 +81,7 @@ function Versions({kind, object, versions}: ObjectTabProps & {versions: Change[]
           <select value={compared?.revision ?? ''} onChange={event => choose(to.revision, event.currentTarget.value)}>
             <option value="">the previous version</option>
             {versions.filter(each => each !== to).map(each => <option key={each.revision} value={each.revision}>
-              revision {each.revision}, {clockTime(each.time)}{each === current && ' (current)'}
+              revision {revisionAndTime(each)}{each === current && ' (current)'}
             </option>)}
           </select>
         </label>}

@@ -12,7 +12,7 @@ import {NEW_OBJECTS, discardDraft, draft} from '../yaml/draft';
 import {BOOKKEEPING, isSame, without} from '../yaml/fields';
 import {ObjectDiff} from '../yaml/ObjectDiff';
 import {Rejection, Warnings} from '../yaml/outcomes';
-import {clockTime} from './change';
+import {revisionAndTime} from './change';
 import {prepare} from './restore';
 
 interface Props {
@@ -46,8 +46,8 @@ export function RestoreDialog({kind, version, onRestored, onClose}: Props): JSX.
       </>
       : <>
         <p class="muted">
-          {live ? 'The object goes back to' : 'The object is created again from'} revision {version.revision}{' '}
-          of {clockTime(version.time)}. This is the result of a dry run on the server.
+          {live ? 'The object goes back to' : 'The object is created again from'} revision {revisionAndTime(version)}.
+          This is the result of a dry run on the server.
         </p>
         <Warnings warnings={[...notes, ...trial.warnings]} />
         <ObjectDiff before={live} after={trial.result} />

@@ -36,6 +36,15 @@ export function clockTime(time: string | number): string {
   return date.toDateString() === new Date().toDateString() ? date.toLocaleTimeString() : date.toLocaleString();
 }
 
+/** The time of a version that was not recorded is only a lower bound, so it is not shown. */
+export function revisionAndTime({revision, time, operation}: Change): string {
+  return operation === 'existing' ? revision : `${revision} of ${clockTime(time)}`;
+}
+
+export function When({change}: {change: Change}): JSX.Element | null {
+  return change.operation === 'existing' ? null : <Age time={change.time} suffix=" ago" />;
+}
+
 export function Operation({change: {operation, subresource, terminating}}: {change: Change}): JSX.Element {
   const [label, tone] = OPERATIONS[operation];
   if (operation !== 'update') {
