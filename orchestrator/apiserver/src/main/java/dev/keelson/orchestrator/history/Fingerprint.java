@@ -16,9 +16,7 @@ public final class Fingerprint {
   private Fingerprint() {}
 
   public static int of(ObjectNode object) {
-    var content = content(object, false, false);
-    content.remove(List.of("apiVersion", "kind"));
-    return hash(content);
+    return hash(content(object, false, false));
   }
 
   /** The parts of an object whose change is recorded. Shares its members with {@code object}. */
@@ -30,6 +28,7 @@ public final class Fingerprint {
     }
     var content = shallow(object);
     content.set("metadata", metadata);
+    content.remove(List.of("apiVersion", "kind")); // a client may update an object through another version
     return withStatus ? content : content.without("status");
   }
 

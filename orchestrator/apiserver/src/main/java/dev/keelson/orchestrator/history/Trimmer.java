@@ -41,7 +41,6 @@ public final class Trimmer implements AutoCloseable {
 
   private final HistoryLog log;
   private final HistorySettings settings;
-  private final long bytesMax;
   private final InstantSource clock;
   private final AtomicLong addedBytes = new AtomicLong();
   /** The time before which changes are missing, until the store knows it; otherwise 0. */
@@ -58,7 +57,6 @@ public final class Trimmer implements AutoCloseable {
   public Trimmer(ObjectStore store, HistorySettings settings, InstantSource clock) {
     this.log = new HistoryLog(store);
     this.settings = settings;
-    this.bytesMax = Math.min(settings.bytesMax(), store.quotaBytes().orElse(Long.MAX_VALUE) / QUOTA_DIVISOR);
     this.clock = clock;
   }
 
@@ -79,7 +77,7 @@ public final class Trimmer implements AutoCloseable {
 
   /** Any thread. */
   void added(HistoryKey key) {
-    if (addedBytes.addAndGet(size(key)) > bytesMax / SLACK_DIVISOR && due.availablePermits() == 0) {
+    if (addedBytes.addAndGet(size(key)) > bytesMax() / SLACK_DIVISOR && due.availablePermits() == 0) {
       addedBytes.set(0);
       due.release();
     }
@@ -99,7 +97,7 @@ public final class Trimmer implements AutoCloseable {
     begin();
     count(now);
     // A store that is nearly full needs the space for objects.
-    long allowed = settings.isOn() && log.store().hasSpare(0) ? bytesMax : 0;
+    long allowed = settings.isOn() && log.store().hasSpare(0) ? bytesMax() : 0;
     long excess = bytesBySecond.values().stream().mapToLong(Long::longValue).sum() - allowed;
     long expired = now.minus(settings.retention()).getEpochSecond();
     long batch = 0;
@@ -121,6 +119,10 @@ public final class Trimmer implements AutoCloseable {
       deleteBefore(end);
     }
     publishGap();
+  }
+
+  private long bytesMax() {
+    return Math.min(settings.bytesMax(), log.store().quotaBytes().orElse(Long.MAX_VALUE) / QUOTA_DIVISOR);
   }
 
   private void begin() {

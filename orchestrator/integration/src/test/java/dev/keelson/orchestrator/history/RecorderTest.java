@@ -20,6 +20,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,10 @@ final class RecorderTest {
       assertFalse(objects.entries().isEmpty());
       assertTrue(maps.remove(created.getFirst()).isPresent());
       assertTrue(new RecordedObjects(remote, USUAL).of("configmaps").remove(created.getLast()).isPresent());
+      while (remote.hasSpare(0)) {
+        assertTrue(patience.lasts(), "an external store reports that it is nearly full");
+      }
+      assertEquals(OptionalLong.of(4_000_000), remote.quotaBytes());
       objects.trimmer.round();
       assertEquals(List.of(), objects.entries());
     }

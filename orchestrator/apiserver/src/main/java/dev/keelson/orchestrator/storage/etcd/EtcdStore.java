@@ -29,10 +29,12 @@ public final class EtcdStore implements ObjectStore {
 
   private final EtcdChannel channel;
   private final SharedLeases leases;
+  private final EtcdSpace space;
 
   private EtcdStore(EtcdChannel channel, InstantSource time) {
     this.channel = channel;
     this.leases = new SharedLeases(this::grant, time);
+    this.space = new EtcdSpace(channel, time);
   }
 
   /** Connects in the background; calls wait for it. */
@@ -72,6 +74,16 @@ public final class EtcdStore implements ObjectStore {
     } catch (StatusRuntimeException refused) {
       throw StoreRefusals.of(refused.getStatus());
     }
+  }
+
+  @Override
+  public boolean hasSpare(int bytes) {
+    return space.hasSpare(bytes);
+  }
+
+  @Override
+  public OptionalLong quotaBytes() {
+    return space.quotaBytes();
   }
 
   @Override

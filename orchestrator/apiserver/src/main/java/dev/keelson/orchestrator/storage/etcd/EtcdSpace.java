@@ -1,0 +1,60 @@
+package dev.keelson.orchestrator.storage.etcd;
+
+import dev.keelson.api.proto.etcd.MaintenanceGrpc;
+import dev.keelson.api.proto.etcd.StatusRequest;
+import dev.keelson.api.proto.etcd.StatusResponse;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * The size and the quota of the store, as one member last reported them. A caller that finds them old starts a refresh,
+ * and does not wait for it. etcd reports its quota from 3.6 on. Any thread.
+ */
+final class EtcdSpace {
+  private static final Duration AGE_MAX = Duration.ofSeconds(2);
+
+  private final EtcdChannel channel;
+  private final InstantSource time;
+  private final AtomicBoolean refreshing = new AtomicBoolean();
+  private volatile StatusResponse status = StatusResponse.getDefaultInstance();
+  private volatile Instant refreshed = Instant.EPOCH;
+
+  EtcdSpace(EtcdChannel channel, InstantSource time) {
+    this.channel = channel;
+    this.time = time;
+  }
+
+  /** Whether a quarter of the quota would still be free; true if the quota is not known. */
+  boolean hasSpare(int bytes) {
+    var now = current();
+    return now.getDbSizeQuota() <= 0 || now.getDbSizeInUse() + bytes < now.getDbSizeQuota() / 4 * 3;
+  }
+
+  OptionalLong quotaBytes() {
+    long quota = current().getDbSizeQuota();
+    return quota > 0 ? OptionalLong.of(quota) : OptionalLong.empty();
+  }
+
+  private StatusResponse current() {
+    if (Duration.between(refreshed, time.instant()).abs().compareTo(AGE_MAX) > 0
+        && refreshing.compareAndSet(false, true)) {
+      Thread.ofVirtual().name("store-space").start(this::refresh);
+    }
+    return status;
+  }
+
+  private void refresh() {
+    try {
+      status = channel.once(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+    } catch (StatusRuntimeException _) {
+      // The last report stays; the calls that need the store report the failure.
+    } finally {
+      refreshed = time.instant();
+      refreshing.set(false);
+    }
+  }
+}
