@@ -2,6 +2,9 @@ import {useState} from 'preact/hooks';
 import {ApiError, request} from '../../api/http';
 import {useLoad, type Loaded} from '../../api/load';
 
+/** A server that hangs must not leave its last verdict on the page. */
+const TIMEOUT_SECONDS = 15;
+
 /** Polls a route that not every server has. The data is null, and polling stops, once it responds with 404. */
 export function useOptionalRoute<T>(
   path: string | undefined, period: number,
@@ -9,9 +12,13 @@ export function useOptionalRoute<T>(
 ): Loaded<T | null> {
   const [isAbsent, setAbsent] = useState(false);
   const loaded = useLoad(async signal => {
+    const timeout = AbortSignal.timeout(TIMEOUT_SECONDS * 1000);
     try {
-      return path && !isAbsent ? await read(path, signal) : undefined;
+      return path && !isAbsent ? await read(path, AbortSignal.any([signal, timeout])) : undefined;
     } catch (cause) {
+      if (timeout.aborted) {
+        throw new ApiError(504, `The server has not responded within ${TIMEOUT_SECONDS} seconds.`);
+      }
       if (!(cause instanceof ApiError && cause.status === 404)) {
         throw cause;
       }
