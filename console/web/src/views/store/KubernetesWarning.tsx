@@ -3,7 +3,7 @@ import {Notice} from '../../ui/states';
 import type {Bytes} from './bytes';
 
 export function isKubernetesKey(key: Bytes): boolean {
-  return key.startsWith('/registry/') || key === 'compact_rev_key';
+  return key.startsWith('/registry/') || key.startsWith('/keelson/history/') || key === 'compact_rev_key';
 }
 
 export function KubernetesWarning({accepted, onAccept}: {accepted: boolean; onAccept: (accepted: boolean) => void})
