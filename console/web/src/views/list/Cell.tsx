@@ -20,7 +20,7 @@ export function Cell({column, text, row}: Props): JSX.Element {
   if (time !== undefined) {
     return <Age time={new Date(time).toISOString()} />;
   }
-  const tone = toneOfCell(column, text, row.cells);
+  const tone = toneOfCell(column, text, row);
   if (tone) {
     return <Badge tone={tone}>{text}</Badge>;
   }

@@ -24,7 +24,8 @@ export default function ListPage({kind}: {kind: Kind}): JSX.Element {
   const live = useLiveTable(kind, {namespace, labelSelector});
   const {columns = [], rows, complete} = live.data ?? {};
   const matches = useMemo(() => matching(rows ?? [], search).length, [rows, search]);
-  const mayCreate = useCan(kind.verbs.includes('create') ? {verb: 'create', ...kind, namespace} : undefined);
+  const isCreatable = kind.verbs.includes('create') && kind.kind !== 'Event';
+  const mayCreate = useCan(isCreatable ? {verb: 'create', ...kind, namespace} : undefined);
   const title = pluralOf(kind);
   const total = rows && `${search ? `${matches.toLocaleString('en')} of ` : ''}${count(rows.length, 'object')}`;
   const create = withQuery('/ui/create', {namespace: chosen, group: kind.group, resource: kind.resource});
@@ -57,7 +58,7 @@ function LabelSelector(): JSX.Element {
   const [selector, setSelector] = useParameter('labels');
   const [draft, setDraft] = useState(selector);
   useEffect(() => setDraft(selector), [selector]);
-  return <input class="label-selector" aria-label="Label selector" placeholder="Label selector, such as app=web"
+  return <input class="label-selector" aria-label="Label selector" placeholder="Label selector: app=web"
     spellcheck={false} autocapitalize="off" value={draft} onInput={event => setDraft(event.currentTarget.value)}
     onChange={event => setSelector(event.currentTarget.value.trim())} />;
 }

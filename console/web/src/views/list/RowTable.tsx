@@ -54,7 +54,8 @@ export function RowTable({of, label, table, search = '', wide, showsNamespace, o
 
   return <div class="row-table" ref={scroller} onKeyDown={move}>
     <div style={{paddingBottom: `${(rows.length - end) * height}px`}}>
-      <table aria-label={label} aria-rowcount={rows.length + 1}>
+      <table aria-label={label} aria-rowcount={rows.length + 1}
+        style={{minWidth: `calc(${widths.map(cssWidth).join(' + ')})`}}>
         <thead><tr aria-rowindex={1} style={{height: `${height}px`}}>{columns.map((column, index) =>
           <Heading key={index} column={column} width={widths[index] ?? 0} order={order} onOrder={onOrder} />)}
         </tr></thead>
@@ -72,10 +73,15 @@ export function RowTable({of, label, table, search = '', wide, showsNamespace, o
   </div>;
 }
 
+function cssWidth(characters: number): string {
+  return `calc(${characters}ch + 2rem)`;
+}
+
 function Heading(props: Pick<Props, 'order' | 'onOrder'> & {column: ShownColumn; width: number}): JSX.Element {
   const {column: {name, description}, width, order, onOrder} = props;
   const direction = order === name ? 'ascending' : order === `-${name}` ? 'descending' : undefined;
-  return <th scope="col" aria-sort={direction} style={{width: `calc(${width}ch + 2.25rem)`}}>
+  // A message takes the space that the other columns leave.
+  return <th scope="col" aria-sort={direction} style={{width: name === 'Message' ? 'auto' : cssWidth(width)}}>
     <button title={description || undefined} onClick={() => onOrder(order === name ? `-${name}` : name)}>
       {name}{direction && <Icon name="down" size={12} />}
     </button>

@@ -25,9 +25,10 @@ export function shownColumns(columns: Column[], {wide = false, namespace = false
 
 /** The width of each column in characters. It depends on all rows, so that it does not change while scrolling. */
 export function widthsOf(columns: ShownColumn[], rows: Row[]): number[] {
-  return columns.map(column => Math.max(column.name.length + 1, isAge(column) ? 6
-    : Math.min(column.name === 'Message' ? 70 : 48, rows.reduce((most, row) =>
-      Math.max(most, column.textOf(row).length), 0))));
+  return columns.map(column => {
+    const longest = isAge(column) ? 5 : rows.reduce((most, row) => Math.max(most, column.textOf(row).length), 0);
+    return Math.max(column.name.length, Math.min(column.isLink ? 56 : 32, longest));
+  });
 }
 
 /** `order` is the name of a column, with "-" before it for descending order. Ties are ordered by name. */

@@ -42,7 +42,7 @@ function followTable(path: string, signal: AbortSignal, report: (state: Loaded<L
     if (response.columnDefinitions?.length && JSON.stringify(response.columnDefinitions) !== JSON.stringify(columns)) {
       columns = response.columnDefinitions;
     }
-    rowsOf(response).forEach(row => isDeleted ? rows.delete(row.key) : rows.set(row.key, row));
+    rowsOf(response, columns).forEach(row => isDeleted ? rows.delete(row.key) : rows.set(row.key, row));
     isChanged = true;
   }
 

@@ -23,6 +23,8 @@ export interface Row {
   key: string;
   metadata: Metadata;
   cells: string[];
+  /** The cell of the column "Desired", with which "Ready" is compared. */
+  desired?: string;
   /** When the row arrived, in milliseconds. The ages in its cells are relative to this time. */
   received: number;
   /** What a search looks in: namespace, cells and labels, in lower case. */
@@ -34,7 +36,8 @@ export interface Table {
   rows: Row[];
 }
 
-export function rowsOf(response: TableResponse): Row[] {
+export function rowsOf(response: TableResponse, columns: Column[]): Row[] {
+  const desiredAt = columns.findIndex(({name}) => name === 'Desired');
   const received = Date.now();
   return (response.rows ?? []).map(({cells: values, object}) => {
     // These two fields are most of the memory of a large table.
@@ -42,12 +45,14 @@ export function rowsOf(response: TableResponse): Row[] {
     const cells = values.map(value => typeof value === 'object' ? value ? JSON.stringify(value) : '' : String(value));
     const labels = Object.entries(metadata.labels ?? {}).map(([key, value]) => `${key}=${value}`);
     const text = [metadata.namespace, ...cells, ...labels].join(' ').toLowerCase();
-    return {key: `${metadata.namespace ?? ''}/${metadata.name}`, metadata, cells, received, text};
+    return {key: `${metadata.namespace ?? ''}/${metadata.name}`, metadata, cells, received, text,
+      desired: cells[desiredAt]};
   });
 }
 
 export function tableOf(response: TableResponse): Table {
-  return {columns: response.columnDefinitions ?? [], rows: rowsOf(response)};
+  const columns = response.columnDefinitions ?? [];
+  return {columns, rows: rowsOf(response, columns)};
 }
 
 /** The rows that contain every word of the search, and none of the words that start with "!". */

@@ -1,5 +1,5 @@
 import type {Tone} from '../../ui/states';
-import type {Column} from './table';
+import type {Column, Row} from './table';
 
 /** The first match decides. */
 const STATES: [RegExp, Tone][] = [
@@ -18,8 +18,8 @@ export function toneOfState(state: string): Tone {
   return STATES.find(([pattern]) => pattern.test(state))?.[1] ?? 'neutral';
 }
 
-/** The tone of a cell that is shown as a badge; undefined for any other. `cells` is its whole row. */
-export function toneOfCell(column: Column, text: string, cells: string[]): Tone | undefined {
+/** The tone of a cell that is shown as a badge; undefined for any other. */
+export function toneOfCell(column: Column, text: string, {cells, desired}: Row): Tone | undefined {
   const name = column.name.toLowerCase();
   if (!text || text === '<none>') {
     return undefined;
@@ -30,7 +30,7 @@ export function toneOfCell(column: Column, text: string, cells: string[]): Tone 
   if (!READY_COLUMNS.has(name)) {
     return undefined;
   }
-  const [, ready, wanted] = /^(\d+)\/(\d+)$/.exec(text) ?? [];
+  const [, ready, wanted] = /^(\d+)\/(\d+)$/.exec(name === 'ready' && desired ? `${text}/${desired}` : text) ?? [];
   if (wanted) {
     // The containers of a pod that has finished are not meant to be ready.
     const isIdle = wanted === '0' || cells.includes('Completed');

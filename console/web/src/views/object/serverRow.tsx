@@ -28,8 +28,8 @@ export function useServerRow(kind: Kind, object: KubeObject | null | undefined):
 export function StatusBadges({columns, row}: {columns: Column[]; row?: Row}): JSX.Element {
   return <>{columns.map((column, index) => {
     const text = row?.cells[index] ?? '';
-    const tone = toneOfCell(column, text, row?.cells ?? []);
-    const needsName = /^(\d+\/\d+|true|false)$/i.test(text);
+    const tone = row && toneOfCell(column, text, row);
+    const needsName = /^([\d/]+|true|false)$/i.test(text);
     return tone && <Badge key={index} tone={tone}>{needsName ? `${column.name}: ${text}` : text}</Badge>;
   })}</>;
 }

@@ -1,12 +1,14 @@
 import type {JSX} from 'preact';
 import {useState} from 'preact/hooks';
 import {useLoad} from '../../../api/load';
+import type {KubeObject} from '../../../api/types';
 import {Age} from '../../../ui/Age';
 import {Confirm} from '../../../ui/Confirm';
 import {Badge} from '../../../ui/layout';
 import {Async, Notice} from '../../../ui/states';
 import {toast} from '../../../ui/toasts';
-import type {Workload} from '../fields';
+import {ObjectDiff} from '../../yaml/ObjectDiff';
+import type {PodTemplate, Workload} from '../fields';
 import type {DialogProps} from './available';
 import {Paused} from './dialogs';
 import {patch} from './patch';
@@ -44,5 +46,12 @@ export default function RollBack({kind, object, onClose}: DialogProps): JSX.Elem
         </label>)}
       </div>}
     </Async>
+    {chosen && <ObjectDiff before={withTemplate(name, spec?.template)} after={withTemplate(name, chosen.template)} />}
   </Confirm>;
+}
+
+/** Only the template is compared. A ControllerRevision may lack its empty creationTimestamp. */
+function withTemplate(name: string, template: PodTemplate = {}): KubeObject {
+  const {metadata: {creationTimestamp, ...metadata} = {}, spec} = template;
+  return {metadata: {name}, spec: {template: {metadata, spec}}};
 }

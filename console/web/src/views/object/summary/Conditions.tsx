@@ -15,7 +15,7 @@ export function Conditions({object}: ObjectTabProps): JSX.Element | null {
   const conditions = (Array.isArray(found) ? found as (Condition | null)[] : [])
     .filter((each): each is Condition => typeof each?.type === 'string');
   return conditions.length === 0 ? null : <Card title="Conditions" flush>
-    <div class="scroll"><table>
+    <div class="scroll"><table class="notes">
       <thead><tr><th>Type</th><th>Status</th><th>Since</th><th>Reason</th><th>Message</th></tr></thead>
       <tbody>{conditions.map((condition, index) => <tr key={index}>
         <td>{condition.type}</td>

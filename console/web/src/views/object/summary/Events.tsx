@@ -32,14 +32,14 @@ export function Events({kind, object: {metadata: {name, namespace, uid}}}: Objec
   const live = useLiveList<KubeEvent>(mayList ? EVENTS : undefined, {namespace, fieldSelector});
   return !mayList ? null : <Card title="Events" flush>
     <Async of={live}>{events => events.length === 0 ? <Empty title="No recent events" />
-      : <div class="scroll"><table>
+      : <div class="scroll"><table class="notes">
         <thead><tr><th>Last seen</th><th>Reason</th><th>Message</th><th>Count</th><th>Source</th></tr></thead>
         <tbody>{events.toSorted(newestFirst).slice(0, SHOWN).map(event => <tr key={event.metadata.uid}>
           <td><Age time={lastSeen(event)} /></td>
           <td><Badge tone={event.type === 'Warning' ? 'warn' : 'neutral'}>{event.reason}</Badge></td>
           <td class="message">{event.message}</td>
-          <td class="number">{event.series?.count ?? event.count ?? 1}</td>
-          <td class="muted">{event.source?.component || event.reportingComponent}</td>
+          <td class="number">{event.series?.count ?? event.count ?? 1}×</td>
+          <td class="muted source">{event.source?.component || event.reportingComponent}</td>
         </tr>)}</tbody>
         {events.length > SHOWN && <caption class="muted small">The newest {SHOWN} of {events.length}</caption>}
       </table></div>}
