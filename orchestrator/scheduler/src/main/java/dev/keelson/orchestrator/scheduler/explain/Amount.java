@@ -19,8 +19,11 @@ final class Amount {
 
   /** Exact. {@code cpu} is in thousandths. */
   static String text(String resource, long amount) {
+    if (resource.equals("cpu")) {
+      return amount + "m";
+    }
     var form = isBytes(resource) && amount % 1_000_000 != 0 ? Quantity.Form.BINARY : Quantity.Form.DECIMAL;
-    return new Quantity(BigDecimal.valueOf(amount, resource.equals("cpu") ? 3 : 0), form).text();
+    return new Quantity(BigDecimal.valueOf(amount), form).text();
   }
 
   /** Rounds bytes down to whole mebibytes, so that a request of this size still fits. */

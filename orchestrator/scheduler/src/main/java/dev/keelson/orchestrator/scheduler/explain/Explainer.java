@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.scheduler.explain;
 
+import dev.keelson.orchestrator.scheduler.explain.Explanation.Failure;
+import dev.keelson.orchestrator.scheduler.explain.Explanation.Group;
 import dev.keelson.orchestrator.scheduler.explain.Explanation.Matrix;
 import dev.keelson.orchestrator.scheduler.explain.Explanation.Option;
 import dev.keelson.orchestrator.scheduler.explain.Explanation.Reason;
@@ -94,13 +96,21 @@ public final class Explainer {
           List.of("The scheduler has preempted them. This pod is scheduled when they have terminated."), reasons,
           options, matrix, restricted);
     }
-    // A problem that all nodes have is the answer; the others would only distract from it.
-    var universal = reasons.getFirst().nodes() == snapshot.size();
-    var problems = reasons.stream().filter(reason -> !universal || reason.nodes() == snapshot.size())
-        .map(Reason::problem).distinct().limit(HEADLINE_PROBLEMS_MAX).collect(Collectors.joining("; "));
-    var checked = snapshot.size() == 1 ? "The cluster's only node was rejected."
-        : "All " + snapshot.size() + " nodes were rejected.";
-    return new Explanation(State.BLOCKED, "No node can run this pod: " + problems,
-        List.of(checked + " The scheduler tries again when something changes."), reasons, options, matrix, restricted);
+    var cause = phrase(reasons.stream().filter(reason -> reason.nodes() == snapshot.size()).map(Reason::problem));
+    var rejected = snapshot.size() == 1 ? "The cluster's only node was rejected."
+        : "All " + snapshot.size() + " nodes were rejected" + (cause.isEmpty() ? ", for different reasons." : ".");
+    var closest = cause.isEmpty() && !restricted ? " " + closest(matrix.groups().getFirst()) : "";
+    return new Explanation(State.BLOCKED, "No node can run this pod" + (cause.isEmpty() ? "" : ": " + cause),
+        List.of(rejected + closest + " The scheduler tries again when something changes."), reasons, options, matrix,
+        restricted);
+  }
+
+  private static String closest(Group group) {
+    return "The closest fit is " + group.names().getFirst() + ": "
+        + phrase(group.failures().stream().map(Failure::problem)) + ".";
+  }
+
+  private static String phrase(Stream<String> problems) {
+    return problems.distinct().limit(HEADLINE_PROBLEMS_MAX).collect(Collectors.joining("; "));
   }
 }

@@ -34,7 +34,7 @@ final class Reasons {
     return switch (objection.filter()) {
       case NodeUnschedulable _ -> obstacle(CORDONED, reason, "Uncordon a node.", List.of());
       case TaintToleration _ -> taint(reason.substring(reason.indexOf('{') + 1, reason.lastIndexOf('}')), pod);
-      case NodeAffinity _ -> obstacle("does not match the pod's node selector or affinity", reason,
+      case NodeAffinity _ -> obstacle("node selector or affinity not matched", reason,
           pod.constraints().nodes().required().isEmpty() && !pod.constraints().nodes().selector().isEverything()
               ? "Label a node with " + pod.constraints().nodes().selector() + ", or change the pod's nodeSelector."
               : "Change the pod's nodeSelector or nodeAffinity, or label a node to match them.", own(pod));
