@@ -149,6 +149,10 @@ public final class LiveApi implements AutoCloseable {
     }
   }
 
+  public ApiServer server() {
+    return server;
+  }
+
   /** May do everything. */
   public ApiClient admin() {
     return server.client(ADMIN);

@@ -22,8 +22,9 @@ final class EndpointSteps {
     if (endpoints.isEmpty()) {
       return withoutEndpoints(title, facts);
     }
-    var slices = facts.slices().get().stream().map(slice -> item(slice.path("addressType").asText() + ", "
-        + count(slice.path("endpoints").size(), "endpoint"), Step.target("EndpointSlice", slice))).toList();
+    var slices = facts.slices().get().stream().map(slice -> item("has "
+        + count(slice.path("endpoints").size(), slice.path("addressType").asText() + " endpoint"),
+        Step.target("EndpointSlice", slice))).toList();
     return facts.spec().path("ports").valueStream().map(Port::of).filter(port -> !facts.isHeadless())
         .filter(port -> endpoints.stream().flatMap(endpoint -> endpoint.ports().stream())
             .noneMatch(each -> each.isNamed(port.name(), port.protocol()))).findFirst()
@@ -65,8 +66,8 @@ final class EndpointSteps {
     var summary = ready > 0 ? "Only " + ready + " of " + endpoints.size() + " endpoints " + (ready == 1 ? "is" : "are")
         + " ready" : usable.isEmpty() ? "No endpoint is ready" : "Only terminating endpoints receive traffic";
     return Step.of(title, usable.isEmpty() ? State.BROKEN : State.WARNING, summary)
-        .with(unready.stream().map(each -> each.item(each.address()
-            + (each.terminating() ? " is terminating" : " is not ready"))).toList())
+        .with(unready.stream().map(each -> each.item("(" + each.address()
+            + (each.terminating() ? ") is terminating" : ") is not ready"))).toList())
         .remedy("Check the pods' readiness probes and logs. An endpoint that is not ready gets no traffic.",
             unready.getFirst().pods().toArray(Target[]::new));
   }

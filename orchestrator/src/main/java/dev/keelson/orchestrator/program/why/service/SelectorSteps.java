@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 final class SelectorSteps {
   private static final String SELECTOR = "Selector";
   private static final String PORTS = "Target ports";
+  /** Leaves room for near misses. */
+  private static final int MATCHES_SHOWN_MAX = 5;
 
   private SelectorSteps() {}
 
@@ -40,7 +42,7 @@ final class SelectorSteps {
           .remedy("Correct the selector, or start pods with these labels in " + facts.namespace().name() + ".",
               facts.target()), Step.of(PORTS, State.SKIPPED, "No pods to check"));
     }
-    var items = matching.stream().map(pod -> item(addresses(pod), target("Pod", pod)));
+    var items = matching.stream().limit(MATCHES_SHOWN_MAX).map(pod -> item(addresses(pod), target("Pod", pod)));
     return List.of(Step.of(SELECTOR, State.FINE, selector + " matches " + count(matching.size(), "pod"))
         .with(Stream.concat(items, misses.stream()).toList()), targetPorts(facts, matching));
   }
@@ -50,7 +52,7 @@ final class SelectorSteps {
   }
 
   private static String addresses(ObjectNode pod) {
-    return pod.path("status").path("podIPs").path(0).path("ip").asText(PodPhase.of(pod) + ", without an address");
+    return "has " + pod.path("status").path("podIPs").path(0).path("ip").asText("no address yet");
   }
 
   /**
@@ -67,8 +69,8 @@ final class SelectorSteps {
     if (selector.requirements().size() == 1 && (!nothingMatches || similar.isEmpty())) {
       return Optional.empty();
     }
-    return Optional.of(item("Near miss: " + similar.map(label -> "has " + label + " instead of ").orElse("lacks ")
-        + unmet.getFirst(), target("Pod", pod)));
+    return Optional.of(item("nearly matches: it "
+        + similar.map(label -> "has " + label + " instead of ").orElse("lacks ") + unmet.getFirst(), target("Pod", pod)));
   }
 
   private static Optional<String> similar(Requirement wanted, JsonNode labels) {
