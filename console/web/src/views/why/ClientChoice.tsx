@@ -2,20 +2,21 @@ import type {JSX} from 'preact';
 import {useCan} from '../../api/access';
 import {request} from '../../api/http';
 import {useLoad} from '../../api/load';
-import {apiPath, core, withQuery, type Parameters} from '../../api/paths';
+import {apiPath, core, withQuery} from '../../api/paths';
 import type {KubeObject} from '../../api/types';
 import {here, navigate, useParameter} from '../../app/location';
 
 const CHOICES_MAX = 500;
+const PERIOD = 30_000;
 const METADATA = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1, application/json';
 
 /** Empty while it loads, and for a user who may not list the resource. */
-function useNames(resource: string, namespace?: string, parameters?: Parameters): string[] {
+function useNames(resource: string, namespace?: string): string[] {
   const isAllowed = useCan({verb: 'list', group: '', resource, namespace});
-  const path = withQuery(apiPath(core(resource), namespace), {limit: CHOICES_MAX, ...parameters});
+  const path = withQuery(apiPath(core(resource), namespace), {limit: CHOICES_MAX});
   const {data} = useLoad(async signal =>
     isAllowed ? await request<{items: KubeObject[] | null}>(path, {signal, accept: METADATA}) : undefined,
-  [path, isAllowed]);
+  [path, isAllowed], PERIOD);
   return data?.items?.map(item => item.metadata.name) ?? [];
 }
 
@@ -24,14 +25,14 @@ export function ClientChoice({namespace}: {namespace: string}): JSX.Element {
   const [from, setFrom] = useParameter('from');
   const fromNamespace = useParameter('fromNamespace')[0] || namespace;
   const namespaces = new Set([namespace, fromNamespace, ...useNames('namespaces')].sort());
-  const pods = new Set([from, ...useNames('pods', fromNamespace, {fieldSelector: 'status.phase=Running'})].sort());
+  const pods = new Set([from, ...useNames('pods', fromNamespace)].sort());
   pods.delete('');
   const setNamespace = (name: string): void =>
     navigate(here({from: '', fromNamespace: name === namespace ? '' : name}), {replace: true});
   return <>
     <label class="row">
       <span class="muted">Client</span>
-      <select value={from} onChange={event => setFrom(event.currentTarget.value)}>
+      <select aria-label="Client" value={from} onChange={event => setFrom(event.currentTarget.value)}>
         <option value="">Any client</option>
         {[...pods].map(name => <option key={name} value={name}>{name}</option>)}
       </select>

@@ -2,12 +2,12 @@ import type {JSX} from 'preact';
 import type {KubeObject} from '../../api/types';
 import {count} from '../../ui/format';
 import {Badge, Card} from '../../ui/layout';
-import {Async, type Tone} from '../../ui/states';
+import {Async, Notice, type Tone} from '../../ui/states';
 import {OwnerNotice} from '../yaml/OwnerNotice';
 import {useExplanation} from './explanation';
 import {NodeMatrix} from './NodeMatrix';
 import {Headline, TargetLink} from './parts';
-import type {Explanation, Remedy} from './types';
+import type {Explanation} from './types';
 
 const TONES: Record<Explanation['state'], Tone> = {BLOCKED: 'bad', WAITING: 'info', FINE: 'good'};
 
@@ -26,31 +26,30 @@ export function PodVerdict({pod}: {pod: KubeObject}): JSX.Element {
 }
 
 function Advice({pod, explanation: {options, reasons}}: {pod: KubeObject; explanation: Explanation}): JSX.Element {
-  const isOwned = pod.metadata.ownerReferences?.some(owner => owner.controller) ?? false;
   const changesPod = options.some(({remedies}) => remedies.some(each => each.targets.some(({kind}) => kind === 'Pod')));
   return <Card title={reasons.length ? 'What would make it fit' : 'What to do'}>
-    <div class="stack">
+    <div class="why-options">
       {options.map(({node, remedies}, index) => <div key={node} class="why-option">
-        {node && <h3 class="muted">
-          {index ? 'Or, to' : 'To'} run it on {node}{remedies.length > 1 && ', do all of this'}
+        {node && <h3>
+          {index ? 'Or on' : 'On'} <TargetLink target={{kind: 'Node', namespace: '', name: node}} />
+          {remedies.length > 1 && <div class="muted small">with all of these</div>}
         </h3>}
-        <ul>{remedies.map(remedy => <PodRemedy key={remedy.text} remedy={remedy} isOwned={isOwned} />)}</ul>
+        <ul>{remedies.map(({text, targets}) => <li key={text}>
+          {text}{targets.filter(({kind, name}) => kind !== 'Pod' && !(kind === 'Node' && name === node))
+            .map(target => <>{' '}<TargetLink target={target} label={`Open ${target.name}`} /></>)}
+        </li>)}</ul>
       </div>)}
-      {changesPod && (isOwned ? <OwnerNotice object={pod} /> : <p class="muted small">
-        Most of a pod's spec cannot be changed in place. For such a change, delete the pod and create it again.
-      </p>)}
+      {changesPod && <WhereToEdit pod={pod} />}
     </div>
   </Card>;
 }
 
-/** A pod that has an owner is changed there; the notice below the advice links to it. */
-function PodRemedy({remedy: {text, targets}, isOwned}: {remedy: Remedy; isOwned: boolean}): JSX.Element {
-  return <li class="why-remedy">
-    <span>{text}</span>
-    {targets.map(target => target.kind === 'Pod'
-      ? !isOwned && <TargetLink target={target} tab="yaml" label="Pod's YAML" />
-      : <TargetLink target={target} label={`Open ${target.name}`} />)}
-  </li>;
+function WhereToEdit({pod}: {pod: KubeObject}): JSX.Element {
+  const {namespace = '', name, ownerReferences} = pod.metadata;
+  return ownerReferences?.some(owner => owner.controller) ? <OwnerNotice object={pod} /> : <Notice tone="info">
+    Most of a pod's spec cannot be changed in place. For such a change, delete the pod and create it again.{' '}
+    <TargetLink target={{kind: 'Pod', namespace, name}} tab="yaml" label="Open its YAML" />
+  </Notice>;
 }
 
 function Reasons({reasons}: Pick<Explanation, 'reasons'>): JSX.Element {

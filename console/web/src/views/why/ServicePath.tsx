@@ -63,7 +63,7 @@ function PathStep({step, isCut}: {step: Step; isCut: boolean}): JSX.Element {
         <span>{text}</span>
         {targets.map(target => target.kind === 'Pod'
           ? <TargetLink target={target} tab="why" label="Explain the pod" />
-          : <TargetLink target={target} tab="yaml" label={`${target.kind}'s YAML`} />)}
+          : <TargetLink target={target} tab="yaml" label={`Open the ${target.kind}'s YAML`} />)}
       </div>)}
     </div>
   </li>;

@@ -27,7 +27,7 @@ export function TargetLink({target: {kind, namespace, name}, tab, label}: LinkPr
   if (!of || !isAllowed) {
     return label ? null : <span>{name}</span>;
   }
-  return <a class={label && 'button'} href={objectLink(of, namespace, name, {tab})}>{label ?? name}</a>;
+  return <a href={objectLink(of, namespace, name, {tab})}>{label ?? name}</a>;
 }
 
 export function Headline(props: {tone: Tone; text: string; children?: ComponentChildren}): JSX.Element {
