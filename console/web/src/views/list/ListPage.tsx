@@ -1,6 +1,7 @@
 import type {JSX} from 'preact';
 import {useEffect, useMemo, useState} from 'preact/hooks';
 import {useCan} from '../../api/access';
+import {ApiError} from '../../api/http';
 import {withQuery} from '../../api/paths';
 import type {Kind} from '../../api/types';
 import {here, useNamespace, useParameter} from '../../app/location';
@@ -42,6 +43,9 @@ export default function ListPage({kind}: {kind: Kind}): JSX.Element {
         All columns
       </label>}
     </div>
+    {labelSelector && live.error instanceof ApiError && live.error.status === 400 && <p class="muted">
+      The label selector is not valid. Write it like <code>app=web,tier in (front,back),!canary</code>.
+    </p>}
     <Async of={live}>{table => <Card flush>
       {matches > 0 && <RowTable of={kind} label={title} table={table} search={search} wide={!!wide}
         showsNamespace={kind.namespaced && !namespace} onOrder={setOrder}

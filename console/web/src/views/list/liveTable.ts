@@ -4,7 +4,7 @@ import type {Loaded} from '../../api/load';
 import {apiPath, withQuery} from '../../api/paths';
 import type {Resource} from '../../api/types';
 import {follow} from '../../api/watch';
-import {AS_TABLE, rowsOf, type Column, type Row, type Table, type TableResponse} from './table';
+import {AS_TABLE, asTable, rowsOf, type Column, type Row, type Table, type TableResponse} from './table';
 
 export interface LiveTable extends Table {
   /** False while further pages are being loaded. */
@@ -63,9 +63,9 @@ function followTable(path: string, signal: AbortSignal, report: (state: Loaded<L
         timer = undefined;
         rows.clear();
       }
-      receive(page);
+      receive(asTable(page));
     },
-    event: (type, response) => receive(response, type === 'DELETED'),
+    event: (type, response) => receive(asTable(response), type === 'DELETED'),
     flush(complete) {
       isChanged ||= error !== undefined;
       error = undefined;

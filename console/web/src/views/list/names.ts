@@ -4,7 +4,8 @@ import type {Kind} from '../../api/types';
 export function pluralOf({kind, resource}: Kind): string {
   const differs = [...kind].findIndex((letter, index) => letter.toLowerCase() !== resource[index]);
   const shared = differs < 0 ? kind.length : differs;
-  return kind.slice(0, shared) + resource.slice(shared);
+  // The resource of NodeMetrics is "nodes".
+  return shared < kind.length - 1 ? kind : kind.slice(0, shared) + resource.slice(shared);
 }
 
 export function apiVersionOf({group, version}: Kind): string {

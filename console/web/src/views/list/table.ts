@@ -1,8 +1,8 @@
-import type {Metadata} from '../../api/types';
+import type {KubeObject, Metadata} from '../../api/types';
 import type {Page} from '../../api/watch';
 
 /** Asks the server for the columns that kubectl get shows. */
-export const AS_TABLE = 'application/json;as=Table;v=v1;g=meta.k8s.io';
+export const AS_TABLE = 'application/json;as=Table;v=v1;g=meta.k8s.io, application/json';
 
 export interface Column {
   name: string;
@@ -13,7 +13,9 @@ export interface Column {
   priority?: number;
 }
 
+/** An aggregated API without tables responds with a plain list, or a plain object. */
 export interface TableResponse extends Page {
+  items?: KubeObject[] | null;
   columnDefinitions?: Column[] | null;
   rows?: {cells: unknown[]; object: {metadata: Metadata}}[] | null;
 }
@@ -36,6 +38,17 @@ export interface Table {
   rows: Row[];
 }
 
+const PLAIN_COLUMNS: Column[] = [{name: 'Name', type: 'string'}, {name: 'Age', type: 'date'}];
+
+/** The response itself, or a table of names and ages if it is not a table. */
+export function asTable(response: TableResponse): TableResponse {
+  const objects = 'name' in response.metadata ? [response as KubeObject] : response.items;
+  return objects === undefined ? response : {
+    metadata: response.metadata, columnDefinitions: PLAIN_COLUMNS,
+    rows: objects?.map(object => ({cells: [object.metadata.name, object.metadata.creationTimestamp ?? ''], object})),
+  };
+}
+
 export function rowsOf(response: TableResponse, columns: Column[]): Row[] {
   const desiredAt = columns.findIndex(({name}) => name === 'Desired');
   const received = Date.now();
@@ -45,14 +58,15 @@ export function rowsOf(response: TableResponse, columns: Column[]): Row[] {
     const cells = values.map(value => typeof value === 'object' ? value ? JSON.stringify(value) : '' : String(value));
     const labels = Object.entries(metadata.labels ?? {}).map(([key, value]) => `${key}=${value}`);
     const text = [metadata.namespace, ...cells, ...labels].join(' ').toLowerCase();
-    return {key: `${metadata.namespace ?? ''}/${metadata.name}`, metadata, cells, received, text,
-      desired: cells[desiredAt]};
+    const key = `${metadata.namespace ?? ''}/${metadata.name}`;
+    return {key, metadata, cells, received, text, desired: cells[desiredAt]};
   });
 }
 
 export function tableOf(response: TableResponse): Table {
-  const columns = response.columnDefinitions ?? [];
-  return {columns, rows: rowsOf(response, columns)};
+  const table = asTable(response);
+  const columns = table.columnDefinitions ?? [];
+  return {columns, rows: rowsOf(table, columns)};
 }
 
 /** The rows that contain every word of the search, and none of the words that start with "!". */
