@@ -47,9 +47,9 @@ export default function Drain({kind, object, onClose}: DialogProps): JSX.Element
   return <Confirm title={`Drain Node ${name}?`} verb="Drain" danger wide
     disabled={!loaded.data || (lossy.length > 0 && !accepts)} onConfirm={confirm} onClose={onClose}>
     {progress ? <Running progress={progress} /> : <Async of={loaded}>{pods => <>
-      <p>The node is cordoned, and its pods are evicted as their disruption budgets allow. To
-        evict: {count(evicted.length, 'pod')}. Left in place: {count(pods.length - evicted.length, 'pod')} of
-        DaemonSets or static manifests.</p>
+      <p>This cordons the node, and evicts {count(evicted.length, 'pod')} as disruption budgets allow.
+        {pods.length > evicted.length && ` It skips ${count(pods.length - evicted.length, 'DaemonSet or mirror pod')}.`}
+      </p>
       {evicted.length > 0 && <ul class="action-list">
         {[...new Set([...lossy, ...evicted])].map(pod => <li key={pod.metadata.uid} class="row">
           <PodName pod={pod} />{lossesOf(pod).map(loss => <Badge key={loss} tone="warn">{loss}</Badge>)}

@@ -50,8 +50,16 @@ export default function RollBack({kind, object, onClose}: DialogProps): JSX.Elem
   </Confirm>;
 }
 
-/** Only the template is compared. A ControllerRevision may lack its empty creationTimestamp. */
+/** Only the template is compared. In a ControllerRevision, its fields are in another order. */
 function withTemplate(name: string, template: PodTemplate = {}): KubeObject {
   const {metadata: {creationTimestamp, ...metadata} = {}, spec} = template;
-  return {metadata: {name}, spec: {template: {metadata, spec}}};
+  return {metadata: {name}, spec: {template: sortedFields({metadata, spec})}};
+}
+
+function sortedFields(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) {
+    return value;
+  }
+  return Array.isArray(value) ? value.map(sortedFields) : Object.fromEntries(
+    Object.entries(value).sort(([a], [b]) => a.localeCompare(b)).map(([name, field]) => [name, sortedFields(field)]));
 }
