@@ -108,9 +108,9 @@ test('a viewer is offered no action', async ({viewer, namespace, apply}) => {
   await apply(workload('Deployment', '1'));
   await viewer.goto(`/ui/kinds?namespace=${namespace}`);
   const link = (name: string): Locator => viewer.locator('main').getByRole('link', {name, exact: true});
-  await expect(link('Deployments')).toBeVisible();
+  await expect(link('ConfigMaps')).toBeVisible();
   await expect(link('Secrets')).toHaveCount(0);
-  await link('Deployments').click();
+  await viewer.getByRole('region', {name: 'apps'}).getByRole('link', {name: 'Deployments'}).click();
   await expect(link('web')).toBeVisible();
   await expect(link('Create')).toHaveCount(0);
   await link('web').click();
@@ -121,13 +121,21 @@ test('a viewer is offered no action', async ({viewer, namespace, apply}) => {
 test('a drain respects a disruption budget, and can be cancelled', async ({page, namespace, apply, kubectl}) => {
   // The node has no agent, and its taint keeps other pods away.
   const node = namespace;
-  const spec = {...busyboxSpec({main: 'true'}), nodeName: node, volumes: [{name: 'scratch', emptyDir: {}}]};
+  const spec = {
+    ...busyboxSpec({main: 'true'}), nodeName: node, tolerations: [{operator: 'Exists'}],
+    volumes: [{name: 'scratch', emptyDir: {}}],
+  };
   const pod = (name: string): object => ({apiVersion: 'v1', kind: 'Pod', metadata: {name, labels: {name}}, spec});
   const dialog = page.getByRole('dialog');
   const accept = (): Promise<void> => dialog.getByLabel('Also evict').check();
   try {
     await apply(
       {apiVersion: 'v1', kind: 'Node', metadata: {name: node}, spec: {taints: [{key: 'test', effect: 'NoSchedule'}]}},
+      {...pod('mirror'), metadata: {name: 'mirror', annotations: {'kubernetes.io/config.mirror': 'test'}}},
+      {
+        apiVersion: 'apps/v1', kind: 'DaemonSet', metadata: {name: 'daemon'},
+        spec: {selector: {matchLabels: {name: 'daemon'}}, template: {metadata: {labels: {name: 'daemon'}}, spec}},
+      },
       pod('free'), pod('guarded'), {
         apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: {name: 'guard'},
         spec: {minAvailable: 1, selector: {matchLabels: {name: 'guarded'}}},
@@ -135,6 +143,8 @@ test('a drain respects a disruption budget, and can be cancelled', async ({page,
     // A budget does not protect a pending pod.
     await kubectl('patch', 'pod/guarded', '--subresource=status', '-p={"status":{"phase":"Running"}}');
     await page.goto(`/ui/r/core/nodes/${node}`);
+    const pods = page.getByRole('table', {name: 'Pods'}).locator(`a[href$="namespace=${namespace}"]`);
+    await expect(pods).toHaveCount(4);
     await button(page, 'Drain').click();
     await expect(dialog.getByText('No controller replaces it')).toHaveCount(2);
     await expect(dialog.getByText('Its emptyDir data is lost')).toHaveCount(2);
@@ -144,12 +154,11 @@ test('a drain respects a disruption budget, and can be cancelled', async ({page,
     await expect(dialog.getByRole('listitem').filter({hasText: 'guarded'})).toContainText(/disruption budget.*Blocked/);
     await button(dialog, 'Cancel').click();
     await expect(page.getByText('It stays cordoned')).toBeVisible();
-    const pods = page.getByRole('table', {name: 'Pods'}).getByRole('link', {name: /^(free|guarded)$/});
-    await expect(pods).toHaveText(['guarded']);
+    await expect(pods).toHaveText([/^daemon-/, 'guarded', 'mirror']);
 
     await kubectl('delete', 'poddisruptionbudget/guard', '--wait=false');
     await act(page, 'Drain', accept);
-    await expect(pods).toHaveCount(0);
+    await expect(pods).toHaveText([/^daemon-/, 'mirror']);
     await act(page, 'Uncordon');
     await expect(button(page, 'Cordon')).toBeVisible();
   } finally {
