@@ -28,7 +28,8 @@ interface Fixtures {
 
 interface Login {
   origin: string;
-  cookies: Awaited<ReturnType<BrowserContext['cookies']>>;
+  /** The cookie and the page's key. */
+  state?: Awaited<ReturnType<BrowserContext['storageState']>>;
 }
 
 export const test = base.extend<Fixtures, {login: Login}>({
@@ -36,19 +37,20 @@ export const test = base.extend<Fixtures, {login: Login}>({
   login: [async ({browser}, use) => {
     const given = process.env['KEELSON_CONSOLE_URL'];
     if (given) {
-      return use({origin: new URL(given).origin, cookies: []});
+      return use({origin: new URL(given).origin});
     }
     const link = await loginLink();
     const context = await browser.newContext({ignoreHTTPSErrors: true});
     const page = await context.newPage();
     await page.goto(link);
     await expectLoggedIn(page);
-    const cookies = await context.cookies();
+    const state = await context.storageState();
     await context.close();
-    await use({origin: new URL(link).origin, cookies});
+    await use({origin: new URL(link).origin, state});
   }, {scope: 'worker'}],
 
   baseURL: ({login}, use) => use(login.origin),
+  storageState: ({login}, use) => use(login.state),
 
   // Playwright finds a fixture's dependencies in this pattern.
   // eslint-disable-next-line no-empty-pattern
@@ -59,7 +61,6 @@ export const test = base.extend<Fixtures, {login: Login}>({
   },
 
   context: async ({context, login, violations}, use) => {
-    await context.addCookies(login.cookies);
     await guard(context, login.origin, violations);
     await use(context);
   },
@@ -67,7 +68,7 @@ export const test = base.extend<Fixtures, {login: Login}>({
   newPage: async ({browser, login, violations}, use) => {
     const contexts: BrowserContext[] = [];
     await use(async (origin = login.origin) => {
-      const context = await browser.newContext({baseURL: origin});
+      const context = await browser.newContext({baseURL: origin, storageState: {cookies: [], origins: []}});
       contexts.push(context);
       await guard(context, origin, violations);
       return context.newPage();

@@ -5,6 +5,20 @@ export const connected = new Shared(true);
 /** Counts the responses with status 401, after which the session is checked. */
 export const rejections = new Shared(0);
 
+/**
+ * Browsers send the cookie to every port of the host, but storage belongs to the origin. A session requires the key
+ * that its login has sent.
+ */
+function pageKey(): string {
+  const name = 'keelson-page-key';
+  let key = localStorage.getItem(name);
+  if (key === null) {
+    key = Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('');
+    localStorage.setItem(name, key);
+  }
+  return key;
+}
+
 /** A failed request. The status is 0 if there was no response. */
 export class ApiError extends Error {
   constructor(readonly status: number, message: string, readonly body?: unknown) {
@@ -25,7 +39,7 @@ export interface RequestOptions {
 export async function send(path: string, options: RequestOptions = {}): Promise<Response> {
   const {method, body, contentType = 'application/json', accept = 'application/json, */*', signal} = options;
   // Other sites cannot send this header, so the server accepts the session cookie only together with it.
-  const headers: Record<string, string> = {'X-Keelson-Console': '1', 'Accept': accept};
+  const headers: Record<string, string> = {'X-Keelson-Console': pageKey(), 'Accept': accept};
   if (body !== undefined) {
     headers['Content-Type'] = contentType;
   }
@@ -83,7 +97,7 @@ export async function* lines(response: Response, maxLength = Infinity): AsyncGen
 }
 
 export function socketUrl(path: string): string {
-  return location.origin.replace(/^http/, 'ws') + path;
+  return `${location.origin.replace(/^http/, 'ws')}${path}${path.includes('?') ? '&' : '?'}consoleKey=${pageKey()}`;
 }
 
 /** Whether the same request may succeed later. */
