@@ -8,6 +8,7 @@ import dev.keelson.api.etcd.answer.Errors;
 import dev.keelson.api.etcd.auth.Auth;
 import dev.keelson.api.etcd.gateway.ErrorBody;
 import dev.keelson.console.ConsoleCookie;
+import dev.keelson.console.PageKey;
 import dev.keelson.serving.http.HttpCall;
 import dev.keelson.store.auth.AuthState;
 import io.grpc.Status;
@@ -28,7 +29,8 @@ record SessionPage(Auth auth, Sessions sessions) {
   }
 
   private Optional<String> sessionUser(HttpCall call) {
-    return COOKIE.read(call).flatMap(id -> sessions.user(id, auth.logins().state()));
+    return COOKIE.read(call)
+        .flatMap(id -> sessions.user(id, key -> PageKey.matches(call, key), auth.logins().state()));
   }
 
   private Optional<String> certificateUser(HttpCall call, AuthState state) {
@@ -64,7 +66,7 @@ record SessionPage(Auth auth, Sessions sessions) {
       if (failure == null) {
         COOKIE.read(call).ifPresent(sessions::close);
         responses.document(200, document(Optional.of(user.name()), true),
-            COOKIE.set(call, sessions.open(user), Sessions.LIFETIME));
+            COOKIE.set(call, sessions.open(user, PageKey.of(call)), Sessions.LIFETIME));
       } else {
         refuse(Errors.status(failure), responses);
       }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The logins at this member. A session ends after {@link #LIFETIME}, or with its user or that user's password. */
@@ -27,7 +28,7 @@ final class Sessions {
   private final Map<String, Session> byId = new LinkedHashMap<>();
 
   /** @param since {@link User#since}, which changes with the password */
-  private record Session(String user, long since, long openedNanos) {
+  private record Session(String user, long since, String pageKey, long openedNanos) {
     boolean isOf(@Nullable User current) {
       return current != null && current.since() == since;
     }
@@ -38,7 +39,7 @@ final class Sessions {
   }
 
   /** Returns the secret that identifies the new session. */
-  synchronized String open(User user) {
+  synchronized String open(User user, String pageKey) {
     byId.values().removeIf(this::isExpired);
     var others = byId.entrySet().stream().filter(entry -> entry.getValue().user().equals(user.name()))
         .map(Map.Entry::getKey).toList();
@@ -48,13 +49,14 @@ final class Sessions {
     var secret = new byte[ID_BYTES];
     random.nextBytes(secret);
     String id = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
-    byId.put(id, new Session(user.name(), user.since(), monotonicNanos.getAsLong()));
+    byId.put(id, new Session(user.name(), user.since(), pageKey, monotonicNanos.getAsLong()));
     return id;
   }
 
-  /** The name of a session's user; empty if the session has ended. */
-  synchronized Optional<String> user(String id, AuthState state) {
+  /** The name of a session's user; empty if the session has ended, or was opened with another page key. */
+  synchronized Optional<String> user(String id, Predicate<String> isPageKey, AuthState state) {
     return Optional.ofNullable(byId.get(id)).filter(session -> !isExpired(session))
+        .filter(session -> isPageKey.test(session.pageKey()))
         .filter(session -> session.isOf(state.users().get(session.user())))
         .map(Session::user);
   }

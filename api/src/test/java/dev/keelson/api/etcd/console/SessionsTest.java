@@ -24,19 +24,19 @@ final class SessionsTest {
 
   @Test
   void a_session_expires() {
-    String id = sessions.open(ANN);
+    String id = sessions.open(ANN, "key");
     nanos.set(Sessions.LIFETIME.toNanos() - 1);
-    assertEquals(Optional.of("ann"), sessions.user(id, STATE));
+    assertEquals(Optional.of("ann"), sessions.user(id, "key"::equals, STATE));
     nanos.incrementAndGet();
-    assertEquals(Optional.empty(), sessions.user(id, STATE));
+    assertEquals(Optional.empty(), sessions.user(id, "key"::equals, STATE));
   }
 
   @Test
   void too_many_logins_end_only_the_oldest_session_of_the_same_user() {
-    String bob = sessions.open(BOB);
-    var ann = Stream.generate(() -> sessions.open(ANN)).limit(Sessions.PER_USER_MAX + 1).toList();
-    assertEquals(Optional.empty(), sessions.user(ann.get(0), STATE));
-    assertEquals(Optional.of("ann"), sessions.user(ann.get(1), STATE));
-    assertEquals(Optional.of("bob"), sessions.user(bob, STATE));
+    String bob = sessions.open(BOB, "key");
+    var ann = Stream.generate(() -> sessions.open(ANN, "key")).limit(Sessions.PER_USER_MAX + 1).toList();
+    assertEquals(Optional.empty(), sessions.user(ann.get(0), "key"::equals, STATE));
+    assertEquals(Optional.of("ann"), sessions.user(ann.get(1), "key"::equals, STATE));
+    assertEquals(Optional.of("bob"), sessions.user(bob, "key"::equals, STATE));
   }
 }
