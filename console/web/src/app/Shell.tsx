@@ -37,7 +37,7 @@ export function Shell({children}: {children: ComponentChildren}): JSX.Element {
       <button class="quiet" aria-label={isDark ? 'Light theme' : 'Dark theme'} onClick={toggleTheme}>
         <Icon name={isDark ? 'sun' : 'moon'} />
       </button>
-      <button class="quiet" aria-label="Log out" title="Log out" hidden={mode === 'store' && methods.length === 0}
+      <button class="quiet" aria-label="Log out" title="Log out" hidden={methods.length === 0}
         onClick={() => logOut().catch((cause: unknown) => toast(asError(cause).message, 'bad'))}>
         <Icon name="exit" />
       </button>
