@@ -81,6 +81,13 @@ final class ConsoleLoginTest {
   }
 
   @Test
+  void the_cookie_is_useless_without_the_key_of_the_page() throws Exception {
+    var root = nobody.logIn("root");
+    root.call(200, "read/access", "");
+    root.json(401, root.request("POST", "/keelson/v1/store/read/access", "").setHeader("X-Keelson-Console", "other"));
+  }
+
+  @Test
   void a_session_ends_at_logout_and_with_the_password() throws Exception {
     var first = nobody.logIn("bob");
     var second = nobody.logIn("bob");
