@@ -1,5 +1,0 @@
-/** Tests of explanations. */
-@NullMarked
-package dev.keelson.orchestrator.scheduler.explain;
-
-import org.jspecify.annotations.NullMarked;
