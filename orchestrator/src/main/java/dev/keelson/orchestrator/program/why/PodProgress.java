@@ -92,8 +92,10 @@ final class PodProgress {
   private Explanation crashing(JsonNode container, JsonNode terminated) {
     var name = container.path("name").asText();
     var isInit = Containers.initial(pod.path("spec")).stream().anyMatch(each -> Containers.name(each).equals(name));
-    return of(State.BLOCKED, (isInit ? "Init container " : "Container ") + name + " keeps exiting",
-        exit(container, terminated) + " Restarts: " + container.path("restartCount").asInt() + ".",
+    int restarts = container.path("restartCount").asInt();
+    return of(State.BLOCKED,
+        (isInit ? "Init container " : "Container ") + name + (restarts == 0 ? " has failed" : " keeps exiting"),
+        exit(container, terminated) + " Restarts: " + restarts + ".",
         terminated.path("reason").asText("").equals("OOMKilled")
             ? Remedy.of("Raise the container's memory limit, or make it use less memory.", own)
             : Remedy.of("Read the container's logs, and check its command.", own));

@@ -70,7 +70,8 @@ final class SelectorSteps {
       return Optional.empty();
     }
     return Optional.of(item("nearly matches: it "
-        + similar.map(label -> "has " + label + " instead of ").orElse("lacks ") + unmet.getFirst(), target("Pod", pod)));
+        + similar.map(label -> "has " + label + " instead of ").orElse("lacks ") + unmet.getFirst(),
+        target("Pod", pod)));
   }
 
   private static Optional<String> similar(Requirement wanted, JsonNode labels) {
