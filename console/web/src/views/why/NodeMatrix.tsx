@@ -27,7 +27,7 @@ export function NodeMatrix({matrix: {filters, groups, omitted}}: {matrix: Matrix
   const rejecting = filters.filter(name => groups.some(group => group.failures.some(({filter}) => filter === name)));
   const columns = shown === 'all' ? filters : rejecting;
   const passed = filters.length - rejecting.length;
-  const toggle = <label class="row small">
+  const toggle = <label class="why-all-filters row small">
     <input type="checkbox" checked={shown === 'all'}
       onChange={event => setShown(event.currentTarget.checked ? 'all' : '')} />
     Show the {count(passed, 'filter')} that these nodes pass

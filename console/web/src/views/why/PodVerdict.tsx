@@ -25,9 +25,10 @@ export function PodVerdict({pod}: {pod: KubeObject}): JSX.Element {
   </div>;
 }
 
-function Advice({pod, explanation: {options, reasons}}: {pod: KubeObject; explanation: Explanation}): JSX.Element {
+function Advice({pod, explanation}: {pod: KubeObject; explanation: Explanation}): JSX.Element {
+  const {options, reasons, restricted} = explanation;
   const changesPod = options.some(({remedies}) => remedies.some(each => each.targets.some(({kind}) => kind === 'Pod')));
-  return <Card title={reasons.length ? 'What would make it fit' : 'What to do'}>
+  return <Card title={reasons.length ? `What ${restricted ? 'could' : 'would'} make it fit` : 'What to do'}>
     <div class="why-options">
       {options.map(({node, remedies}, index) => <div key={node} class="why-option">
         {node && <h3>
