@@ -1,7 +1,8 @@
 // Kills a server of the local cluster whose run directory is the absolute path KEELSON_RUN.
 import type {Page} from '@playwright/test';
+import {existsSync} from 'node:fs';
 import {chmod} from 'node:fs/promises';
-import {join} from 'node:path';
+import {dirname, join} from 'node:path';
 import {loginLink, run} from './cluster';
 import {expect, test} from './fixtures';
 
@@ -12,10 +13,15 @@ const kubeconfig = (member: string) => `--kubeconfig=${join(RUN, `${member}.kube
 /** A node restarts its server after a second, unless this script is not executable. */
 const service = (member: string) => join(RUN, `node${member.slice(1)}`, 'services', 'member');
 
+/** The script of the checkout that contains the run directory. */
+function findDev(directory: string): string {
+  const script = join(directory, 'dev');
+  return existsSync(script) || directory === dirname(directory) ? script : findDev(dirname(directory));
+}
+
 async function kill(member: string): Promise<void> {
   await chmod(service(member), 0o644);
-  const inNode = (...command: string[]) => run(join(import.meta.dirname, '../../../dev'),
-    ['node', member.slice(1), ...command]);
+  const inNode = (...command: string[]) => run(findDev(RUN), ['node', member.slice(1), ...command]);
   await inNode('kill', '-9', (await inNode('pgrep', '-of', '[M]ain server')).trim());
 }
 

@@ -54,11 +54,12 @@ chmod +x cgi-bin/page && exec httpd -f -p 8080`));
   const path = `/api/v1/namespaces/${namespace}/pods/web:8080/proxy/cgi-bin/page`;
   await expect(() => kubectl('get', '--raw', path)).toPass();
   await page.context().addCookies([{name: 'other', value: 'kept', url: baseURL}]);
-  await page.goto('/ui/');
-  await expectLoggedIn(page);
-  // A link cannot carry this header. With it, the cookie is accepted and the page is served.
-  await page.setExtraHTTPHeaders(CONSOLE);
-  await page.evaluate(href => location.assign(href), path);
+  expect(await page.context().cookies()).toHaveLength(2);
+  expect((await page.goto(path))?.status(), 'a session gives no access to the proxy').toBe(403);
+
+  await kubectl('create', 'rolebinding', 'edit', '--clusterrole=edit', `--serviceaccount=${namespace}:default`);
+  await page.setExtraHTTPHeaders({Authorization: `Bearer ${(await kubectl('create', 'token', 'default')).trim()}`});
+  await page.goto(path);
   await expect(page.getByText('cookies:')).toHaveText('cookies: other=kept.');
   expect(await page.evaluate(() => self.origin)).toBe('null');
 });
