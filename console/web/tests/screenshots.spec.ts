@@ -18,7 +18,7 @@ async function capture(page: Page, view: string): Promise<void> {
     await page.setViewportSize({width, height});
     await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
     await expect(page.locator('.loading')).toHaveCount(0);
-    const file = `${view.toLowerCase().replace(/\W+/g, '-')}-${name}.png`;
+    const file = `${view} ${name}`.toLowerCase().replace(/\W+/g, '-').concat('.png');
     const path = join(process.env['KEELSON_SCREENSHOTS'] ?? '', file);
     await page.screenshot({path, fullPage: true, animations: 'disabled'});
     expect.soft(await page.evaluate(() => document.documentElement.scrollWidth), `width of ${file}`).toBe(width);
@@ -30,7 +30,7 @@ async function capture(page: Page, view: string): Promise<void> {
 async function captureLinks(page: Page, links: Locator, prefix: string): Promise<void> {
   await expect(links.nth(1)).toBeVisible();
   for (const label of await links.allInnerTexts()) {
-    const link = links.filter({hasText: new RegExp(`^${label}$`)});
+    const link = links.getByText(label, {exact: true});
     await link.click();
     await expect(link).toHaveAttribute('aria-current', 'page');
     await capture(page, prefix + label);
