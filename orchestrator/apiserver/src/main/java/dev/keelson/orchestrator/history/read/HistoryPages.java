@@ -67,7 +67,7 @@ public final class HistoryPages {
 
   public void changes(ApiCall call) {
     var namespace = segment(call.query(), "namespace");
-    long since = millis(call.query(), "since").orElse(0L);
+    long since = start(call.query());
     long limit = call.query().number("limit").orElse((long) CHANGES_DEFAULT);
     if (limit < 1) {
       throw Refusals.badRequest("the parameter limit must be at least 1");
@@ -96,6 +96,19 @@ public final class HistoryPages {
       places.release();
     }
     call.replyBytes(200, "application/json", body);
+  }
+
+  /** A client whose clock may be wrong names a period instead of a time. */
+  private long start(Query query) {
+    var since = millis(query, "since");
+    var seconds = query.number("seconds");
+    if (seconds.isEmpty()) {
+      return since.orElse(0L);
+    }
+    if (since.isPresent() || seconds.get() < 1) {
+      throw Refusals.badRequest("the parameter seconds must be at least 1, and cannot be combined with since");
+    }
+    return clock.millis() - TimeUnit.SECONDS.toMillis(seconds.get());
   }
 
   private void acquire() {
