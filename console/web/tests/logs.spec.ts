@@ -39,11 +39,11 @@ test('the logs of a workload are merged, followed and shown as text', async ({pa
   await write('talk-0', 'a', 'seq 6000');
   await expect(texts(page).last()).toHaveText('6000');
   await expect(texts(page).last()).toBeInViewport();
-  await expect(texts(page)).toHaveCount(5000);
 
   await page.getByRole('log').evaluate(log => log.scrollTo(0, 0));
   const resume = page.getByRole('button', {name: 'Paused'});
-  await expect(resume).toBeVisible();
+  await expect(texts(page)).toHaveCount(5000);
+  await expect(page.getByText('5701', {exact: true}), 'older lines do not move the view').toBeInViewport();
   await write('talk-0', 'a', 'echo later');
   await resume.click();
   await expect(texts(page).last()).toHaveText('later');

@@ -6,6 +6,8 @@ import type {Line, Origin} from './line';
 const COLORS = 6;
 /** A view that is this many pixels from its end still follows the log. */
 const END_MARGIN = 8;
+/** While it follows, only these are rendered: a busy log replaces all rows several times a second. */
+const FOLLOWED_LINES = 300;
 
 interface Props {
   lines: Line[];
@@ -21,23 +23,25 @@ interface Props {
 export function LogLines({lines, wraps, showsTimes, label, children}: Props): JSX.Element {
   const box = useRef<HTMLDivElement>(null);
   const lastTop = useRef(0);
+  const distanceFromEnd = useRef(0);
   const [frozen, setFrozen] = useState<Line[]>();
-  const shown = frozen ?? lines;
+  const shown = useMemo(() => frozen ?? lines.slice(-FOLLOWED_LINES), [frozen ?? lines, !frozen]);
   // Preact skips a row whose element it has already rendered.
   const rows = useMemo(() => new WeakMap<Line, JSX.Element>(), [label, showsTimes]);
   useLayoutEffect(() => {
-    if (box.current && !frozen) {
-      box.current.scrollTop = box.current.scrollHeight;
+    if (box.current) {
+      box.current.scrollTop = box.current.scrollHeight - (frozen ? distanceFromEnd.current : 0);
       lastTop.current = box.current.scrollTop;
     }
-  }, [shown, frozen, wraps, rows]);
+  }, [shown, wraps, rows]);
 
   function scrolled({scrollTop, scrollHeight, clientHeight}: HTMLElement): void {
     if (scrollHeight - scrollTop - clientHeight <= END_MARGIN) {
       setFrozen(undefined);
     } else if (scrollTop < lastTop.current) {
-      setFrozen(shown);
+      setFrozen(frozen ?? lines);
     }
+    distanceFromEnd.current = scrollHeight - scrollTop;
     lastTop.current = scrollTop;
   }
 
