@@ -1,6 +1,6 @@
 import {compare} from '../src/editor/compare';
 import {fromJson, fromYaml, toJson, toYaml} from '../src/editor/yaml';
-import {recreated} from '../src/views/history/restored';
+import {recreated, reverted} from '../src/views/history/restored';
 import {button, confirmDialog, editorOf, replaceText} from './editing';
 import {MARKUP, expect, test} from './fixtures';
 
@@ -27,6 +27,19 @@ test('a recreated pod loses its identity, its stale owner and the node that the 
   const pod = {apiVersion: 'v1', kind: 'Pod', metadata, spec: {nodeName: 'a', hostname: 'web'}, status: {}};
   expect(recreated(pod, [], true))
     .toEqual({apiVersion: 'v1', kind: 'Pod', metadata: {name: 'web'}, spec: {hostname: 'web'}});
+});
+
+test('a restore keeps the binding of a volume and of a claim', () => {
+  const volume = (claimRef: object | undefined, storageClassName: string) =>
+    ({apiVersion: 'v1', kind: 'PersistentVolume', metadata: {name: 'disk'}, spec: {claimRef, storageClassName}});
+  const bound = {namespace: 'shop', name: 'new', uid: '2'};
+  for (const old of [undefined, {namespace: 'test', name: 'old', uid: '1'}]) {
+    expect(reverted(volume(old, 'slow'), volume(bound, 'fast'), true)).toEqual(volume(bound, 'slow'));
+  }
+  const metadata = {name: 'data', managedFields: [{fieldsV1: {'f:spec': {'f:volumeName': {}}}}]};
+  const claim = (volumeName: string) =>
+    ({apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec: {volumeName}});
+  expect(reverted(claim('old'), claim('new'), true)).toEqual(claim('new'));
 });
 
 test('an edit keeps the changes of others, and does not overwrite a conflicting one', async (

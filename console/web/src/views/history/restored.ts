@@ -44,6 +44,18 @@ function assignedFields(object: KubeObject): Path[] {
   }
 }
 
+/** An update keeps the whole binding: a volume whose claimRef matches no claim is released, and may be deleted. */
+function bindingFields(object: KubeObject): Path[] {
+  switch (`${object.apiVersion}/${object.kind}`) {
+    case 'v1/PersistentVolume':
+      return [...spec('claimRef'), ...annotations('pv.kubernetes.io/bound-by-controller')];
+    case 'v1/PersistentVolumeClaim':
+      return spec('volumeName');
+    default:
+      return [];
+  }
+}
+
 function isSetByClient(object: KubeObject, specField: string): boolean {
   return (object.metadata.managedFields ?? [])
     .some(entry => fieldAt(entry, ['fieldsV1', 'f:spec', `f:${specField}`]) !== undefined);
@@ -56,7 +68,7 @@ function isBoundByController(claim: KubeObject): boolean {
 /** The update that takes the live object back to an old version. */
 export function reverted(old: KubeObject, live: KubeObject, hasStatusSubresource: boolean): KubeObject {
   const kept = [...IDENTITY, OWNERS, FINALIZERS, ...assignedFields(old), ...hasStatusSubresource ? [STATUS] : []];
-  return withFieldsOf(old, live, kept);
+  return withFieldsOf(old, live, [...kept, ...bindingFields(old)]);
 }
 
 /** The object that replaces a deleted one. `owners` are those of its owners that still exist. */
