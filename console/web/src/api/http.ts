@@ -109,7 +109,7 @@ export function asError(cause: unknown): Error {
   return cause instanceof Error ? cause : new Error(String(cause));
 }
 
-/** Resolves after the time, or when the signal aborts. */
+/** Resolves after the time, which may be Infinity, or when the signal aborts. */
 export function pause(milliseconds: number, signal: AbortSignal): Promise<void> {
   return new Promise(resolve => {
     const end = (): void => {
@@ -117,9 +117,17 @@ export function pause(milliseconds: number, signal: AbortSignal): Promise<void> 
       signal.removeEventListener('abort', end);
       resolve();
     };
-    const timer = setTimeout(end, signal.aborted ? 0 : milliseconds);
+    const delay = signal.aborted ? 0 : milliseconds;
+    const timer = delay === Infinity ? undefined : setTimeout(end, delay);
     signal.addEventListener('abort', end);
   });
+}
+
+/** Resolves once the tab is visible, or when the signal aborts. */
+export async function untilVisible(signal: AbortSignal): Promise<void> {
+  while (document.hidden && !signal.aborted) {
+    await pause(500, signal);
+  }
 }
 
 /** Milliseconds to wait after this many failures in a row. */

@@ -1,6 +1,7 @@
 import type {JSX} from 'preact';
 import {useState} from 'preact/hooks';
 import {useCan} from '../../api/access';
+import {useLoad, useReload} from '../../api/load';
 import {apiPath} from '../../api/paths';
 import type {Change} from '../../api/types';
 import {here, navigate, useParameter} from '../../app/location';
@@ -9,7 +10,6 @@ import {Card} from '../../ui/layout';
 import {Empty, Notice} from '../../ui/states';
 import type {ObjectTabProps} from '../object/tabs';
 import {useDraft} from '../yaml/draft';
-import {useFollowing} from '../yaml/following';
 import {Author, Operation, Reach, When, WithHistory, revisionAndTime} from './change';
 import {usePaged} from './paging';
 import {versionsOf} from './queries';
@@ -19,9 +19,10 @@ import {VersionDiff, predecessor} from './VersionDiff';
 /** The URL has the revision of the chosen version in `to`, and that of the version it is compared with in `from`. */
 export default function HistoryTab({kind, object}: ObjectTabProps): JSX.Element {
   const {namespace, name, resourceVersion} = object.metadata;
-  const loaded = useFollowing(
-    signal => versionsOf({...kind, namespace, name}, signal), apiPath(kind, namespace, name), resourceVersion);
-  const unsaved = useDraft(apiPath(kind, namespace, name));
+  const path = apiPath(kind, namespace, name);
+  const loaded = useLoad(signal => versionsOf({...kind, namespace, name}, signal), [path]);
+  useReload(resourceVersion, loaded.reload);
+  const unsaved = useDraft(path);
 
   return <div class="stack">
     {unsaved && <Card title="Your unsaved text"><CodeEditor label="Unsaved text" value={unsaved.text} /></Card>}

@@ -1,12 +1,11 @@
 import type {JSX} from 'preact';
 import {useMemo, useRef} from 'preact/hooks';
-import {useLoad} from '../../api/load';
+import {useLoad, useReload} from '../../api/load';
 import type {Change} from '../../api/types';
 import {useParameter} from '../../app/location';
 import {count} from '../../ui/format';
 import {Badge} from '../../ui/layout';
 import {Async, Empty, Notice, type Tone} from '../../ui/states';
-import {useFollowing} from '../yaml/following';
 import {clockTime, matches, objectKey} from './change';
 import {ChangeRow} from './ChangeRow';
 import {usePaged} from './paging';
@@ -39,7 +38,8 @@ export function PastState({namespace, minutes, changes, search}: Props): JSX.Ele
   const [at, setAt] = useParameter('at');
   const time = Number.isNaN(Date.parse(at)) ? undefined : Date.parse(at);
   const since = Date.parse(changes.since);
-  const present = useFollowing(signal => stateAt(namespace, PRESENT, signal), namespace, changes.items[0]?.revision);
+  const present = useLoad(signal => stateAt(namespace, PRESENT, signal), [namespace]);
+  useReload(changes.items[0]?.revision, present.reload);
   const past = useLoad(async signal =>
     time === undefined ? null : stateAt(namespace, new Date(time).toISOString(), signal), [time]);
   // The last list stays while the next one loads, so that the page does not jump under the slider.

@@ -1,7 +1,6 @@
 import type {JSX} from 'preact';
-import {useEffect, useRef} from 'preact/hooks';
 import {request} from '../../api/http';
-import {useLoad} from '../../api/load';
+import {useLoad, useReload} from '../../api/load';
 import {apiPath} from '../../api/paths';
 import type {Kind, KubeObject} from '../../api/types';
 import {Badge} from '../../ui/layout';
@@ -13,14 +12,7 @@ export function useServerRow(kind: Kind, object: KubeObject | null | undefined):
   const path = object && apiPath(kind, object.metadata.namespace, object.metadata.name);
   const {data, reload} = useLoad(async signal =>
     path ? tableOf(await request<TableResponse>(path, {signal, accept: AS_TABLE})) : undefined, [path]);
-  const version = object?.metadata.resourceVersion;
-  const requested = useRef(version);
-  useEffect(() => {
-    if (requested.current && version && requested.current !== version) {
-      reload();
-    }
-    requested.current = version;
-  }, [version]);
+  useReload(object?.metadata.resourceVersion, reload);
   return data;
 }
 

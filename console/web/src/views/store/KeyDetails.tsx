@@ -1,6 +1,6 @@
 import type {JSX} from 'preact';
 import {useState} from 'preact/hooks';
-import {useLoad} from '../../api/load';
+import {useLoad, useReload} from '../../api/load';
 import {withQuery} from '../../api/paths';
 import {here, useParameter} from '../../app/location';
 import {Icon} from '../../ui/Icon';
@@ -8,7 +8,6 @@ import {Card, Facts, Tabs} from '../../ui/layout';
 import {Async, Empty} from '../../ui/states';
 import {getKey, leaseName, type KeyValue} from './api';
 import {escapeKey, type Bytes} from './bytes';
-import {useReload} from './changes';
 import {DeleteKey, EditKey} from './KeyDialogs';
 import {KeyHistory} from './KeyHistory';
 import {Value} from './Value';

@@ -1,6 +1,6 @@
 import type {JSX} from 'preact';
 import {useState} from 'preact/hooks';
-import {useLoad} from '../../api/load';
+import {useLoad, useReload} from '../../api/load';
 import {here, navigate, useParameter} from '../../app/location';
 import {Icon} from '../../ui/Icon';
 import {Card} from '../../ui/layout';
@@ -9,7 +9,7 @@ import {call, isCompacted, type StoreAccess} from './api';
 import {Breadcrumbs} from './Breadcrumbs';
 import {unescapeKey} from './bytes';
 import {ChangeFeed} from './ChangeFeed';
-import {keySource, useChanges, useReload} from './changes';
+import {keySource, useChanges} from './changes';
 import {KeyDetails} from './KeyDetails';
 import {EditKey} from './KeyDialogs';
 import {KeyList, type KeyPage} from './KeyList';

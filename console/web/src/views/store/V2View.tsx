@@ -1,6 +1,6 @@
 import type {JSX} from 'preact';
 import {useState} from 'preact/hooks';
-import {useLoad} from '../../api/load';
+import {useLoad, useReload} from '../../api/load';
 import {here, useParameter} from '../../app/location';
 import {count, duration} from '../../ui/format';
 import {Icon} from '../../ui/Icon';
@@ -10,7 +10,7 @@ import type {StoreAccess} from './api';
 import {Breadcrumbs} from './Breadcrumbs';
 import {fromText} from './bytes';
 import {ChangeFeed} from './ChangeFeed';
-import {useChanges, useReload} from './changes';
+import {useChanges} from './changes';
 import {getNode, nodeSource, type V2Node} from './v2';
 import {DeleteNode, EditNode} from './V2Dialogs';
 import {Value} from './Value';

@@ -85,16 +85,6 @@ export function useChanges(source: Source | undefined): Changes {
   return changes;
 }
 
-/** Calls `reload` after changes, but not when the component appears. */
-export function useReload(generation: number, reload: () => void): void {
-  const [first] = useState(generation);
-  useEffect(() => {
-    if (generation !== first) {
-      reload();
-    }
-  }, [generation]);
-}
-
 function useVisible(): boolean {
   const [isVisible, setVisible] = useState(!document.hidden);
   useEffect(() => {

@@ -1,6 +1,5 @@
-import {useEffect, useRef} from 'preact/hooks';
 import {request} from '../../api/http';
-import {useLoad, type Loaded} from '../../api/load';
+import {useLoad, useReload, type Loaded} from '../../api/load';
 import {withQuery, type Parameters} from '../../api/paths';
 import type {KubeObject} from '../../api/types';
 
@@ -12,12 +11,6 @@ export function useExplanation<T>(route: string, {metadata}: KubeObject, paramet
   const {namespace, name, resourceVersion} = metadata;
   const path = withQuery(`/keelson/v1/why/${route}`, {namespace, name, ...parameters});
   const loaded = useLoad(signal => request<T>(path, {signal}), [path], PERIOD);
-  const explained = useRef(resourceVersion);
-  useEffect(() => {
-    if (explained.current !== resourceVersion) {
-      explained.current = resourceVersion;
-      loaded.reload();
-    }
-  }, [resourceVersion]);
+  useReload(resourceVersion, loaded.reload);
   return loaded;
 }

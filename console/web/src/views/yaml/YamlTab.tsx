@@ -1,6 +1,7 @@
 import type {JSX} from 'preact';
 import {useMemo, useState} from 'preact/hooks';
 import {useCan} from '../../api/access';
+import {useLoad, useReload} from '../../api/load';
 import {apiPath} from '../../api/paths';
 import type {Kind, KubeObject} from '../../api/types';
 import {CodeEditor} from '../../editor/CodeEditor';
@@ -10,7 +11,6 @@ import type {ObjectTabProps} from '../object/tabs';
 import {draft, useDraft} from './draft';
 import {EditorBar} from './EditorBar';
 import {MANAGED_FIELDS, without} from './fields';
-import {useFollowing} from './following';
 import {read} from './objects';
 import {OwnerNotice} from './OwnerNotice';
 import {useReview} from './review';
@@ -20,7 +20,8 @@ export default function YamlTab({kind, object}: ObjectTabProps): JSX.Element {
   const {namespace, name, resourceVersion} = object.metadata;
   const path = apiPath(kind, namespace, name);
   // The page's own copy of the object has rounded large integers.
-  const exact = useFollowing(signal => read(path, signal), path, resourceVersion);
+  const exact = useLoad(signal => read(path, signal), [path]);
+  useReload(resourceVersion, exact.reload);
   return <div class="stack">
     <OwnerNotice object={object} />
     <Async of={exact}>{live => <Editor key={path} kind={kind} live={live} />}</Async>
