@@ -1,4 +1,4 @@
-import {ApiError, asError, backoff, isTransient, lines, pause, request, send, socketUrl} from './http';
+import {ApiError, asError, backoff, isTransient, lines, pause, request, send, socketUrl, untilVisible} from './http';
 import {withQuery} from './paths';
 
 export interface Page {
@@ -21,8 +21,12 @@ interface WatchEvent<E> {
 
 const FIRST_PAGE = 500;
 const LATER_PAGES = 2500;
+const POLL_MILLISECONDS = 5000;
 
-/** Lists and watches a collection until the signal aborts or access is denied. It resumes after a lost connection. */
+/**
+ * Lists and watches a collection until the signal aborts or the list is denied. It resumes after a lost connection.
+ * If only the watch is refused, it lists periodically.
+ */
 export async function follow<P extends Page, E extends Page>(
   path: string, follower: Follower<P, E>, signal: AbortSignal, accept?: string,
 ): Promise<void> {
@@ -49,8 +53,12 @@ export async function follow<P extends Page, E extends Page>(
       const status = cause instanceof ApiError ? cause.status : 0;
       if (status === 410 || status === 504) {
         version = undefined;
-      } else if (signal.aborted || (version !== undefined && (status === 403 || status === 405))) {
-        return; // A list without the permission to watch it is still worth showing.
+      } else if (signal.aborted) {
+        return;
+      } else if (version !== undefined && (status === 403 || status === 405)) {
+        [version, failures] = [undefined, 0];
+        await pause(POLL_MILLISECONDS, signal);
+        await untilVisible(signal);
       } else {
         follower.fail(asError(cause));
         if (!isTransient(cause)) {
