@@ -1,15 +1,16 @@
 import type {JSX} from 'preact';
+import {serverNow} from '../api/clock';
 import {duration} from './format';
 import {Shared, useShared} from './state';
 
-const now = new Shared(Date.now());
+const now = new Shared(serverNow());
 setInterval(() => {
   if (!document.hidden) {
-    now.value = Date.now();
+    now.value = serverNow();
   }
 }, 1000);
 
-/** The time in milliseconds; the component renders again every second. */
+/** The server's time in milliseconds; the component renders again every second. */
 export function useNow(): number {
   return useShared(now);
 }

@@ -1,5 +1,6 @@
 import type {JSX} from 'preact';
 import {useMemo, useRef} from 'preact/hooks';
+import {serverNow} from '../../api/clock';
 import {useLoad, useReload} from '../../api/load';
 import type {Change} from '../../api/types';
 import {useParameter} from '../../app/location';
@@ -51,7 +52,7 @@ export function PastState({namespace, minutes, changes, search}: Props): JSX.Ele
   const error = past.error ?? present.error;
 
   return <>
-    <TimeSlider earliest={Math.max(since, Date.now() - minutes * 60_000)} value={time}
+    <TimeSlider earliest={Math.max(since, serverNow() - minutes * 60_000)} value={time}
       changes={changes.items.map(change => Date.parse(change.time))}
       onChange={next => setAt(next === undefined ? '' : new Date(next).toISOString())} />
     {time !== undefined && time < since && <Notice tone="warn">

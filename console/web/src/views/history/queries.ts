@@ -1,3 +1,4 @@
+import {serverNow} from '../../api/clock';
 import {request} from '../../api/http';
 import {withQuery} from '../../api/paths';
 import type {Change, KubeObject} from '../../api/types';
@@ -29,7 +30,7 @@ export function versionsOf({group, resource, namespace, name}: Named, signal: Ab
 }
 
 export function recentChanges(namespace: string, minutes: number, signal: AbortSignal): Promise<Listing> {
-  const since = new Date(Date.now() - minutes * 60_000).toISOString();
+  const since = new Date(serverNow() - minutes * 60_000).toISOString();
   return list('changes', withQuery(`${PATH}/changes`, {namespace, since, limit: MOST_CHANGES}), signal);
 }
 

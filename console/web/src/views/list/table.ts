@@ -1,3 +1,4 @@
+import {serverNow} from '../../api/clock';
 import type {KubeObject, Metadata} from '../../api/types';
 import type {Page} from '../../api/watch';
 
@@ -51,7 +52,7 @@ export function asTable(response: TableResponse): TableResponse {
 
 export function rowsOf(response: TableResponse, columns: Column[]): Row[] {
   const desiredAt = columns.findIndex(({name}) => name === 'Desired');
-  const received = Date.now();
+  const received = serverNow();
   return (response.rows ?? []).map(({cells: values, object}) => {
     // These two fields are most of the memory of a large table.
     const {managedFields, annotations, ...metadata} = object.metadata;
