@@ -11,8 +11,10 @@ interface Props {
 }
 
 const HOUR = 3_600_000;
+/** Percentages of the capacity at the top of a chart. On a full scale, a quiet node would be a flat line. */
+const SCALES = [5, 10, 25, 50];
 
-/** The last hour, from zero to the capacity. It ends at the newest point, so no clock has to agree with the node's. */
+/** The last hour. It ends at the newest point, so no clock has to agree with the node's. */
 export function UsageChart({name, points, capacity, capacityText}: Props): JSX.Element | null {
   const [pointer, setPointer] = useState<number>();
   const end = points.at(-1)?.time ?? 0;
@@ -25,8 +27,10 @@ export function UsageChart({name, points, capacity, capacityText}: Props): JSX.E
   }
   const marked = pointer === undefined ? last
     : placed.reduce((best, each) => Math.abs(each.x - pointer) < Math.abs(best.x - pointer) ? each : best);
-  const line = placed.map(({x, percent}) => `${x.toFixed(2)} ${(100 - percent).toFixed(1)}`).join('L');
   const peak = Math.round(Math.max(...placed.map(({percent}) => percent)));
+  const scale = SCALES.find(each => each > peak) ?? 100;
+  const position = ({x, percent}: typeof last): string => `${x.toFixed(2)} ${(100 - 100 * percent / scale).toFixed(1)}`;
+  const line = placed.map(position).join('L');
   const follow = (event: TargetedPointerEvent<SVGSVGElement>): void => {
     const {left, width} = event.currentTarget.getBoundingClientRect();
     setPointer(100 * (event.clientX - left) / width);
@@ -36,8 +40,9 @@ export function UsageChart({name, points, capacity, capacityText}: Props): JSX.E
       onPointerLeave={() => setPointer(undefined)} aria-label={`${name} in the last hour: at most ${peak}%`}>
       <path class="area" d={`M${first.x} 100L${line}V100z`} />
       <path class="line" d={`M${line}`} />
-      <path class="line mark" d={`M${marked.x} ${100 - marked.percent}h0`} />
+      <path class="line mark" d={`M${position(marked)}h0`} />
     </svg>
+    <span class="usage-scale muted" aria-hidden="true">0–{scale}%</span>
     <div class="number">
       <strong>{Math.round(marked.percent)}%</strong>
       <span class="muted">{marked === last ? `of ${capacityText}` : `${duration(marked.age)} ago`}</span>
