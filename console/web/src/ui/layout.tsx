@@ -1,5 +1,5 @@
 import type {ComponentChildren, JSX} from 'preact';
-import {useEffect} from 'preact/hooks';
+import {useEffect, useRef} from 'preact/hooks';
 import type {Tone} from './states';
 
 interface Titled {
@@ -47,7 +47,11 @@ interface Tab {
 }
 
 export function Tabs({tabs, current}: {tabs: Tab[]; current: string}): JSX.Element {
-  return <nav class="tabs" aria-label="Tabs">
+  const bar = useRef<HTMLElement>(null);
+  // On a phone, the current tab may be beyond the edge.
+  useEffect(() => void bar.current?.querySelector('[aria-current=page]')?.scrollIntoView({block: 'nearest'}),
+    [current, tabs.length]);
+  return <nav ref={bar} class="tabs" aria-label="Tabs">
     {tabs.map(({id, label, href}) => <a key={id} href={href} aria-current={id === current && 'page'}>{label}</a>)}
   </nav>;
 }
