@@ -11,6 +11,7 @@ import dev.keelson.agent.node.machine.MachinePaths;
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.stats.DiskUsage;
 import dev.keelson.agent.stats.NodeStatsProvider;
+import dev.keelson.agent.stats.UsageHistory;
 import dev.keelson.agent.volume.Volumes;
 import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;
@@ -75,11 +76,12 @@ final class OldGroupsTest {
       cgroups.prepare(pod);
     }
     Files.createDirectory(directory.resolve("memory/kubepods/besteffort/podbad/memory.stat"));
-    try (var volumes = Volumes.open(directory.resolve("pods"), new FakeApi(), "n1", 0, InstantSource.system())) {
+    try (var volumes = Volumes.open(directory.resolve("pods"), new FakeApi(), "n1", 0, InstantSource.system());
+        var history = UsageHistory.start(cgroups::nodeUsage, InstantSource.system())) {
       var stats = new NodeStatsProvider(
           new NodeStatsProvider.About("n1", directory.resolve("proc"), 1, 1, Instant.EPOCH),
           new Gauge(MachinePaths.USUAL, new FakeLinux(), directory, directory), cgroups,
-          new DiskUsage(volumes, new FakeRuntimeContents()), () -> pods, InstantSource.system());
+          new DiskUsage(volumes, new FakeRuntimeContents()), () -> pods, history, InstantSource.system());
       assertEquals(List.of("good"), FakeApi.json(stats.summary()).findValuesAsText("uid"));
     }
   }
