@@ -70,4 +70,13 @@ class SharedSettingsTest {
     assertEquals("", start(false).get("load-balancer-pool"));
     assertEquals("10.1.0.0/16", start(false).get("cluster-cidr"));
   }
+
+  @Test
+  void the_console_is_on_or_off_for_the_whole_cluster() {
+    var _ = new StoredRecord<>(store, "settings", Object.class).update(_ -> Map.of("flags", Map.of()));
+    assertThrows(UserError.class, () -> start(false, "--console=false"));
+    start(true, "--console=false");
+    assertEquals("false", start(false).get("console"));
+    assertThrows(UserError.class, () -> start(false, "--console"));
+  }
 }
