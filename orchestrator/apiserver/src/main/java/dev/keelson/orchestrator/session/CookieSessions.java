@@ -43,7 +43,7 @@ record CookieSessions(Sessions sessions, Authentication authentication) {
   /** Replaces the browser's session, and returns the header that sets the cookie. */
   Header start(HttpCall call, User user, Credential credential) {
     handle(call).ifPresent(sessions::end);
-    var handle = sessions.create(user.name(), credential, PageKey.of(call));
+    var handle = sessions.create(user, credential, PageKey.of(call));
     AuditContext.current().annotate(LOGIN, user.name());
     return COOKIE.set(call, handle.text(), Limits.SESSION_LIFETIME);
   }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.session;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.VerifiedCache;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -10,13 +11,17 @@ import java.util.Optional;
 /**
  * The text of a cookie or a ticket.
  *
- * @param owner a digest of the user's name; it groups a user's keys in the store, so that they can be counted
+ * @param owner a digest of the user's name, or of a service account's namespace; it groups keys in the store, so that
+ *     they can be counted
  */
 record Handle(String owner, Secret secret) {
   private static final int OWNER_BYTES = 12;
 
   static Handle generate(String user, SecureRandom random) {
-    return new Handle(HexFormat.of().formatHex(VerifiedCache.sha256(user.getBytes(UTF_8)), 0, OWNER_BYTES),
+    // A tenant can create any number of service accounts.
+    var owner = Names.ServiceAccount.of(user).map(account -> Names.SERVICE_ACCOUNTS + ":" + account.namespace())
+        .orElse(user);
+    return new Handle(HexFormat.of().formatHex(VerifiedCache.sha256(owner.getBytes(UTF_8)), 0, OWNER_BYTES),
         Secret.generate(random));
   }
 

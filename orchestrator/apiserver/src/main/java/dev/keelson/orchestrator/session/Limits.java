@@ -13,10 +13,10 @@ final class Limits {
   /** Enough to type a password and a second factor at the provider. */
   static final Duration OIDC_LIFETIME = Duration.ofMinutes(10);
 
-  /** Sessions of one user, and also tickets; one more ends the oldest. */
+  /** Sessions of one user or of the service accounts of one namespace, and also tickets; one more ends the oldest. */
   static final int PER_USER_MAX = 32;
 
-  /** Sessions of all users, and also tickets. Each has a few kilobytes. */
+  /** Sessions of all users, and also tickets. Each has a few kilobytes. Administrators may exceed it. */
   static final int TOTAL_MAX = 5_000;
 
   /** How long a request waits for the store to confirm a session that this server has seen before. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.keelson.orchestrator.authn.Credential;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.user.VerifiedCache;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -28,7 +29,7 @@ final class Sessions {
     this.stored = stored;
   }
 
-  Handle create(String user, Credential credential, String pageKey) {
+  Handle create(User user, Credential credential, String pageKey) {
     return stored.create(user, credential, pageKey);
   }
 

@@ -6,6 +6,8 @@ import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.storage.StoreScan;
 import dev.keelson.orchestrator.storage.Stored;
 import dev.keelson.orchestrator.storage.Swap;
+import dev.keelson.orchestrator.user.Names;
+import dev.keelson.orchestrator.user.User;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -36,14 +38,14 @@ final class StoredLogins {
     this.random = random;
   }
 
-  Handle create(String user, Credential credential, String pageKey) {
-    var handle = Handle.generate(user, random);
+  Handle create(User user, Credential credential, String pageKey) {
+    var handle = Handle.generate(user.name(), random);
     makeRoom(handle.owner());
-    if (store.count(prefix) >= Limits.TOTAL_MAX) {
+    if (!user.isIn(Names.MASTERS) && store.count(prefix) >= Limits.TOTAL_MAX) {
       throw Refusals.tooManyRequests("the cluster has reached its limit of " + Limits.TOTAL_MAX + " console " + plural
           + ": try again when some have expired", RETRY_AFTER_SECONDS);
     }
-    var login = new Login(user, credential, pageKey, clock.instant().plus(lifetime));
+    var login = new Login(user.name(), credential, pageKey, clock.instant().plus(lifetime));
     var _ = store.create(prefix + handle.key(), handle.secret().encrypt(login.encode()), lifetime.toSeconds());
     return handle;
   }

@@ -33,7 +33,7 @@ record Tickets(StoredLogins stored, CookieSessions sessions) {
   }
 
   String create(User user, Credential credential) {
-    return stored.create(user.name(), credential, "").text();
+    return stored.create(user, credential, "").text();
   }
 
   Optional<Login> redeem(String ticket) {

@@ -10,9 +10,13 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.storage.ObjectStore;
+import dev.keelson.orchestrator.user.Names;
+import dev.keelson.orchestrator.user.User;
 import java.lang.reflect.Proxy;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -32,11 +36,15 @@ final class SessionsTest {
       new StoredLogins(failing, "sessions", Limits.SESSION_LIFETIME, InstantSource.system(), new SecureRandom());
   private final Sessions sessions = new Sessions(stored);
 
+  private static User user(String name) {
+    return new User(name, "", List.of(), Map.of());
+  }
+
   @Test
   void during_an_outage_only_sessions_that_were_last_seen_valid_work() {
-    var known = sessions.create("ada", TOKEN, "key");
-    var ended = sessions.create("ada", TOKEN, "key");
-    var unseen = sessions.create("ada", TOKEN, "key");
+    var known = sessions.create(user("ada"), TOKEN, "key");
+    var ended = sessions.create(user("ada"), TOKEN, "key");
+    var unseen = sessions.create(user("ada"), TOKEN, "key");
     assertTrue(sessions.find(known).isPresent() && sessions.find(ended).isPresent());
     sessions.end(ended);
     isDown = true;
@@ -49,7 +57,18 @@ final class SessionsTest {
   void the_cluster_has_a_limit_of_sessions() {
     IntStream.range(1, Limits.TOTAL_MAX)
         .forEach(i -> store.put("/registry/keelson/console/sessions/" + i, new byte[0]));
-    var _ = sessions.create("ada", TOKEN, "key");
-    assertEquals(429, assertThrows(Refusal.class, () -> sessions.create("bob", TOKEN, "key")).code());
+    var _ = sessions.create(user("ada"), TOKEN, "key");
+    assertEquals(429, assertThrows(Refusal.class, () -> sessions.create(user("bob"), TOKEN, "key")).code());
+    assertTrue(sessions.find(sessions.create(user("root").and(Names.MASTERS), TOKEN, "key")).isPresent());
+  }
+
+  @Test
+  void the_service_accounts_of_a_namespace_count_as_one_user() {
+    var neighbour = sessions.create(user("system:serviceaccount:other:a"), TOKEN, "key");
+    var handles = IntStream.rangeClosed(0, Limits.PER_USER_MAX)
+        .mapToObj(i -> sessions.create(user("system:serviceaccount:shop:a" + i), TOKEN, "key")).toList();
+    assertEquals(handles.subList(1, handles.size()),
+        handles.stream().filter(handle -> sessions.find(handle).isPresent()).toList());
+    assertTrue(sessions.find(neighbour).isPresent());
   }
 }
