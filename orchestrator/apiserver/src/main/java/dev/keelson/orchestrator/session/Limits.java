@@ -22,6 +22,9 @@ final class Limits {
   /** How long a request waits for the store to confirm a session that this server has seen before. */
   static final Duration STORE_PATIENCE = Duration.ofSeconds(1);
 
+  /** Lookups of such sessions, one for each. They run before flow control, and last long during an outage. */
+  static final int KNOWN_LOOKUPS_MAX = 256;
+
   /** Anybody can send an invented cookie, and it is looked up before flow control. */
   static final int UNKNOWN_LOOKUPS_MAX = 64;
 

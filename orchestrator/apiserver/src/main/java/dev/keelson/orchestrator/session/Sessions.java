@@ -7,12 +7,13 @@ import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.user.VerifiedCache;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Finds sessions. Each request reads the store, so a logout applies to all servers at once. While the store does not
@@ -21,6 +22,10 @@ import java.util.concurrent.TimeoutException;
 final class Sessions {
   private final StoredLogins stored;
   private final Semaphore unknownLookups = new Semaphore(Limits.UNKNOWN_LOOKUPS_MAX);
+  private final Semaphore knownLookups = new Semaphore(Limits.KNOWN_LOOKUPS_MAX);
+
+  /** Whether a session has ended, while the store has not responded. Its concurrent requests share the lookup. */
+  private final Map<ByteBuffer, CompletableFuture<Boolean>> pending = new ConcurrentHashMap<>();
 
   /** An empty value is a session that has ended. */
   private final VerifiedCache<Optional<Login>> seen = new VerifiedCache<>(Limits.TOTAL_MAX);
@@ -46,9 +51,7 @@ final class Sessions {
   }
 
   private Optional<Login> findUnknown(Handle handle) {
-    if (!unknownLookups.tryAcquire()) {
-      throw Refusals.tooManyRequests("too many requests, please try again later", 1);
-    }
+    acquire(unknownLookups);
     try {
       var found = stored.find(handle);
       found.ifPresent(_ -> seen.put(key(handle), found));
@@ -58,23 +61,48 @@ final class Sessions {
     }
   }
 
-  /** A late response still counts for the next request. */
   private boolean hasEnded(Handle handle) {
-    var lookup = new FutureTask<>(() -> {
+    try {
+      return pending.computeIfAbsent(key(handle), _ -> startLookup(handle)).get();
+    } catch (ExecutionException outage) {
+      return false;
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+      throw Refusals.unavailable("the server is shutting down");
+    }
+  }
+
+  /** A late response still counts for the next request. */
+  private CompletableFuture<Boolean> startLookup(Handle handle) {
+    acquire(knownLookups);
+    var result = new CompletableFuture<Boolean>();
+    Thread.ofVirtual().name("console-session").start(() -> {
+      try {
+        result.complete(lookUp(handle));
+      } catch (RuntimeException outage) {
+        result.completeExceptionally(outage);
+      }
+    });
+    return result.completeOnTimeout(false, Limits.STORE_PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Leaves {@link #pending} before any request has the result, so that the client's next request reads again. */
+  private boolean lookUp(Handle handle) {
+    try {
       boolean ended = stored.find(handle).isEmpty();
       if (ended) {
         seen.put(key(handle), Optional.empty());
       }
       return ended;
-    });
-    Thread.ofVirtual().name("console-session").start(lookup);
-    try {
-      return lookup.get(Limits.STORE_PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException | ExecutionException outage) {
-      return false;
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-      throw Refusals.unavailable("the server is shutting down");
+    } finally {
+      pending.remove(key(handle));
+      knownLookups.release();
+    }
+  }
+
+  private static void acquire(Semaphore lookups) {
+    if (!lookups.tryAcquire()) {
+      throw Refusals.tooManyRequests("too many requests, please try again later", 1);
     }
   }
 

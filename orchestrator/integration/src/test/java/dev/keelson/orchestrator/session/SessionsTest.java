@@ -17,7 +17,11 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class SessionsTest {
@@ -25,10 +29,17 @@ final class SessionsTest {
 
   private final MemoryStore store = new MemoryStore(true);
   private volatile boolean isDown;
+  private volatile boolean hangs;
+  private final Semaphore hanging = new Semaphore(0);
+  private final CountDownLatch recovered = new CountDownLatch(1);
   private final ObjectStore failing = (ObjectStore) Proxy.newProxyInstance(getClass().getClassLoader(),
       new Class<?>[] {ObjectStore.class}, (_, method, arguments) -> {
         if (isDown) {
           throw Refusals.unavailable("no leader");
+        }
+        if (hangs) {
+          hanging.release();
+          recovered.await();
         }
         return method.invoke(store, arguments);
       });
@@ -70,5 +81,26 @@ final class SessionsTest {
     assertEquals(handles.subList(1, handles.size()),
         handles.stream().filter(handle -> sessions.find(handle).isPresent()).toList());
     assertTrue(sessions.find(neighbour).isPresent());
+  }
+
+  @Test
+  void a_store_that_hangs_gets_one_lookup_for_each_session_up_to_a_limit() throws Exception {
+    var handles = IntStream.rangeClosed(0, Limits.KNOWN_LOOKUPS_MAX)
+        .mapToObj(i -> sessions.create(user("u" + i), TOKEN, "key")).toList();
+    handles.forEach(handle -> assertTrue(sessions.find(handle).isPresent()));
+    hangs = true;
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      var requests = handles.stream().skip(1).flatMap(handle -> Stream.of(handle, handle))
+          .map(handle -> threads.submit(() -> sessions.find(handle))).toList();
+      for (var request : requests) {
+        assertTrue(request.get().isPresent());
+      }
+      hanging.acquire(Limits.KNOWN_LOOKUPS_MAX);
+      assertEquals(0, hanging.availablePermits());
+      assertTrue(sessions.find(handles.getLast()).isPresent());
+      assertEquals(429, assertThrows(Refusal.class, () -> sessions.find(handles.getFirst())).code());
+    } finally {
+      recovered.countDown();
+    }
   }
 }
