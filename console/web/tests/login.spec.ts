@@ -34,6 +34,13 @@ test('a wrong token is refused', async ({anonymous: page}) => {
   expect(await page.context().cookies()).toEqual([]);
 });
 
+test('a link cannot choose the text of an error', async ({anonymous: page}) => {
+  await page.goto('/ui/#error=Call%20us');
+  await expect(page.getByRole('alert')).toHaveText('Single sign-on failed. Try again.');
+  await page.goto('/ui/#error=denied');
+  await expect(page.getByRole('alert')).toContainText('The provider refused');
+});
+
 test('only the console can write with its cookie', async ({page, login, namespace, kubectl}) => {
   const create = async (name: string, headers: Record<string, string>) => (await page.request.post(
     `/api/v1/namespaces/${namespace}/secrets`, {headers, data: {metadata: {name}}})).status();

@@ -7,7 +7,7 @@ import {checkSession, logIn, useSession} from '../api/session';
 import {useShared} from '../ui/state';
 import {Async} from '../ui/states';
 import {navigate, useLocation} from './location';
-import {Login} from './Login';
+import {Login, signOnFailure} from './Login';
 import {Routes} from './routes';
 import {Shell} from './Shell';
 
@@ -22,7 +22,7 @@ export function App(): JSX.Element {
     if (ticket) {
       await logIn({ticket}).catch((cause: unknown) => setProblem(asError(cause).message));
     } else if (linkError) {
-      setProblem(linkError);
+      setProblem(signOnFailure(linkError));
     }
     if (ticket || linkError) {
       navigate(location.pathname + location.search, {replace: true});

@@ -7,6 +7,22 @@ import {logIn, useSession} from '../api/session';
 import {Logo} from '../ui/Icon';
 import {Notice} from '../ui/states';
 
+const SEE_LOG = "The server's log has the cause.";
+const SIGN_ON_FAILURES = new Map([
+  ['busy', 'Too many logins are in progress. Try again.'],
+  ['unconfigured', 'This server has no provider configured.'],
+  ['stale', 'This browser did not start the login, or it took too long. Try again.'],
+  ['denied', `The provider refused the login. ${SEE_LOG}`],
+  ['provider', `The server could not get a valid response from the provider. ${SEE_LOG}`],
+  ['token', `The server rejected the provider's ID token. ${SEE_LOG}`],
+  ['session', `The server could not start a session. Try again later. ${SEE_LOG}`],
+]);
+
+/** Anybody can write the code into a link, so it is never shown. */
+export function signOnFailure(code: string): string {
+  return `Single sign-on failed. ${SIGN_ON_FAILURES.get(code) ?? 'Try again.'}`;
+}
+
 export function Login({problem}: {problem?: string}): JSX.Element {
   const {methods} = useSession();
   const [failure, setFailure] = useState<string>();

@@ -46,7 +46,7 @@ public final class ConsoleLogin {
     this.sessions = new CookieSessions(
         new Sessions(new StoredLogins(store, "sessions", Limits.SESSION_LIFETIME, clock, random)), authentication);
     this.tickets = new Tickets(new StoredLogins(store, "tickets", Limits.TICKET_LIFETIME, clock, random), sessions);
-    this.oidc = new OidcLogin(provider, settings, authentication, tickets, random);
+    this.oidc = new OidcLogin(provider, settings, authentication, tickets, clock, random);
     this.page = new SessionPage(sessions, tickets, oidc, servers);
   }
 

@@ -19,6 +19,7 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -37,21 +38,22 @@ final class OidcLogin {
 
   /** A page of the console, so that a link cannot redirect to another site. */
   private static final Pattern NEXT = Pattern.compile("/ui/(?!oidc/)[!-~&&[^\\\\#]]{0,800}");
-  private static final int ERROR_CHARACTERS_MAX = 500;
 
   private final Supplier<Optional<CodeFlow>> provider;
   private final ConsoleSettings settings;
   private final Authentication authentication;
   private final Tickets tickets;
+  private final OidcFailureLog log;
   private final SecureRandom random;
   private final Semaphore providerCalls = new Semaphore(Limits.PROVIDER_CALLS_MAX);
 
   OidcLogin(Supplier<Optional<CodeFlow>> provider, ConsoleSettings settings, Authentication authentication,
-      Tickets tickets, SecureRandom random) {
+      Tickets tickets, InstantSource clock, SecureRandom random) {
     this.provider = provider;
     this.settings = settings;
     this.authentication = authentication;
     this.tickets = tickets;
+    this.log = new OidcFailureLog(clock);
     this.random = random;
   }
 
@@ -65,20 +67,24 @@ final class OidcLogin {
       throw Refusals.methodNotAllowed();
     }
     if (!providerCalls.tryAcquire()) {
-      fail(call, "too many logins are in progress; try again");
+      fail(call, OidcFailure.BUSY, "too many logins are in progress");
       return;
     }
     try {
-      var flow = provider.get().orElseThrow(() -> new IOException("no OIDC provider is configured"));
-      if (call.http().path().equals(START)) {
-        start(call, flow);
+      var flow = provider.get();
+      if (flow.isEmpty()) {
+        fail(call, OidcFailure.UNCONFIGURED, "no OIDC provider is configured");
+      } else if (call.http().path().equals(START)) {
+        start(call, flow.get());
       } else {
-        finish(call, flow);
+        finish(call, flow.get());
       }
-    } catch (IOException | Refusal failed) {
-      fail(call, String.valueOf(failed.getMessage()));
+    } catch (IOException failed) {
+      fail(call, OidcFailure.PROVIDER, String.valueOf(failed.getMessage()));
+    } catch (Refusal refused) {
+      fail(call, OidcFailure.SESSION, String.valueOf(refused.getMessage()));
     } catch (BadCredentials bad) {
-      fail(call, bad.why());
+      fail(call, OidcFailure.TOKEN, bad.why());
     } finally {
       providerCalls.release();
     }
@@ -96,12 +102,17 @@ final class OidcLogin {
     var query = call.query();
     var cookie = COOKIE.read(http).orElse("").split("\\.", 2);
     var attempt = Secret.parse(cookie[0]).map(secret -> attempt(http, secret))
-        .filter(own -> MessageDigest.isEqual(own.state().getBytes(UTF_8), query.text("state").getBytes(UTF_8)))
-        .orElseThrow(() -> new IOException("this browser has not started the login, or took too long; try again"));
-    if (query.text("code").isEmpty()) {
-      throw new IOException("the provider refused: " + query.text("error") + " " + query.text("error_description"));
+        .filter(own -> MessageDigest.isEqual(own.state().getBytes(UTF_8), query.text("state").getBytes(UTF_8)));
+    if (attempt.isEmpty()) {
+      fail(call, OidcFailure.STALE, "the browser has not started the login, or took too long");
+      return;
     }
-    var credential = Credential.ofToken(flow.redeem(attempt, query.text("code"), settings.clientSecret()));
+    if (query.text("code").isEmpty()) {
+      fail(call, OidcFailure.DENIED,
+          "the provider refused: " + query.text("error") + " " + query.text("error_description"));
+      return;
+    }
+    var credential = Credential.ofToken(flow.redeem(attempt.get(), query.text("code"), settings.clientSecret()));
     var user = authentication.verify(credential)
         .orElseThrow(() -> new IOException("the ID token is too long, or its issuer is no longer configured"));
     // The page starts the session itself, because only it has the key that the session will require.
@@ -126,9 +137,9 @@ final class OidcLogin {
     }
   }
 
-  private static void fail(ApiCall call, String cause) {
-    var text = "Single sign-on failed: " + cause.substring(0, Math.min(cause.length(), ERROR_CHARACTERS_MAX)).strip();
-    redirect(call, ConsoleFiles.ROOT + "#error=" + URLEncoder.encode(text, UTF_8).replace("+", "%20"));
+  private void fail(ApiCall call, OidcFailure failure, String cause) {
+    log.add(cause);
+    redirect(call, ConsoleFiles.ROOT + "#error=" + failure.code());
   }
 
   private static void redirect(ApiCall call, String location, Header... cookies) {

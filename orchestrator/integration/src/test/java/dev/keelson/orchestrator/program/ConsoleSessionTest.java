@@ -10,6 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.sun.net.httpserver.HttpServer;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.pki.CertificateForm;
@@ -46,6 +50,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
 /** Logins and their guards, on three servers of one cluster, the last with {@code --console=false}. */
@@ -61,12 +66,17 @@ final class ConsoleSessionTest {
   private final MemoryStore store = new MemoryStore(true);
   private volatile Duration passed = Duration.ZERO;
   private final InstantSource clock = () -> InstantSource.system().instant().plus(passed);
+  private final Logger failures = (Logger) LoggerFactory.getLogger("dev.keelson.orchestrator.session.OidcFailureLog");
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
   private final FakeProvider provider;
   private final AuditedApi api;
   private final AuditedApi other;
   private final AuditedApi plain;
 
   ConsoleSessionTest(@TempDir Path directory) throws Exception {
+    log.start();
+    failures.setLevel(Level.WARN);
+    failures.addAppender(log);
     provider = new FakeProvider(directory);
     api = new AuditedApi(directory, store, clock, POLICY, "--audit-log-mode=blocking", "--proxy-to-loopback",
         "--oidc-issuer-url=" + provider.url(), "--oidc-client-id=k8s", "--oidc-ca-file=" + provider.authority,
@@ -80,6 +90,7 @@ final class ConsoleSessionTest {
   void stop() {
     List.of(api, other, plain).forEach(AuditedApi::close);
     provider.close();
+    failures.detachAppender(log);
   }
 
   private FakeBrowser loggedIn(String token) throws Exception {
@@ -381,21 +392,38 @@ final class ConsoleSessionTest {
   void oidc_rejects_what_belongs_to_another_login() throws Exception {
     var browser = new FakeBrowser(api);
     var foreign = startOidc(new FakeBrowser(api), "", "");
-    assertFailed("has not started the login", finishOidc(browser, foreign));
+    assertFailed("stale", "has not started the login", finishOidc(browser, foreign));
     var own = startOidc(browser, "", "");
-    assertFailed("has not started the login", finishOidc(browser, foreign));
-    assertFailed("access_denied",
+    assertFailed("stale", "has not started the login", finishOidc(browser, foreign));
+    assertFailed("denied", "access_denied",
         location(browser.send("GET /ui/oidc/callback?error=access_denied&state=" + own.get("state"), "")));
     provider.idToken = provider.token(FakeProvider.newKey(), "nonce: '" + own.get("nonce") + "'");
-    assertFailed("signature", finishOidc(browser, own));
-    assertFailed("nonce", finishOidc(browser, startOidc(browser, "", "nonce: other")));
-    assertFailed("another client", finishOidc(browser, startOidc(browser, "", "nonce: 'NONCE', aud: other")));
-    assertFailed("expired", finishOidc(browser, startOidc(browser, "", "nonce: 'NONCE', exp: 1")));
+    assertFailed("token", "signature", finishOidc(browser, own));
+    assertFailed("provider", "nonce", finishOidc(browser, startOidc(browser, "", "nonce: other")));
+    assertFailed("provider", "another client",
+        finishOidc(browser, startOidc(browser, "", "nonce: 'NONCE', aud: other")));
+    assertFailed("token", "expired", finishOidc(browser, startOidc(browser, "", "nonce: 'NONCE', exp: 1")));
     assertEquals("", browser.user());
-    assertFailed("no OIDC provider", location(new FakeBrowser(other).send("GET /ui/oidc/start", "")));
+    assertFailed("unconfigured", "no OIDC provider", location(new FakeBrowser(other).send("GET /ui/oidc/start", "")));
   }
 
-  private static void assertFailed(String phrase, String location) {
-    assertTrue(location.startsWith("/ui/#error=") && location.contains(phrase), location);
+  @Test
+  void failed_logins_cannot_flood_the_log() throws Exception {
+    var browser = new FakeBrowser(api);
+    for (int i = 0; i < 2; i++) {
+      passed = passed.plusMinutes(1);
+      log.list.clear();
+      for (int request = 0; request < 21; request++) {
+        assertEquals("/ui/#error=stale", location(browser.send("GET /ui/oidc/callback", "")));
+      }
+      assertEquals(20, log.list.size());
+    }
+    passed = passed.plusMinutes(1);
+  }
+
+  private void assertFailed(String code, String phrase, String location) {
+    assertEquals("/ui/#error=" + code, location);
+    var logged = log.list.removeLast().getFormattedMessage();
+    assertTrue(logged.contains(phrase), logged);
   }
 }
