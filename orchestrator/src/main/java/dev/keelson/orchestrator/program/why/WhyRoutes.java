@@ -25,23 +25,24 @@ import dev.keelson.orchestrator.value.Names;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 
 /** Serves explanations. Objects are read as the user, except for the state that the scheduler's filters need. */
 public final class WhyRoutes {
   public static final String POD = "/keelson/v1/why/pod";
   public static final String SERVICE = "/keelson/v1/why/service";
-  /** Each holds the pods of a namespace in memory. */
-  private static final int SERVICES_AT_ONCE_MAX = 4;
 
   private final ApiServer server;
   private final LiveExplainer explainer;
   private final ClusterNetwork network;
-  private final Semaphore services = new Semaphore(SERVICES_AT_ONCE_MAX);
+  private final ReadSlots slots = new ReadSlots();
 
   /** Loaded by the first request, not at the server's start. */
   private static final class Json {
     static final ObjectMapper MAPPER = new ObjectMapper();
+  }
+
+  private interface Route {
+    Object explain(ApiCall call) throws InterruptedException;
   }
 
   private WhyRoutes(ApiServer server, LiveExplainer explainer, ClusterNetwork network) {
@@ -54,24 +55,20 @@ public final class WhyRoutes {
   public static AutoCloseable addTo(
       ApiServer server, InformerPool informers, SchedulerConfiguration scheduler, ClusterNetwork network) {
     var added = new WhyRoutes(server, new LiveExplainer(informers, scheduler), network);
-    server.routes().addSelfAuthorizing("GET", POD, call -> reply(call, added.pod(call)))
-        .addSelfAuthorizing("GET", SERVICE, added::service);
+    server.routes().addSelfAuthorizing("GET", POD, call -> reply(call, added::pod))
+        .addSelfAuthorizing("GET", SERVICE, call -> reply(call, added::service));
     return added.explainer;
   }
 
-  private Explanation pod(ApiCall call) {
+  private Explanation pod(ApiCall call) throws InterruptedException {
     var client = server.client(call.user());
-    var pod = client.get(ResourceTypes.PODS, key(call, "namespace", "name"));
+    var pod = slots.run(() -> client.get(ResourceTypes.PODS, key(call, "namespace", "name")));
     if (!pod.path("spec").path("nodeName").asText("").isEmpty() || Metadata.isDeleting(pod) || PodPhase.isEnded(pod)) {
-      return PodProgress.explain(pod, events(call.user(), client, pod));
+      return slots.run(() -> PodProgress.explain(pod, events(call.user(), client, pod)));
     }
-    try {
-      return explainer.explain(pod,
-          mayList(call.user(), ResourceTypes.NODES, "") && mayList(call.user(), ResourceTypes.PODS, ""));
-    } catch (InterruptedException stopping) {
-      Thread.currentThread().interrupt();
-      throw Refusals.unavailable("the request was cancelled");
-    }
+    // Holds no slot: the explainer reads from informers, and has its own queue.
+    return explainer.explain(pod,
+        mayList(call.user(), ResourceTypes.NODES, "") && mayList(call.user(), ResourceTypes.PODS, ""));
   }
 
   private List<ObjectNode> events(User user, ApiClient client, ObjectNode pod) {
@@ -85,20 +82,17 @@ public final class WhyRoutes {
     return server.access().allows(Attributes.ofResource(user, "list", type.group(), type.plural(), namespace, ""));
   }
 
-  private void service(ApiCall call) {
+  private Object service(ApiCall call) throws InterruptedException {
+    return slots.run(() -> PacketPath.of(facts(call), network));
+  }
+
+  private ServiceFacts facts(ApiCall call) {
     var client = server.client(call.user());
     var service = client.get(ResourceTypes.SERVICES, key(call, "namespace", "name"));
     var source = Optional.of(call).filter(_ -> !call.query().text("from").isEmpty())
         .map(_ -> client.get(ResourceTypes.PODS,
             key(call, call.query().text("fromNamespace").isEmpty() ? "namespace" : "fromNamespace", "from")));
-    if (!services.tryAcquire()) {
-      throw Refusals.tooManyRequests("too many Services are being explained; try again later", 1);
-    }
-    try {
-      reply(call, PacketPath.of(ServiceFacts.read(client, service, source), network));
-    } finally {
-      services.release();
-    }
+    return ServiceFacts.read(client, service, source);
   }
 
   /** Both become segments of an API path, so they are checked first. */
@@ -115,8 +109,13 @@ public final class WhyRoutes {
     }
   }
 
-  private static void reply(ApiCall call, Object document) {
-    call.replyBytes(200, "application/json",
-        Json.MAPPER.valueToTree(document).toString().getBytes(StandardCharsets.UTF_8));
+  private static void reply(ApiCall call, Route route) {
+    try {
+      call.replyBytes(200, "application/json",
+          Json.MAPPER.valueToTree(route.explain(call)).toString().getBytes(StandardCharsets.UTF_8));
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+      throw Refusals.unavailable("the request was cancelled");
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.program.why;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,28 +18,44 @@ import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.program.controllers.LocalAccounts;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.storage.MemoryStore;
+import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.value.ClusterNetwork;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A server on which no scheduler runs, as on one that does not lead. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Execution(ExecutionMode.SAME_THREAD)
 final class WhyRoutesTest {
   private static final String POD = WhyRoutes.POD + "?namespace=default&name=";
   private static final String SERVICE = WhyRoutes.SERVICE + "?namespace=default&name=web";
 
+  private final Semaphore slowReads = new Semaphore(0);
+  private final CountDownLatch released = new CountDownLatch(1);
   private final LiveApi api;
   private final AutoCloseable routes;
 
   WhyRoutesTest(@TempDir Path directory) {
-    api = LiveApi.start(directory);
+    api = LiveApi.start(directory, slowStore(), Clock.systemUTC(), new SecureRandom());
     var informers = new InformerPool(new LocalAccounts(api.server()).program(), new SplittableRandom(1));
     routes = WhyRoutes.addTo(api.server(), informers, SchedulerConfiguration.usual(), ClusterNetwork.DEFAULT);
     api.admin().create(ResourceTypes.NODES, "",
@@ -51,6 +68,23 @@ final class WhyRoutesTest {
     pod("big", "2", "");
     pod("gated", "1", "schedulingGates: [{name: quota}]");
     pod("foreign", "1", "schedulerName: other");
+  }
+
+  /** Reads of objects with the name "slow" wait until they are released. */
+  private ObjectStore slowStore() {
+    var store = new MemoryStore(true);
+    return (ObjectStore) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ObjectStore.class},
+        (_, method, arguments) -> {
+          if (method.getName().equals("get") && arguments[0].toString().endsWith("/slow")) {
+            slowReads.release();
+            released.await();
+          }
+          try {
+            return method.invoke(store, arguments);
+          } catch (InvocationTargetException failed) {
+            throw requireNonNull(failed.getCause());
+          }
+        });
   }
 
   @AfterAll
@@ -127,5 +161,27 @@ final class WhyRoutesTest {
     assertEquals(404, refusal(api.admin(), SERVICE + "&from=missing"));
     assertEquals(400, refusal(api.admin(), POD + "big/log"));
     assertEquals(400, refusal(api.admin(), WhyRoutes.POD + "?name=big"));
+  }
+
+  @Test
+  void a_few_requests_read_at_a_time_some_wait_and_the_rest_get_429() throws Exception {
+    int admitted = ReadSlots.RUNNING_MAX + ReadSlots.WAITING_MAX;
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      var codes = new ExecutorCompletionService<Integer>(threads);
+      try {
+        for (int i = 0; i <= admitted; i++) {
+          var path = (i % 2 == 0 ? WhyRoutes.POD : WhyRoutes.SERVICE) + "?namespace=default&name=slow";
+          var _ = codes.submit(() -> refusal(api.admin(), path));
+        }
+        assertEquals(429, requireNonNull(codes.poll(2, TimeUnit.MINUTES)).get());
+        slowReads.acquire(ReadSlots.RUNNING_MAX);
+        assertEquals(0, slowReads.availablePermits());
+      } finally {
+        released.countDown();
+      }
+      for (int i = 0; i < admitted; i++) {
+        assertEquals(404, codes.take().get());
+      }
+    }
   }
 }
