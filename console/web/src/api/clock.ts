@@ -1,4 +1,4 @@
-/** The header has whole seconds, and the servers' clocks differ a little, so a smaller error is ignored. */
+/** The servers' clocks differ a little, so a smaller error is ignored. */
 const TOLERANCE_MILLISECONDS = 3000;
 let offset = 0;
 
@@ -7,9 +7,9 @@ export function serverNow(): number {
   return Date.now() + offset;
 }
 
-/** Corrects the clock if the Date header of a response is not between `sent`, a browser's time, and now. */
-export function adjustClock(response: Response, sent: number): void {
-  const date = Date.parse(response.headers.get('Date') ?? '') + 500;
+/** Corrects the clock if a response's `time` is not between `sent`, the browser's time of the request, and now. */
+export function adjustClock(time: string, sent: number): void {
+  const date = Date.parse(time);
   if (date < sent + offset - TOLERANCE_MILLISECONDS || date > serverNow() + TOLERANCE_MILLISECONDS) {
     offset = date - Date.now();
   }

@@ -1,5 +1,4 @@
 import {Shared} from '../ui/state';
-import {adjustClock} from './clock';
 
 /** False from a request that did not reach the server until the next one that does. */
 export const connected = new Shared(true);
@@ -44,7 +43,6 @@ export async function send(path: string, options: RequestOptions = {}): Promise<
   if (body !== undefined) {
     headers['Content-Type'] = contentType;
   }
-  const sent = Date.now();
   let response: Response;
   try {
     const text = body === undefined || typeof body === 'string' ? body : JSON.stringify(body);
@@ -57,7 +55,6 @@ export async function send(path: string, options: RequestOptions = {}): Promise<
     throw new ApiError(0, 'The server cannot be reached.');
   }
   connected.value = true;
-  adjustClock(response, sent);
   if (response.status === 401 && !path.startsWith('/ui/')) {
     rejections.value++;
   }

@@ -1,4 +1,5 @@
 import {Shared, useShared} from '../ui/state';
+import {adjustClock} from './clock';
 import {request, send} from './http';
 
 export interface Session {
@@ -8,6 +9,8 @@ export interface Session {
   methods: ('token' | 'oidc' | 'password')[];
   /** The console's URL on each server. */
   servers?: string[];
+  /** The time of a cluster's server, for a user who is logged in. */
+  time?: string;
 }
 
 export type Credentials = {ticket: string} | {token: string} | {name: string; password: string};
@@ -20,11 +23,11 @@ export function useSession(): Session {
 }
 
 export async function checkSession(signal?: AbortSignal): Promise<Session> {
-  return keep(await request<Session>(PATH, {signal}));
+  return keep(Date.now(), await request<Session>(PATH, {signal}));
 }
 
 export async function logIn(credentials: Credentials): Promise<Session> {
-  return keep(await request<Session>(PATH, {method: 'POST', body: credentials}));
+  return keep(Date.now(), await request<Session>(PATH, {method: 'POST', body: credentials}));
 }
 
 export async function logOut(): Promise<void> {
@@ -34,7 +37,10 @@ export async function logOut(): Promise<void> {
 
 let lastUser: string | undefined;
 
-function keep(next: Session): Session {
+function keep(sent: number, next: Session): Session {
+  if (next.time) {
+    adjustClock(next.time, sent);
+  }
   if (next.user && lastUser !== undefined && next.user.name !== lastUser) {
     location.reload(); // Nothing that was loaded with the other user's permissions may remain.
   }

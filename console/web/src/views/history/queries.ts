@@ -1,4 +1,3 @@
-import {serverNow} from '../../api/clock';
 import {request} from '../../api/http';
 import {withQuery} from '../../api/paths';
 import type {Change, KubeObject} from '../../api/types';
@@ -30,8 +29,8 @@ export function versionsOf({group, resource, namespace, name}: Named, signal: Ab
 }
 
 export function recentChanges(namespace: string, minutes: number, signal: AbortSignal): Promise<Listing> {
-  const since = new Date(serverNow() - minutes * 60_000).toISOString();
-  return list('changes', withQuery(`${PATH}/changes`, {namespace, since, limit: MOST_CHANGES}), signal);
+  const seconds = minutes * 60;
+  return list('changes', withQuery(`${PATH}/changes`, {namespace, seconds, limit: MOST_CHANGES}), signal);
 }
 
 export function stateAt(namespace: string, time: string, signal: AbortSignal): Promise<Listing> {

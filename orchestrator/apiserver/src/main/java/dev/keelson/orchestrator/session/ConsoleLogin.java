@@ -47,7 +47,7 @@ public final class ConsoleLogin {
         new Sessions(new StoredLogins(store, "sessions", Limits.SESSION_LIFETIME, clock, random)), authentication);
     this.tickets = new Tickets(new StoredLogins(store, "tickets", Limits.TICKET_LIFETIME, clock, random), sessions);
     this.oidc = new OidcLogin(provider, settings, authentication, tickets, clock, random);
-    this.page = new SessionPage(sessions, tickets, oidc, servers);
+    this.page = new SessionPage(sessions, tickets, oidc, servers, clock);
   }
 
   /** Whether the path is a login route. These need no permission, and no credentials. */

@@ -12,6 +12,8 @@ import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.http.Header;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -19,8 +21,10 @@ import java.util.function.Supplier;
  * {@code /ui/session}: reports the user, logs in and logs out.
  *
  * @param servers the URL of the console on each server
+ * @param clock the page corrects the browser's clock by it: HTTP/2 responses have no Date header
  */
-record SessionPage(CookieSessions sessions, Tickets tickets, OidcLogin oidc, Supplier<List<String>> servers) {
+record SessionPage(CookieSessions sessions, Tickets tickets, OidcLogin oidc, Supplier<List<String>> servers,
+    InstantSource clock) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   void answer(ApiCall call) {
@@ -74,6 +78,7 @@ record SessionPage(CookieSessions sessions, Tickets tickets, OidcLogin oidc, Sup
     if (!user.name().equals(User.ANONYMOUS.name())) {
       user.groups().forEach(document.putObject("user").put("name", user.name()).putArray("groups")::add);
       servers.get().forEach(urls::add);
+      document.put("time", Instant.ofEpochMilli(clock.millis()).toString());
     }
     var methods = document.putArray("methods");
     if (!hasOwnCredential(call)) {

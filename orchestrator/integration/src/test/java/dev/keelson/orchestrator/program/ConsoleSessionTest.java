@@ -35,6 +35,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -111,6 +112,14 @@ final class ConsoleSessionTest {
     assertEquals(201, api.send("setup", "alice", accounts, "{metadata: {name: " + name + "}}"));
     return json(api.send(api.request("setup", "alice", accounts + "/" + name + "/token",
         "{spec: {expirationSeconds: 600}}"))).at("/status/token").asText();
+  }
+
+  @Test
+  void a_session_reports_the_time_of_the_server() throws Exception {
+    var browser = loggedIn("alice");
+    long before = clock.millis();
+    var time = Instant.parse(json(browser.fetch("GET /ui/session", "")).path("time").asText());
+    assertTrue(before <= time.toEpochMilli() && time.toEpochMilli() <= clock.millis(), time.toString());
   }
 
   @Test
