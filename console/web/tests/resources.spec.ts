@@ -1,4 +1,5 @@
 import type {Locator, Page} from '@playwright/test';
+import {button} from './editing';
 import {MARKUP, busyboxSpec, expect, test} from './fixtures';
 
 /** No node runs these pods, so the tests do not wait for containers. */
@@ -17,10 +18,6 @@ function workload(kind: string, version: string): object {
 
 function configMap(name: string, tier: string): object {
   return {apiVersion: 'v1', kind: 'ConfigMap', metadata: {name, labels: {tier}}, data: {page: MARKUP}};
-}
-
-function button(within: Page | Locator, name: string): Locator {
-  return within.getByRole('button', {name, exact: true});
 }
 
 async function act(page: Page, name: string, prepare?: (dialog: Locator) => Promise<unknown>): Promise<void> {

@@ -1,21 +1,21 @@
+import {button} from './editing';
 import {MARKUP, expect, test} from './fixtures';
 
 test('a key is created, edited, compared with its past and deleted', async ({page, namespace}) => {
-  const button = (name: string) => page.getByRole('button', {name, exact: true});
   const dialog = page.getByRole('dialog');
   const value = page.getByRole('region', {name: 'Value'});
   const key = `/${namespace}/${MARKUP}\\xff`;
   await page.goto(`/ui/store?prefix=/${namespace}/`);
   await expect(page.getByText('Live', {exact: true})).toBeVisible();
-  await button('New key').click();
+  await button(page, 'New key').click();
   await dialog.getByLabel('Key', {exact: true}).fill(key);
   await dialog.getByLabel('Value').fill(MARKUP);
-  await button('Create').click();
+  await button(page, 'Create').click();
   await expect(value).toHaveText(MARKUP);
   await expect(page.getByRole('region', {name: 'Changes'}).getByRole('link')).toHaveText([key]);
 
   // Another tab changes the key while this one edits it.
-  await button('Edit').click();
+  await button(page, 'Edit').click();
   const other = await page.context().newPage();
   await other.goto(page.url());
   await other.getByRole('button', {name: 'Edit', exact: true}).click();
@@ -23,14 +23,14 @@ test('a key is created, edited, compared with its past and deleted', async ({pag
   await other.getByRole('button', {name: 'Save'}).click();
   await expect(other.getByRole('region', {name: 'Value'})).toHaveText('second');
   await other.close();
-  await button('Save').click();
+  await button(page, 'Save').click();
   await expect(dialog.getByRole('alert')).toContainText('Nothing was changed');
-  await button('Cancel').click();
+  await button(page, 'Cancel').click();
 
   await page.getByRole('link', {name: 'Revisions'}).click();
   await expect(page.locator('.diff del')).toHaveText(MARKUP);
   await expect(page.locator('.diff ins')).toHaveText('second');
-  await button('Delete').click();
+  await button(page, 'Delete').click();
   await dialog.getByRole('button', {name: 'Delete'}).click();
   await expect(page.getByText('This key does not exist')).toBeVisible();
   await page.getByRole('row', {name: /delete/}).getByRole('link').click();

@@ -8,7 +8,8 @@ export function fromText(text: string): Bytes {
   return Array.from(new TextEncoder().encode(text), byte => String.fromCharCode(byte)).join('');
 }
 
-function decodeUtf8(bytes: Bytes): string | undefined {
+/** Undefined for invalid UTF-8. */
+export function decodeUtf8(bytes: Bytes): string | undefined {
   try {
     return new TextDecoder('utf-8', {fatal: true, ignoreBOM: true})
       .decode(Uint8Array.from(bytes, character => character.charCodeAt(0)));

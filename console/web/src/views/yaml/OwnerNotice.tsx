@@ -2,14 +2,11 @@ import type {JSX} from 'preact';
 import {kindOf} from '../../api/discovery';
 import {find} from '../../api/live';
 import {useLoad} from '../../api/load';
+import {controllerOf} from '../../api/owners';
 import {apiPath} from '../../api/paths';
-import type {KubeObject, OwnerReference} from '../../api/types';
+import type {KubeObject} from '../../api/types';
 import {objectLink} from '../../app/links';
 import {Notice} from '../../ui/states';
-
-function controllerOf(object: KubeObject | null): OwnerReference | undefined {
-  return object?.metadata.ownerReferences?.find(owner => owner.controller);
-}
 
 /** Points to the object in which a lasting change is made: for a pod, its Deployment rather than its ReplicaSet. */
 export function OwnerNotice({object}: {object: KubeObject}): JSX.Element | null {

@@ -1,5 +1,6 @@
 import type {Kind} from '../../api/types';
 import {toYaml} from '../../editor/yaml';
+import {apiVersionOf} from '../list/names';
 
 const LABELS = {app: 'example'};
 const POD = {containers: [{name: 'main', image: 'nginx'}]};
@@ -22,7 +23,7 @@ const FIELDS: Record<string, object> = {
 };
 
 /** A text from which to start a new object. */
-export function template({group, version, kind}: Kind): string {
-  const apiVersion = group ? `${group}/${version}` : version;
-  return toYaml({apiVersion, kind, metadata: {name: 'example'}, ...FIELDS[`${group}/${kind}`]});
+export function template(of: Kind): string {
+  const {group, kind} = of;
+  return toYaml({apiVersion: apiVersionOf(of), kind, metadata: {name: 'example'}, ...FIELDS[`${group}/${kind}`]});
 }

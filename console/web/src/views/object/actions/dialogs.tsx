@@ -2,6 +2,7 @@ import type {JSX} from 'preact';
 import {useState} from 'preact/hooks';
 import {request, send} from '../../../api/http';
 import {useLoad} from '../../../api/load';
+import {controllerOf} from '../../../api/owners';
 import {apiPath} from '../../../api/paths';
 import {Confirm} from '../../../ui/Confirm';
 import {count} from '../../../ui/format';
@@ -20,8 +21,8 @@ const CASCADES: Record<string, string> = {
 };
 
 export function Scale({kind, object, onClose}: DialogProps): JSX.Element {
-  const {name, namespace, ownerReferences} = object.metadata;
-  const controller = ownerReferences?.find(owner => owner.controller);
+  const {name, namespace} = object.metadata;
+  const controller = controllerOf(object);
   const scale = useLoad(signal => request<Workload>(apiPath(kind, namespace, name, 'scale'), {signal}), []);
   const [typed, setTyped] = useState<string>();
   const current = scale.data?.spec?.replicas ?? 0;
@@ -88,8 +89,8 @@ export function Cordon({kind, object, onClose}: DialogProps): JSX.Element {
 }
 
 export function Delete({kind, object, onClose}: DialogProps): JSX.Element {
-  const {name, namespace, uid, ownerReferences} = object.metadata;
-  const controller = ownerReferences?.find(owner => owner.controller);
+  const {name, namespace, uid} = object.metadata;
+  const controller = controllerOf(object);
   const cascade = CASCADES[idOf(kind)];
   const [typed, setTyped] = useState('');
 

@@ -3,6 +3,7 @@ import {useState} from 'preact/hooks';
 import type {KubeObject} from '../../../api/types';
 import {bytes} from '../../../ui/format';
 import {Card} from '../../../ui/layout';
+import {decodeUtf8} from '../../store/bytes';
 import type {ObjectTabProps} from '../tabs';
 
 interface WithData extends KubeObject {
@@ -28,7 +29,7 @@ export function Data({kind, object}: ObjectTabProps): JSX.Element {
 function Hidden({name, base64}: {name: string; base64: string}): JSX.Element {
   const [isRevealed, setRevealed] = useState(false);
   const raw = atob(base64);
-  const text = isRevealed ? utf8(raw) : undefined;
+  const text = isRevealed ? decodeUtf8(raw) : undefined;
   const verb = isRevealed ? 'Hide' : 'Reveal';
   return <div class="entry">
     <div class="row">
@@ -38,12 +39,4 @@ function Hidden({name, base64}: {name: string; base64: string}): JSX.Element {
     </div>
     {isRevealed && <pre tabIndex={0}>{text ?? base64}</pre>}
   </div>;
-}
-
-function utf8(raw: string): string | undefined {
-  try {
-    return new TextDecoder('utf-8', {fatal: true}).decode(Uint8Array.from(raw, each => each.charCodeAt(0)));
-  } catch {
-    return undefined;
-  }
 }
