@@ -13,19 +13,19 @@ import java.util.concurrent.CompletableFuture;
  * Lets ranges be deleted as long as the disk has space for their history. Single keys pass: there is a reserve for
  * them.
  */
-final class DeletionCheck {
+public final class DeletionCheck {
   private static final CompletableFuture<Void> FITS = CompletableFuture.completedFuture(null);
 
   private final Backend backend;
   private final SpaceGuard space;
 
-  DeletionCheck(Backend backend, SpaceGuard space) {
+  public DeletionCheck(Backend backend, SpaceGuard space) {
     this.backend = backend;
     this.space = space;
   }
 
   /** Completes when it fits. */
-  CompletableFuture<Void> of(Command.DeleteRange delete) {
+  public CompletableFuture<Void> of(Command.DeleteRange delete) {
     return delete.range().isSingle() ? FITS : of(List.of(delete.range()));
   }
 

@@ -3,6 +3,7 @@ package dev.keelson.api.etcd.local;
 import dev.keelson.api.etcd.answer.Errors;
 import dev.keelson.api.etcd.backup.StoreState;
 import dev.keelson.api.etcd.call.Backend;
+import dev.keelson.api.etcd.kv.DeletionCheck;
 import dev.keelson.api.etcd.quota.Cost;
 import dev.keelson.api.etcd.quota.SpaceGuard;
 import dev.keelson.store.RangeAnswer;
@@ -36,6 +37,7 @@ import java.util.function.LongSupplier;
 public final class LocalKv {
   private final Backend backend;
   private final SpaceGuard space;
+  private final DeletionCheck deletions;
   private final WatchHub hub;
   private final LongSupplier chance;
 
@@ -43,6 +45,7 @@ public final class LocalKv {
   public LocalKv(Backend backend, SpaceGuard space, WatchHub hub, LongSupplier chance) {
     this.backend = backend;
     this.space = space;
+    this.deletions = new DeletionCheck(backend, space);
     this.hub = hub;
     this.chance = chance;
   }
@@ -109,14 +112,20 @@ public final class LocalKv {
     return swap(key, expectedRevision, new Operation.Delete(delete), key.length, attached);
   }
 
-  /** Deletes all keys between {@code from} and {@code to}. The caller keeps their total size to some megabytes. */
+  /** Deletes all keys between {@code from} and {@code to}. Fails if the disk has no room for their history. */
   public CompletableFuture<Void> deleteRange(byte[] from, byte[] to) {
-    return backend.proposals().submit(new Command.DeleteRange(range(from, to), false)).thenAccept(_ -> {});
+    var delete = new Command.DeleteRange(range(from, to), false);
+    return deletions.of(delete).thenCompose(_ -> backend.proposals().submit(delete)).thenAccept(_ -> {});
   }
 
   /** Whether optional data of this size may be written: the last quarter of the quota is kept for other writes. */
   public boolean hasSpare(int bytes) {
     return space.hasSpare(Cost.ofPut(0, bytes));
+  }
+
+  /** Whether this member's disk is too full for writes. */
+  public boolean isDiskShort() {
+    return space.isDiskShort();
   }
 
   /** The quota in bytes; negative if there is none. */

@@ -79,6 +79,11 @@ public final class SpaceGuard {
     return allows(cost + quota.effectiveBytes() / 4);
   }
 
+  /** Whether this member's disk is too full for writes, whatever the quota says. */
+  public boolean isDiskShort() {
+    return Quota.isDiskShort(space.get());
+  }
+
   /** The quota in bytes; negative if there is none. */
   public long quotaBytes() {
     return quota.effectiveBytes();
@@ -120,7 +125,7 @@ public final class SpaceGuard {
 
   /** etcd has no such limit, so clients depend only on the beginning of the message. */
   private StatusRuntimeException refusal() {
-    return Quota.isDiskShort(space.get())
+    return isDiskShort()
         ? EtcdError.NO_SPACE.status().augmentDescription(DISK_SHORT).asRuntimeException()
         : EtcdError.NO_SPACE.exception();
   }

@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd.kv;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -8,10 +9,12 @@ import dev.keelson.api.etcd.answer.EtcdError;
 import dev.keelson.api.etcd.answer.Headers;
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.call.CapturedCall;
+import dev.keelson.api.etcd.call.DirectLoop;
 import dev.keelson.api.etcd.call.Proposals;
 import dev.keelson.api.etcd.call.Reads;
 import dev.keelson.api.etcd.call.SingleReplica;
 import dev.keelson.api.etcd.call.SlowTasks;
+import dev.keelson.api.etcd.local.LocalKv;
 import dev.keelson.api.etcd.metrics.WorkMetrics;
 import dev.keelson.api.etcd.quota.Quota;
 import dev.keelson.api.etcd.quota.Space;
@@ -27,6 +30,9 @@ import dev.keelson.store.View;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.Commit;
+import dev.keelson.store.watch.WatchHub;
+import dev.keelson.store.watch.WatchOrigin;
+import dev.keelson.store.watch.WatchSettings;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
@@ -38,6 +44,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +70,7 @@ class DeletionCheckTest {
   private final SlowTasks slowTasks = new SlowTasks();
   private final Store store;
   private final ServerServiceDefinition service;
+  private final LocalKv local;
 
   DeletionCheckTest(@TempDir Path directory) throws IOException {
     store = Store.open(directory.resolve("store"), StoreSettings.DEFAULT, NOBODY);
@@ -72,6 +80,9 @@ class DeletionCheckTest {
     var space = new SpaceGuard(new Quota(-1), () -> new Space(1L << 30, freeBytes.get()), () -> 0, () -> true,
         () -> CompletableFuture.completedFuture(null));
     service = KvService.define(backend, space, 128);
+    var hub = new WatchHub(
+        new DirectLoop(), WatchOrigin.of(store), Runnable::run, new SplittableRandom(1), WatchSettings.DEFAULT);
+    local = new LocalKv(backend, space, hub, () -> 1);
     var random = new SplittableRandom(1);
     for (int i = 0; i < KEYS; i++) {
       var value = new byte[VALUE_BYTES];
@@ -100,6 +111,15 @@ class DeletionCheckTest {
 
     assertEquals(Status.OK.toString(), refusal(KVGrpc.getDeleteRangeMethod(), range("k000", "k050")));
     assertEquals(KEYS - 50, keyCount());
+  }
+
+  @Test
+  void code_in_the_same_process_is_refused_too() {
+    freeBytes.set(80L << 20);
+    assertTrue(local.isDiskShort());
+    var deletion = local.deleteRange(new byte[] {'k'}, new byte[] {'l'});
+    assertTrue(assertThrows(CompletionException.class, deletion::join).toString().contains("compact in between"));
+    assertEquals(KEYS, keyCount());
   }
 
   @Test

@@ -52,7 +52,7 @@ public record HistoryKey(long millis, ObjectName object, String id, int bytes) {
     return OBJECTS + path();
   }
 
-  private String path() {
+  String path() {
     return time(millis) + "/" + object.qualified() + "/" + object.namespace() + "/" + object.name() + "/" + id + "/"
         + bytes;
   }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.storage.PageAnswer;
 import dev.keelson.orchestrator.storage.PageQuery;
@@ -12,6 +13,8 @@ import dev.keelson.orchestrator.storage.StoreRefusals;
 import dev.keelson.orchestrator.storage.Stored;
 import dev.keelson.orchestrator.storage.Swap;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -34,8 +37,21 @@ public record HistoryLog(ObjectStore store) {
   }
 
   void forEach(long fromMillis, Consumer<Stored> visitor) {
-    var from = HistoryKey.CHANGES + HistoryKey.time(fromMillis);
-    while (store.page(new PageQuery(HistoryKey.CHANGES, from, PAGE_ROWS, 0)) instanceof PageAnswer.Page page) {
+    forEach(HistoryKey.CHANGES, HistoryKey.CHANGES + HistoryKey.time(fromMillis), visitor);
+  }
+
+  /** The keys of one second, in their order. */
+  List<HistoryKey> keysOf(long second) {
+    var first = HistoryKey.CHANGES + HistoryKey.time(second * 1000);
+    var keys = new ArrayList<HistoryKey>();
+    forEach(first.substring(0, first.length() - "000".length()), first,
+        stored -> HistoryKey.parse(stored.key()).ifPresent(keys::add));
+    return keys;
+  }
+
+  private void forEach(String prefix, String first, Consumer<Stored> visitor) {
+    var from = first;
+    while (store.page(new PageQuery(prefix, from, PAGE_ROWS, 0)) instanceof PageAnswer.Page page) {
       page.objects().forEach(visitor);
       if (!page.more()) {
         return;
@@ -79,10 +95,22 @@ public record HistoryLog(ObjectStore store) {
     }
   }
 
-  /** Versions go first: an interruption must not leave one that no record counts. */
   void deleteBefore(long millis) {
-    store.deleteRange(HistoryKey.OBJECTS, HistoryKey.OBJECTS + HistoryKey.time(millis));
-    store.deleteRange(HistoryKey.CHANGES, HistoryKey.CHANGES + HistoryKey.time(millis));
+    deleteBefore(HistoryKey.time(millis));
+  }
+
+  /** Versions go first: an interruption must not leave one that no record counts. */
+  void deleteBefore(String path) {
+    requireDisk();
+    store.deleteRange(HistoryKey.OBJECTS, HistoryKey.OBJECTS + path);
+    store.deleteRange(HistoryKey.CHANGES, HistoryKey.CHANGES + path);
+  }
+
+  /** Deleting does not help a full disk: the store keeps a copy of what it deletes until the next compaction. */
+  void requireDisk() {
+    if (store.isDiskShort()) {
+      throw Refusals.unavailable("the disk of this server is nearly full");
+    }
   }
 
   /** Lets the history start anew when it is turned on again. */

@@ -96,6 +96,7 @@ public final class Trimmer implements AutoCloseable {
     var now = clock.instant();
     begin();
     count(now);
+    log.requireDisk();
     // A store that is nearly full needs the space for objects.
     long allowed = settings.isOn() && log.store().hasSpare(0) ? bytesMax() : 0;
     long excess = bytesBySecond.values().stream().mapToLong(Long::longValue).sum() - allowed;
@@ -107,13 +108,16 @@ public final class Trimmer implements AutoCloseable {
         break;
       }
       long bytes = bytesBySecond.getOrDefault(second, 0L);
-      excess -= bytes;
-      batch += bytes;
-      end = second + 1;
-      if (batch >= DELETION_BYTES) {
+      if (batch > 0 && batch + bytes > DELETION_BYTES) {
         deleteBefore(end);
         batch = 0;
       }
+      if (bytes > DELETION_BYTES) {
+        deleteAllButLastBatch(second);
+      }
+      excess -= bytes;
+      batch += bytes;
+      end = second + 1;
     }
     if (batch > 0) {
       deleteBefore(end);
@@ -145,10 +149,26 @@ public final class Trimmer implements AutoCloseable {
   }
 
   private void deleteBefore(long second) {
-    incompleteBefore.accumulateAndGet(Math.min(second * 1000, clock.millis()), Math::max);
-    publishGap();
+    announceGap(second);
     log.deleteBefore(second * 1000);
     bytesBySecond.headMap(second).clear();
+  }
+
+  private void deleteAllButLastBatch(long second) {
+    announceGap(second + 1);
+    long batch = 0;
+    for (var key : log.keysOf(second)) {
+      if (batch > 0 && batch + size(key) > DELETION_BYTES) {
+        log.deleteBefore(key.path());
+        batch = 0;
+      }
+      batch += size(key);
+    }
+  }
+
+  private void announceGap(long endSecond) {
+    incompleteBefore.accumulateAndGet(Math.min(endSecond * 1000, clock.millis()), Math::max);
+    publishGap();
   }
 
   private void publishGap() {

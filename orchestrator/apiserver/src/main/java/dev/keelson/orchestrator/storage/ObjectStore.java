@@ -51,6 +51,11 @@ public interface ObjectStore extends AutoCloseable {
     return true;
   }
 
+  /** Whether the disk of this server's member is nearly full; then {@link #hasSpare} is false too. */
+  default boolean isDiskShort() {
+    return false;
+  }
+
   /** Empty if the store has no quota, or if it is not known. */
   default OptionalLong quotaBytes() {
     return OptionalLong.empty();

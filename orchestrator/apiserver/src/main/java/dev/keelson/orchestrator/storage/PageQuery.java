@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.storage;
 /**
  * Selects objects in key order.
  *
- * @param prefix of all keys that count; ends with a slash
+ * @param prefix of all keys that count
  * @param from the first key that may come; {@code prefix} itself for a first page
  * @param limit the most that are wanted, 0 = as many as the store likes to give at once
  * @param revision as of when, 0 = now

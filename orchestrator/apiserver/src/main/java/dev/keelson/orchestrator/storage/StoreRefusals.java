@@ -15,9 +15,11 @@ public final class StoreRefusals {
   private static final String NO_LEADER = "etcdserver: no leader";
   private static final String STOPPED = "etcdserver: server stopped";
 
+  private static final String ATTACHMENT = "failed to store an attachment: ";
+
   /** The third is from gRPC, for a message far above the store's limit. */
   private static final List<String> UNFIT = List.of("etcdserver: mvcc: database space exceeded",
-      "etcdserver: request is too large", "code = RESOURCE_EXHAUSTED", "etcdserver: permission denied");
+      "etcdserver: request is too large", "code = RESOURCE_EXHAUSTED", "etcdserver: permission denied", ATTACHMENT);
 
   /** What etcd itself says begins so. */
   private static final String SPOKEN = "etcdserver: ";
@@ -32,9 +34,14 @@ public final class StoreRefusals {
     return FUTURE.equals(status.getDescription());
   }
 
-  /** Whether the store has refused a write for its size or its keys, so that a part of it may still succeed. */
+  /** Whether the store has refused a write for its size, keys or attachments, so that a part may still succeed. */
   public static boolean isUnfit(Refusal refusal) {
     return UNFIT.stream().anyMatch(refusal.text()::contains);
+  }
+
+  /** For a write of which nothing was executed, because an attachment could not be prepared. */
+  static Refusal unfitAttachment(Refusal cause) {
+    return new Refusal(Reason.UNKNOWN, ATTACHMENT + cause.text(), Details.NONE);
   }
 
   /** Whether trying again may help; the call may nevertheless have been executed. */

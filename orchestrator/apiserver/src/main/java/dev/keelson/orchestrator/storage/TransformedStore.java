@@ -56,13 +56,13 @@ public final class TransformedStore implements ObjectStore {
     return read(write(() -> store.delete(key, expectedRevision, transformed(attachments))));
   }
 
-  /** Attachments must not fail the change: an object can be deleted while its KMS plugin is down. */
+  /** The caller may repeat the change without them: an object can be deleted while its KMS plugin is down. */
   private List<Attachment> transformed(List<Attachment> attachments) {
     try {
       return attachments.stream()
           .map(each -> new Attachment(each.key(), transformer.toStore(each.key(), each.value()))).toList();
-    } catch (Refusal _) {
-      return List.of();
+    } catch (Refusal refusal) {
+      throw StoreRefusals.unfitAttachment(refusal);
     }
   }
 
@@ -74,6 +74,11 @@ public final class TransformedStore implements ObjectStore {
   @Override
   public boolean hasSpare(int bytes) {
     return store.hasSpare(bytes);
+  }
+
+  @Override
+  public boolean isDiskShort() {
+    return store.isDiskShort();
   }
 
   @Override

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /** Objects of built-in resources on a store, with a history whose time and trimming the test controls. */
 public final class RecordedObjects {
   public static final HistorySettings USUAL = new HistorySettings(Duration.ofHours(1), 64 << 20, Set.of());
+  public static final HistorySettings OFF = new HistorySettings(Duration.ZERO, 0, Set.of());
 
   private static final ResourceKeys RESOURCES = new ResourceKeys();
 
@@ -55,6 +56,10 @@ public final class RecordedObjects {
   public List<String> replacedValues() {
     return entries().stream().flatMap(entry -> log.replaced(entry.key()).stream())
         .map(object -> object.at("/metadata/annotations/value").asText()).toList();
+  }
+
+  public Instant incompleteBefore() {
+    return trimmer.incompleteBefore();
   }
 
   public void pass(Duration time) {

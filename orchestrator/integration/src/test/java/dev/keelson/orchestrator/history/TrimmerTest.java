@@ -3,12 +3,17 @@ package dev.keelson.orchestrator.history;
 import static dev.keelson.orchestrator.history.RecordedObjects.USUAL;
 import static dev.keelson.orchestrator.history.RecordedObjects.object;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.MemoryStore;
+import dev.keelson.orchestrator.storage.PageAnswer;
+import dev.keelson.orchestrator.storage.PageQuery;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 final class TrimmerTest {
@@ -51,11 +56,35 @@ final class TrimmerTest {
   }
 
   @Test
+  void a_short_disk_deletes_nothing() {
+    var objects = new RecordedObjects(store, USUAL);
+    objects.of("configmaps").create(object("a", "1"));
+    store.setDiskShort(true);
+    assertThrows(Refusal.class, objects.trimmer::round);
+    assertEquals(1, objects.entries().size());
+  }
+
+  @Test
+  void the_entries_of_one_millisecond_are_deleted_in_batches() {
+    var objects = new RecordedObjects(store, USUAL);
+    for (int i = 0; i < 7; i++) {
+      objects.of("configmaps").remove(objects.of("configmaps").create(object("n" + i, "x".repeat(400_000))));
+    }
+    long before = store.currentRevision();
+    objects.pass(Duration.ofHours(2));
+    objects.trimmer.round();
+    var counts = LongStream.rangeClosed(before, store.currentRevision())
+        .mapToObj(revision -> store.page(new PageQuery(HistoryKey.OBJECTS, HistoryKey.OBJECTS, 0, revision)))
+        .map(page -> ((PageAnswer.Page) page).objects().size()).distinct().toList();
+    assertEquals(List.of(7, 5, 3, 1, 0), counts);
+  }
+
+  @Test
   void turning_the_history_off_deletes_it() {
     var before = new RecordedObjects(store, USUAL);
     before.trimmer.round();
     before.of("configmaps").remove(before.of("configmaps").create(object("a", "1")));
-    var off = new RecordedObjects(store, HistorySettings.OFF);
+    var off = new RecordedObjects(store, RecordedObjects.OFF);
     off.trimmer.round();
     off.of("configmaps").create(object("b", "1"));
     assertEquals(0, store.count(HistoryKey.ROOT));

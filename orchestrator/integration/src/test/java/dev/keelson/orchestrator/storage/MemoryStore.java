@@ -27,6 +27,7 @@ public final class MemoryStore implements ObjectStore {
   private long compactedTo;
   private long revision = 1;
   private int refusals;
+  private volatile boolean diskShort;
 
   public MemoryStore(boolean confirmsProgress) {
     this.confirmsProgress = confirmsProgress;
@@ -109,6 +110,20 @@ public final class MemoryStore implements ObjectStore {
   @Override
   public Swap delete(String key, long expectedRevision, List<Attachment> attachments) {
     return swap(key, expectedRevision, Optional.empty(), attachments);
+  }
+
+  public void setDiskShort(boolean isShort) {
+    diskShort = isShort;
+  }
+
+  @Override
+  public boolean isDiskShort() {
+    return diskShort;
+  }
+
+  @Override
+  public boolean hasSpare(int bytes) {
+    return !diskShort;
   }
 
   @Override

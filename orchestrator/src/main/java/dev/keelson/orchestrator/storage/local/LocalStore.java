@@ -85,6 +85,11 @@ public final class LocalStore implements ObjectStore {
   }
 
   @Override
+  public boolean isDiskShort() {
+    return kv.isDiskShort();
+  }
+
+  @Override
   public OptionalLong quotaBytes() {
     return kv.quotaBytes() < 0 ? OptionalLong.empty() : OptionalLong.of(kv.quotaBytes());
   }
