@@ -51,14 +51,15 @@ record Providers(
 
   /**
    * An entry that cannot be decrypted reads as empty, so that it does not fail queries about other objects. Plain text
-   * is always read, so that it can be rewritten.
+   * is always read, so that it can be rewritten. If a KMS plugin has failed, the empty entry is stale: it may need
+   * rewriting once it can be read.
    */
   private Stored fromHistory(String resource, Stored stored, Prefix prefix) {
     var unreadable = prefix.equals(Prefix.PLAIN) ? stored.with(stored.value(), true) : stored.with(new byte[0], false);
     try {
       return decrypt(resource, stored).orElse(unreadable);
     } catch (Refusal _) {
-      return unreadable;
+      return stored.with(new byte[0], true);
     }
   }
 

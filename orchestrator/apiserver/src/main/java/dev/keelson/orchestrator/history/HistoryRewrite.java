@@ -1,12 +1,14 @@
 package dev.keelson.orchestrator.history;
 
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.storage.StoreRefusals;
 import dev.keelson.orchestrator.storage.StoreScan;
 import dev.keelson.orchestrator.storage.Stored;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,25 +37,36 @@ public final class HistoryRewrite {
 
   /** Rewrites all entries, through a store that decrypts. */
   public static void all(ObjectStore store) {
-    new HistoryLog(store).forEach(0, stored -> rewrite(store, stored));
+    var skipped = new AtomicInteger();
+    new HistoryLog(store).forEach(0, stored -> skipped.addAndGet(rewrite(store, stored) ? 0 : 1));
+    if (skipped.get() > 0) {
+      throw Refusals.unavailable("a KMS plugin has failed to decrypt " + skipped + " entries of the history");
+    }
   }
 
-  /** Rewrites some entries from the key {@code from} on, and returns where to continue. */
+  /** Rewrites some entries from the key {@code from} on, and returns where to continue. Finish with {@link #all}. */
   public static Optional<String> page(ObjectStore store, String from) {
     return StoreScan.page(store, HistoryKey.CHANGES, from, stored -> rewrite(store, stored));
   }
 
-  /** The record goes last, because only records are checked. */
-  private static void rewrite(ObjectStore store, Stored record) {
-    if (record.isStale()) {
-      HistoryKey.parse(record.key()).flatMap(key -> store.get(key.ofReplaced()).object()).filter(Stored::isStale)
-          .ifPresent(replaced -> replace(store, replaced, replaced.value()));
-      replace(store, record, ChangeRecord.decode(record).map(ChangeRecord::encode).orElseGet(record::value));
+  /** False if the entry cannot be decrypted at present. The record goes last, because only records are checked. */
+  private static boolean rewrite(ObjectStore store, Stored record) {
+    if (!record.isStale()) {
+      return true;
     }
+    var replaced =
+        HistoryKey.parse(record.key()).flatMap(key -> store.get(key.ofReplaced()).object()).filter(Stored::isStale);
+    if (record.value().length == 0 || replaced.filter(stored -> stored.value().length == 0).isPresent()) {
+      return false;
+    }
+    replaced.ifPresent(stored -> replace(store, stored, stored.value()));
+    replace(store, record, ChangeRecord.decode(record).map(ChangeRecord::encode).orElseGet(record::value));
+    return true;
   }
 
   /** What does not fit is deleted, so that it does not stay readable with the old key. */
   private static void replace(ObjectStore store, Stored stored, byte[] value) {
+    new HistoryLog(store).requireDisk();
     try {
       if (store.hasSpare(value.length)) {
         store.replace(stored.key(), value, stored.revision());

@@ -12,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.orchestrator.history.HistoryRewrite;
+import dev.keelson.orchestrator.history.RecordedObjects;
 import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.MemoryStore;
@@ -106,6 +108,28 @@ final class EncryptionTest {
     raw.put(SECRETS + "a/moved", raw.get(KEY).object().orElseThrow().value());
     assertEquals(Optional.empty(), encryption.missingKey());
     assertThrows(Refusal.class, () -> store.page(PageQuery.first(SECRETS, 0)));
+  }
+
+  @Test
+  void a_kms_outage_postpones_the_rewrite_of_the_history_and_leaves_a_known_gap() throws IOException {
+    try (var kms = new FakeKms(socket())) {
+      use(Configs.kms(socket()));
+      var objects = new RecordedObjects(store, RecordedObjects.USUAL);
+      var secrets = objects.of("secrets");
+      secrets.remove(secrets.create(RecordedObjects.object("a", "first")));
+      var second = secrets.create(RecordedObjects.object("b", "second"));
+      kms.isBroken = true;
+      now.updateAndGet(time -> time.plus(Duration.ofDays(2))); // the seed leaves the cache
+      assertTrue(secrets.remove(second).isPresent());
+      assertTrue(objects.incompleteBefore().isAfter(Instant.EPOCH));
+
+      encryption.use(Configs.of(rule("secrets", key("aesgcm", "new", 'a'), Configs.kms(socket()))));
+      assertThrows(Refusal.class, () -> HistoryRewrite.all(store));
+      kms.isBroken = false;
+      HistoryRewrite.all(store);
+      use(key("aesgcm", "new", 'a'));
+      assertEquals(List.of("first"), objects.replacedValues());
+    }
   }
 
   @Test
