@@ -13,8 +13,6 @@ import java.util.Set;
  * @param included frequent changes that are recorded too
  */
 public record HistorySettings(Duration retention, long bytesMax, Set<Churn> included) {
-  public static final HistorySettings OFF = new HistorySettings(Duration.ZERO, 0, Set.of());
-
   /** Changes that are left out unless they are included. */
   public enum Churn {
     /** Updates of nothing but the status. */

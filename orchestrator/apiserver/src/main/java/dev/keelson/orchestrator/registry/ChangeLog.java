@@ -19,9 +19,6 @@ public interface ChangeLog {
    */
   record Change(Resource resource, Author author, Optional<ObjectNode> old, Optional<ObjectNode> object, int bytes) {}
 
-  /** Records nothing. */
-  ChangeLog NONE = (_, transaction) -> transaction.apply(List.of());
-
   /** Calls {@code transaction}, which makes the change, with the values to be stored together with it. */
   Swap write(Change change, Function<List<Attachment>, Swap> transaction);
 }

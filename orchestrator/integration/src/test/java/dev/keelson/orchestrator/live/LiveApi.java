@@ -18,7 +18,7 @@ import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.flow.FlowSettings;
-import dev.keelson.orchestrator.history.HistorySettings;
+import dev.keelson.orchestrator.history.RecordedObjects;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -139,7 +139,7 @@ public final class LiveApi implements AutoCloseable {
         "10.96.0.0/12", "30000-32767", Choice.USUAL, new AccessSettings("https://kubernetes.default.svc.cluster.local",
             Optional.empty(), true, List.of("Node", "RBAC"), Optional.empty(), true, ProxyHeaders.USUAL),
         RuntimeConfig.USUAL, FlowSettings.USUAL, NodeTrust.USUAL, addressPolicy, AuditSettings.NONE,
-        HistorySettings.OFF);
+        RecordedObjects.OFF);
   }
 
   /** The port stands in the service {@code kubernetes}, so it has to be known before it is opened. */

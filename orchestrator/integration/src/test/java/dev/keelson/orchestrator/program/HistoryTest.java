@@ -8,11 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.orchestrator.fixture.Patience;
+import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -113,6 +116,30 @@ final class HistoryTest {
   }
 
   @Test
+  void a_period_ends_at_the_time_of_the_server(@TempDir Path directory) throws Exception {
+    var ahead = new AtomicLong();
+    try (var own = new AuditedApi(directory, new MemoryStore(true), () -> Instant.now().plusSeconds(ahead.get()),
+        "rules: [{level: None}]")) {
+      assertEquals(201, own.send("x", "alice", "POST " + NAMESPACES, "{metadata: {name: timed}}"));
+      ahead.set(3_600);
+      for (int seconds : List.of(3_000, 4_000)) {
+        var body = own.send(own.request("x", "alice", HISTORY + "changes?limit=5000&seconds=" + seconds, "")).body();
+        assertEquals(seconds > 3_600, body.contains("\"name\":\"timed\""), body);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"changes", "state?time=2999-01-01T00:00:00Z", "versions?resource=nodes&name=n",
+      "object?resource=nodes&name=n&revision=1"})
+  void nodes_are_refused(String query) throws Exception {
+    var response = api.send(api.request("x", "alice", HISTORY + query, "")
+        .header("Impersonate-User", "system:node:n").header("Impersonate-Group", "system:nodes"));
+    assertEquals(403, response.statusCode());
+    assertTrue(response.body().contains("nodes may not read the history"), response.body());
+  }
+
+  @Test
   void custom_resources_have_a_history() throws Exception {
     admin("POST /apis/apiextensions.k8s.io/v1/customresourcedefinitions", """
         {metadata: {name: boats.example.com}, spec: {group: example.com, scope: Cluster,
@@ -129,6 +156,7 @@ final class HistoryTest {
   @ParameterizedTest
   @CsvSource({"versions?name=a, resource is required", "state?time=noon, RFC 3339", "changes?limit=0, at least 1",
       "versions?resource=pods&name=a, are namespaced", "versions?resource=nodes&namespace=a&name=a, cluster-scoped",
+      "changes?seconds=0, at least 1", "changes?seconds=1&since=2026-01-01T00:00:00Z, cannot be combined",
       "changes?namespace=a/b, slash"})
   void a_wrong_query_is_explained(String query, String cause) throws Exception {
     var response = api.send(api.request("x", "alice", HISTORY + query, ""));

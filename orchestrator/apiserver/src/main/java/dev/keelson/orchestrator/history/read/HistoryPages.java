@@ -15,12 +15,12 @@ import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.ObjectStore;
+import dev.keelson.orchestrator.user.Names;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -31,12 +31,9 @@ public final class HistoryPages {
 
   private static final int CHANGES_DEFAULT = 200;
 
-  /** A query may read all records, so few run at once. */
-  private static final int QUERIES_MAX = 4;
-
   private static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
-  private final Semaphore places = new Semaphore(QUERIES_MAX, true);
+  private final QueryPlaces places = new QueryPlaces(WAIT_MAX);
   private final HistoryLog log;
   private final HistorySettings settings;
   private final Trimmer trimmer;
@@ -88,13 +85,12 @@ public final class HistoryPages {
       throw new Refusal(Reason.NOT_FOUND,
           "this server keeps no history: set --history-retention and --history-max-bytes to more than 0");
     }
-    acquire();
-    byte[] body;
-    try {
-      body = JsonText.compact(question.apply(new HistoryQuery(log, registry.get(), access, call.user())));
-    } finally {
-      places.release();
+    // A node may read what its pods use now, which says nothing about earlier objects of the same names.
+    if (call.user().isIn(Names.NODES)) {
+      throw new Refusal(Reason.FORBIDDEN, "nodes may not read the history: use the credentials of a user");
     }
+    var body = places.run(call.user().name(),
+        () -> JsonText.compact(question.apply(new HistoryQuery(log, registry.get(), access, call.user()))));
     call.replyBytes(200, "application/json", body);
   }
 
@@ -109,17 +105,6 @@ public final class HistoryPages {
       throw Refusals.badRequest("the parameter seconds must be at least 1, and cannot be combined with since");
     }
     return clock.millis() - TimeUnit.SECONDS.toMillis(seconds.get());
-  }
-
-  private void acquire() {
-    try {
-      if (places.tryAcquire(WAIT_MAX.toSeconds(), TimeUnit.SECONDS)) {
-        return;
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
-    throw Refusals.tooManyRequests("too many queries of the history are running; try again", 1);
   }
 
   private ObjectNode list(String field, HistoryQuery.Result result) {

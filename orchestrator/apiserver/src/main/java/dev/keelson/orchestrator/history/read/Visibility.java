@@ -20,6 +20,9 @@ final class Visibility {
   /** An authorizer may be a webhook, so a request asks about a limited number of single objects. */
   private static final int NAMES_MAX = 2_000;
 
+  /** The same for pairs of a resource and a namespace. Each resource is still asked about for the whole cluster. */
+  private static final int SCOPES_MAX = 2_000;
+
   private final Access access;
   private final User user;
   private final Function<String, Optional<Summary>> findNamespace;
@@ -42,7 +45,13 @@ final class Visibility {
 
   /** Whether the user may list the object, or has a role that names it. */
   boolean mayList(ObjectName object) {
-    if (allows("list", object, "", "") || allows("list", object, object.namespace(), "")) {
+    if (allows("list", object, "", "")) {
+      return true;
+    }
+    if (decisions.size() >= SCOPES_MAX && !decisions.containsKey(attributes("list", object, object.namespace(), ""))) {
+      return false;
+    }
+    if (allows("list", object, object.namespace(), "")) {
       return true;
     }
     if (!named.containsKey(object) && !isExhausted()) {
@@ -56,7 +65,7 @@ final class Visibility {
 
   /** Whether {@link #mayList} may have refused objects without asking. */
   boolean isExhausted() {
-    return named.size() >= NAMES_MAX;
+    return named.size() >= NAMES_MAX || decisions.size() >= SCOPES_MAX;
   }
 
   /** Takes a change of a namespace. All of them must come before the final calls of {@link #reaches}. */

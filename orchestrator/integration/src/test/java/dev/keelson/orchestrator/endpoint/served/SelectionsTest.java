@@ -53,7 +53,8 @@ final class SelectionsTest {
     var store = new MemoryStore(true);
     var prefix = StoredObjects.prefix(stored);
     try (var cache = new WatchCache(store, prefix, DECODER, InstantSource.system())) {
-      var served = new Served(resource, stored, DOWN, new StoredObjects(store, stored, ChangeLog.NONE), cache);
+      ChangeLog unrecorded = (_, transaction) -> transaction.apply(List.of());
+      var served = new Served(resource, stored, DOWN, new StoredObjects(store, stored, unrecorded), cache);
       var json = "{\"metadata\":{\"name\":\"x\",\"labels\":{\"a\":\"b\"}}}".getBytes(StandardCharsets.UTF_8);
       var entry = DECODER.decode(new Stored(prefix + "default/x", json, 7));
       assertEquals(taken,

@@ -3,14 +3,15 @@ package dev.keelson.orchestrator.history.read;
 import static dev.keelson.orchestrator.history.RecordedObjects.USUAL;
 import static dev.keelson.orchestrator.history.RecordedObjects.object;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.authz.Access;
+import dev.keelson.orchestrator.authz.Decision;
 import dev.keelson.orchestrator.authz.MastersAuthorizer;
 import dev.keelson.orchestrator.history.HistoryLog;
-import dev.keelson.orchestrator.history.HistorySettings;
 import dev.keelson.orchestrator.history.ObjectName;
 import dev.keelson.orchestrator.history.RecordedObjects;
 import dev.keelson.orchestrator.object.Metadata;
@@ -25,6 +26,8 @@ import dev.keelson.orchestrator.user.User;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +39,7 @@ final class HistoryQueryTest {
   private final RecordedObjects objects = new RecordedObjects(store, USUAL);
   private final StoredObjects pods = objects.of("pods");
   /** As a server of an earlier release. */
-  private final StoredObjects unrecorded = new RecordedObjects(store, HistorySettings.OFF).of("pods");
+  private final StoredObjects unrecorded = new RecordedObjects(store, RecordedObjects.OFF).of("pods");
   private final HistoryQuery query = new HistoryQuery(new HistoryLog(store), REGISTRY,
       new Access(new MastersAuthorizer()), new User("root", "", List.of("system:masters"), Map.of()));
 
@@ -72,6 +75,19 @@ final class HistoryQueryTest {
     assertEquals(List.of("a create", "old existing"), state(start + 999));
     assertEquals(List.of("a update"), state(start + 1000));
     assertEquals(List.of("new create"), state(start + 2000));
+  }
+
+  @Test
+  void a_request_asks_the_authorizer_about_a_limited_number_of_namespaces() {
+    var asked = new AtomicInteger();
+    var visibility = new Visibility(new Access(_ -> {
+      asked.incrementAndGet();
+      return Decision.noOpinion();
+    }), new User("nobody", "", List.of(), Map.of()), _ -> Optional.empty());
+    for (int i = 0; i < 20_000; i++) {
+      assertFalse(visibility.mayList(new ObjectName("", "pods", "n" + i, "a")));
+    }
+    assertTrue(visibility.isExhausted() && asked.get() <= 6_000, asked::toString);
   }
 
   private List<String> state(long millis) {
