@@ -26,6 +26,9 @@ record Providers(
       return value;
     }
     var provider = requireNonNull(running.get(config.of(resource.get()).getFirst()));
+    if (provider.prefix().equals(Prefix.PLAIN) && key.startsWith(HistoryKey.ROOT)) {
+      return value;
+    }
     return metrics.measure(resource.get(), "to_storage", provider.prefix(),
         () -> provider.prefix().before(provider.encrypt(key, value)));
   }

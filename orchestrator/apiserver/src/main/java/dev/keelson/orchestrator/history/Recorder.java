@@ -46,7 +46,9 @@ public final class Recorder implements ChangeLog {
     var replaced = change.old().map(old -> JsonText.compact(old, change.resource().shape()));
     int bytes = record.length + replaced.map(value -> value.length).orElse(0);
     var object = change.old().or(change::object).orElseThrow();
-    var id = change.old().map(Metadata::resourceVersion).orElseGet(() -> Metadata.uid(object));
+    // The store writes a key several times, so a hash stands for the uid.
+    var id = change.old().map(Metadata::resourceVersion)
+        .orElseGet(() -> Integer.toHexString(Metadata.uid(object).hashCode()));
     var key = new HistoryKey(clock.millis(), ObjectName.of(change.resource(), object), id, bytes);
     if (!store.hasSpare(change.bytes() + bytes)) {
       return unrecorded(key, transaction, "less than a quarter of the store's quota is free");
