@@ -1,7 +1,11 @@
+import type {Page} from '@playwright/test';
 import {loginLink} from './cluster';
 import {MARKUP, busyboxPod, expect, expectLoggedIn, test} from './fixtures';
 
-const CONSOLE = {'X-Keelson-Console': '1'};
+/** The header with the key of a page that shows the console. */
+async function keyHeader(page: Page): Promise<Record<string, string>> {
+  return {'X-Keelson-Console': await page.evaluate(() => localStorage.getItem('keelson-page-key') ?? '')};
+}
 
 test('a link logs in once, and logging out ends the session', async ({anonymous: page, newPage}) => {
   const link = await loginLink();
@@ -18,7 +22,9 @@ test('a link logs in once, and logging out ends the session', async ({anonymous:
   await expect(second.getByLabel('Token')).toBeVisible();
 
   await second.context().addCookies(cookies);
-  const withCopy = async () => (await second.request.get('/api/v1/namespaces', {headers: CONSOLE})).status();
+  const key = await keyHeader(page);
+  const withCopy = async (headers = key) => (await second.request.get('/api/v1/namespaces', {headers})).status();
+  expect(await withCopy({'X-Keelson-Console': '1'}), 'the cookie alone is not enough').toBe(401);
   expect(await withCopy()).toBe(200);
   await page.getByRole('button', {name: 'Log out'}).click();
   await expect(page.getByLabel('Token')).toBeVisible();
@@ -44,10 +50,12 @@ test('a link cannot choose the text of an error', async ({anonymous: page}) => {
 test('only the console can write with its cookie', async ({page, login, namespace, kubectl}) => {
   const create = async (name: string, headers: Record<string, string>) => (await page.request.post(
     `/api/v1/namespaces/${namespace}/secrets`, {headers, data: {metadata: {name}}})).status();
-  expect(await create('own', {...CONSOLE, Origin: login.origin})).toBe(201);
+  await page.goto('/ui/');
+  const key = await keyHeader(page);
+  expect(await create('own', {...key, Origin: login.origin})).toBe(201);
   const otherPort = Object.assign(new URL(login.origin), {port: '1'}).origin;
-  expect([401, 403]).toContain(await create('other-port', {...CONSOLE, Origin: otherPort}));
-  expect([401, 403]).toContain(await create('opaque', {...CONSOLE, Origin: 'null'}));
+  expect([401, 403]).toContain(await create('other-port', {...key, Origin: otherPort}));
+  expect([401, 403]).toContain(await create('opaque', {...key, Origin: 'null'}));
   expect([401, 403]).toContain(await create('form', {Origin: login.origin}));
   expect(await kubectl('get', 'secrets', '-o', 'name')).toBe('secret/own\n');
 });
