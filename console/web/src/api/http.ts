@@ -64,11 +64,14 @@ export async function send(path: string, options: RequestOptions = {}): Promise<
   return response;
 }
 
+const NO_ROUTE = 'This server does not offer this feature. It needs "keelson server" of the current release.';
+
 async function errorOf(response: Response): Promise<ApiError> {
   const text = (await response.text().catch(() => '')).trim() || `The server responded with status ${response.status}.`;
   try {
-    const body = JSON.parse(text) as {message?: string};
-    return new ApiError(response.status, body.message ?? text, body);
+    const body = JSON.parse(text) as {message?: string; paths?: unknown};
+    // The response to an unknown path lists the known ones.
+    return new ApiError(response.status, body.message ?? (body.paths ? NO_ROUTE : text), body);
   } catch {
     return new ApiError(response.status, text.slice(0, 1000));
   }
