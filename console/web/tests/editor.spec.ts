@@ -3,6 +3,7 @@ import {fromJson, fromYaml, toJson, toYaml} from '../src/editor/yaml';
 import {recreated, reverted} from '../src/views/history/restored';
 import {button, confirmDialog, editorOf, replaceText} from './editing';
 import {MARKUP, expect, test} from './fixtures';
+import {trackReviews} from './reviews';
 
 test('YAML is read as the server reads it, and values survive a round trip', () => {
   expect(fromYaml('[yes, off, 0755, 0o17, 1e3, 1_000, 2026-01-31, 1:20, 100m]'))
@@ -87,8 +88,10 @@ test('several objects are created, and a viewer can only read them', async ({pag
   await viewer.goto(`/ui/r/core/configmaps/one?namespace=${namespace}&tab=yaml`);
   await expect(viewer.getByText('Read-only: you may not update this ConfigMap.')).toBeVisible();
   await expect(editorOf(viewer)).toHaveAttribute('aria-readonly', 'true');
-  await viewer.getByRole('link', {name: 'History'}).click();
+  const reviewed = trackReviews(viewer);
+  await viewer.goto(`/ui/r/core/configmaps/one?namespace=${namespace}&tab=history`);
   await viewer.getByRole('button', {name: /^Created/}).click();
   await expect(viewer.locator('ins').first()).toHaveText('apiVersion: v1');
+  await reviewed('update', 'configmaps');
   await expect(button(viewer, 'Restore this version')).toBeHidden();
 });

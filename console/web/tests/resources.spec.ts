@@ -1,6 +1,7 @@
 import type {Locator, Page} from '@playwright/test';
-import {button} from './editing';
+import {button, editorOf} from './editing';
 import {MARKUP, busyboxSpec, expect, test} from './fixtures';
+import {trackReviews} from './reviews';
 
 /** No node runs these pods, so the tests do not wait for containers. */
 const UNSCHEDULED = {...busyboxSpec({main: MARKUP}), nodeSelector: {absent: 'true'}};
@@ -72,6 +73,34 @@ test('a live list is searched, sorted and opened by keyboard', async ({page, nam
   await expect(page.getByRole('dialog').getByRole('alert')).toContainText('UID');
 });
 
+test('a custom resource is listed with its own columns, and opened', async ({page, namespace, apply, kubectl}) => {
+  const group = `${namespace}.example.com`;
+  const definition = `customresourcedefinition/widgets.${group}`;
+  try {
+    await apply({
+      apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition', metadata: {name: `widgets.${group}`},
+      spec: {
+        group, scope: 'Namespaced', names: {kind: 'Widget', plural: 'widgets'},
+        versions: [{
+          name: 'v1', served: true, storage: true,
+          schema: {openAPIV3Schema: {type: 'object', properties: {color: {type: 'string'}}}},
+          additionalPrinterColumns: [{name: 'Color', type: 'string', jsonPath: '.color'}],
+        }],
+      },
+    });
+    // Discovery lists the kind a moment after it is defined.
+    await expect(() => apply({apiVersion: `${group}/v1`, kind: 'Widget', metadata: {name: 'one'}, color: MARKUP}))
+      .toPass();
+    await page.goto(`/ui/r/${group}/widgets?namespace=${namespace}`);
+    await expect(page.locator('tbody')).toContainText(MARKUP);
+    await page.getByRole('link', {name: 'one', exact: true}).click();
+    await page.getByRole('link', {name: 'YAML'}).click();
+    await expect(editorOf(page)).toContainText('kind: Widget');
+  } finally {
+    await kubectl('delete', definition, '--ignore-not-found', '--wait=false');
+  }
+});
+
 test('a workload is scaled, rolled back, restarted and deleted', async ({page, namespace, apply, kubectl}) => {
   const annotations = (kind: string): Promise<string> =>
     kubectl('get', kind, 'web', '-o=jsonpath={.spec.template.metadata.annotations}');
@@ -103,15 +132,18 @@ test('a workload is scaled, rolled back, restarted and deleted', async ({page, n
 
 test('a viewer is offered no action', async ({viewer, namespace, apply}) => {
   await apply(workload('Deployment', '1'));
+  const reviewed = trackReviews(viewer);
   await viewer.goto(`/ui/kinds?namespace=${namespace}`);
   const link = (name: string): Locator => viewer.locator('main').getByRole('link', {name, exact: true});
   await expect(link('ConfigMaps')).toBeVisible();
   await expect(link('Secrets')).toHaveCount(0);
   await viewer.getByRole('region', {name: 'apps'}).getByRole('link', {name: 'Deployments'}).click();
   await expect(link('web')).toBeVisible();
+  await reviewed('create', 'deployments');
   await expect(link('Create')).toHaveCount(0);
   await link('web').click();
   await expect(viewer.getByRole('region', {name: 'Events'})).toContainText('ScalingReplicaSet');
+  await reviewed('delete', 'deployments');
   await expect(viewer.locator('main').getByRole('button')).toHaveCount(0);
 });
 

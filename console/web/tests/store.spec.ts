@@ -1,4 +1,4 @@
-import {button} from './editing';
+import {button, confirmDialog} from './editing';
 import {MARKUP, expect, test} from './fixtures';
 
 test('a key is created, edited, compared with its past and deleted', async ({page, namespace}) => {
@@ -35,6 +35,24 @@ test('a key is created, edited, compared with its past and deleted', async ({pag
   await expect(page.getByText('This key does not exist')).toBeVisible();
   await page.getByRole('row', {name: /delete/}).getByRole('link').click();
   await expect(value).toHaveText('second');
+
+  // The API server watches keys, and keeps events under leases.
+  await page.getByRole('link', {name: 'Watchers'}).click();
+  await expect(page.getByRole('cell', {name: '/registry/'}).first()).toBeVisible();
+  await page.getByRole('link', {name: 'Leases'}).click();
+  await page.getByRole('link', {name: /^[0-9a-f]{16}$/}).first().click();
+  await expect(page.getByRole('region', {name: 'Lease', exact: true})).toContainText(/Granted TTL|has expired/);
+
+  await page.getByRole('link', {name: 'v2 keys'}).click();
+  await button(page, 'New key').click();
+  await dialog.getByLabel('Key', {exact: true}).fill(`/${namespace}`);
+  await dialog.getByLabel('Value').fill(MARKUP);
+  await confirmDialog(page, 'Create');
+  await page.getByRole('link', {name: namespace, exact: true}).click();
+  await expect(value).toHaveText(MARKUP);
+  await button(page, 'Delete').click();
+  await confirmDialog(page, 'Delete');
+  await expect(page.getByRole('link', {name: namespace, exact: true})).toBeHidden();
 });
 
 test('keys of Kubernetes have a warning, and a viewer does not see the store', async ({page, viewer, namespace}) => {

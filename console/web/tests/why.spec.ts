@@ -34,7 +34,7 @@ test('the path to a Service follows its changes', async ({page, namespace, apply
   await expect(step('Selector')).toContainText('Breaks here');
   await expect(step('Selector')).toContainText('web nearly matches: it has app=web instead of app=wbe');
 
-  await kubectl('wait', '--for=condition=Ready', 'pod/web', 'pod/client');
+  await kubectl('wait', '--for=condition=Ready', '--timeout=200s', 'pod/web', 'pod/client');
   await apply(service('web'));
   await expect(step('Ingress policies')).toContainText('Allowed: pods with app=api in this namespace');
   await page.getByLabel('Client', {exact: true}).selectOption('client');
