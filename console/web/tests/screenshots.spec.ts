@@ -33,6 +33,10 @@ async function captureLinks(page: Page, links: Locator, prefix: string): Promise
     const link = links.getByText(label, {exact: true});
     await link.click();
     await expect(link).toHaveAttribute('aria-current', 'page');
+    if (label === 'Terminal' && prefix === 'pod ') {
+      await page.getByRole('button', {name: 'Open shell'}).click();
+      await expect(page.locator('.xterm-rows')).toContainText('#');
+    }
     await capture(page, prefix + label);
   }
 }

@@ -8,7 +8,13 @@ test('the terminal runs a shell in the chosen container', async ({page, namespac
   await apply({apiVersion: 'v1', kind: 'Pod', metadata: {name: 'shell'}, spec});
   await page.goto(`/ui/r/core/pods/shell?namespace=${namespace}&tab=logs`);
   await expect(page.getByRole('log')).toContainText('ready');
+  const execs: string[] = [];
+  page.on('websocket', socket => void (socket.url().includes('/exec?') && execs.push(socket.url())));
   await page.getByRole('link', {name: 'Terminal'}).click();
+  const open = page.getByRole('button', {name: 'Open shell'});
+  await expect(open).toBeVisible();
+  expect(execs).toEqual([]);
+  await open.click();
   const screen = page.getByRole('region', {name: 'Terminal'}).locator('.xterm-rows');
   const input = page.getByRole('textbox', {name: 'Terminal input'});
   async function enter(command: string): Promise<void> {
@@ -41,6 +47,15 @@ test('the terminal runs a shell in the chosen container', async ({page, namespac
   expect(await processes()).toMatch(/ sh$/m);
 
   await page.getByLabel('Container').selectOption('bare');
+  await open.click();
   await expect(page.getByRole('alert')).toContainText('This container has no shell');
   await expect.poll(processes, 'the shell exits with its terminal').not.toMatch(/ sh$/m);
+
+  // A new pod of the same name gets no shell by itself.
+  const opened = execs.length;
+  await kubectl('delete', 'pod', 'shell');
+  await apply({apiVersion: 'v1', kind: 'Pod', metadata: {name: 'shell'}, spec});
+  await expect(open).toBeVisible();
+  expect(opened).toBeGreaterThan(0);
+  expect(execs).toHaveLength(opened);
 });

@@ -12,38 +12,47 @@ import {openScreen} from './screen';
 
 const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
 
+/** Only a click starts a shell: neither a link does, nor a new pod of the same name. */
 export default function TerminalTab({object}: ObjectTabProps): JSX.Element {
-  const {name: pod, namespace, uid, annotations} = object.metadata;
-  const running = containersOf(object as Pod).filter(({state}) => state?.running).map(({name}) => name);
+  return <Terminal key={object.metadata.uid} object={object as Pod} />;
+}
+
+function Terminal({object}: {object: Pod}): JSX.Element {
+  const {name: pod, namespace, annotations} = object.metadata;
+  const running = containersOf(object).filter(({state}) => state?.running).map(({name}) => name);
   const [chosen, choose] = useParameter('container');
   // The default is kept, so that an open shell is not replaced when another container starts or exits.
   const preferred = useRef<string | undefined>(undefined);
   preferred.current ??= running.find(name => name === annotations?.[DEFAULT_CONTAINER]) ?? running[0];
   const container = chosen || preferred.current;
-  const [attempt, setAttempt] = useState(0);
+  const [requested, setRequested] = useState<{container: string}>();
+  const shell = requested?.container === container ? requested : undefined;
   const [state, setState] = useState<'connecting' | 'open' | Ending>('connecting');
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
     setState('connecting');
-    if (element.current && container) {
-      return openScreen(element.current, {namespace, pod, container}, setState);
+    if (element.current && shell) {
+      return openScreen(element.current, {namespace, pod, ...shell}, setState);
     }
-  }, [uid, container, attempt]);
+  }, [shell]);
+  useEffect(() => setRequested(last => last?.container === container ? last : undefined), [container]);
 
   if (!container) {
-    return <Empty title="No container is running">The terminal opens when one starts.</Empty>;
+    return <Empty title="No container is running">You can open a shell when one starts.</Empty>;
   }
-  const ending = typeof state === 'string' ? undefined : state;
+  const ending = !shell || typeof state === 'string' ? undefined : state;
   return <div class="stack shell-session">
     <div class="row">
       <select aria-label="Container" value={container} onChange={event => choose(event.currentTarget.value)}>
         {[...new Set([...running, container])].map(name => <option key={name} value={name}>{name}</option>)}
       </select>
-      {ending ? <button class="primary" onClick={() => setAttempt(attempt + 1)}>New shell</button>
+      {ending || !shell
+        ? <button class="primary" onClick={() => setRequested({container})}>{shell ? 'New' : 'Open'} shell</button>
         : <Badge tone={state === 'open' ? 'good' : 'neutral'}>{state === 'open' ? 'Connected' : 'Connecting…'}</Badge>}
-      <span class="muted small">Press <kbd>Shift</kbd>+<kbd>Tab</kbd> to leave the terminal.</span>
+      {shell && <span class="muted small">Press <kbd>Shift</kbd>+<kbd>Tab</kbd> to leave the terminal.</span>}
     </div>
     {ending && <Notice tone={ending.tone} title={ending.title}>{ending.detail}</Notice>}
-    <section class="card" aria-label="Terminal"><div ref={element} /></section>
+    {shell ? <section class="card" aria-label="Terminal"><div ref={element} /></section>
+      : <Empty title="No shell is open">A shell runs your commands in the container {container}.</Empty>}
   </div>;
 }
