@@ -9,11 +9,26 @@ import {Badge} from '../../ui/layout';
 import {Async, Empty, type Tone} from '../../ui/states';
 import type {Listing} from './queries';
 
-const OPERATIONS: Record<Change['operation'], [string, Tone]> = {
-  create: ['Created', 'good'], update: ['Updated', 'info'], delete: ['Deleted', 'bad'],
-  existing: ['Existing', 'neutral'],
+interface Description {
+  label: string;
+  /** Followed by "by" and the user. */
+  verb: string;
+  tone: Tone;
+}
+
+const OPERATIONS: Record<Change['operation'], Description> = {
+  create: {label: 'Created', verb: 'created', tone: 'good'},
+  update: {label: 'Updated', verb: 'updated', tone: 'info'},
+  delete: {label: 'Deleted', verb: 'deleted', tone: 'bad'},
+  existing: {label: 'Existing', verb: 'kept', tone: 'neutral'},
 };
-const SUBRESOURCES: Record<string, string> = {scale: 'Scaled', binding: 'Scheduled', status: 'Status'};
+const SUBRESOURCES = new Map<string | undefined, Description>([
+  ['scale', {label: 'Scaled', verb: 'scaled', tone: 'info'}],
+  ['binding', {label: 'Scheduled', verb: 'scheduled', tone: 'info'}],
+  ['status', {label: 'Status', verb: 'status updated', tone: 'neutral'}],
+]);
+/** The author of such an update may not be the one who has deleted the object. */
+const TERMINATING: Description = {label: 'Terminating', verb: 'terminating, updated', tone: 'warn'};
 const CONTROLLERS = /^system:(apiserver$|kube-|node:|serviceaccount:kube-system:)/;
 
 /** Whether the control plane or a node made the change. */
@@ -45,20 +60,28 @@ export function When({change}: {change: Change}): JSX.Element | null {
   return change.operation === 'existing' ? null : <Age time={change.time} suffix=" ago" />;
 }
 
-export function Operation({change: {operation, subresource, terminating}}: {change: Change}): JSX.Element {
-  const [label, tone] = OPERATIONS[operation];
+export function describe({operation, subresource, terminating}: Change): Description {
   if (operation !== 'update') {
-    return <Badge tone={tone}>{label}</Badge>;
+    return OPERATIONS[operation];
   }
-  return terminating ? <Badge tone="warn">Terminating</Badge>
-    : <Badge tone={subresource === 'status' ? 'neutral' : tone}>{SUBRESOURCES[subresource ?? ''] ?? label}</Badge>;
+  return terminating ? TERMINATING : SUBRESOURCES.get(subresource) ?? OPERATIONS.update;
+}
+
+/** Other prefixes stay, so that a service account cannot look like a controller or a node. */
+export function shortName(user: string): string {
+  return user.replace(/^system:serviceaccount:kube-system:/, '');
+}
+
+export function Operation({change}: {change: Change}): JSX.Element {
+  const {label, tone} = describe(change);
+  return <Badge tone={tone}>{label}</Badge>;
 }
 
 export function Author({change}: {change: Change}): JSX.Element {
   const {user, manager} = change;
   return user
     ? <span class="author" title={user}>
-      {user.replace(/^system:serviceaccount:kube-system:/, '')}
+      {shortName(user)}
       {manager && !isByController(change) && <span class="muted"> with {manager}</span>}
     </span>
     : <span class="muted">Author not recorded</span>;

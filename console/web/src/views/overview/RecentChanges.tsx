@@ -6,11 +6,8 @@ import {objectLink} from '../../app/links';
 import {Age} from '../../ui/Age';
 import {Card} from '../../ui/layout';
 import {Async, Empty} from '../../ui/states';
+import {describe, shortName} from '../history/change';
 import {KEPT, useRecentChanges} from './changes';
-
-const VERBS = {create: 'created', update: 'changed', delete: 'deleted', existing: 'kept'};
-const SUBRESOURCE_VERBS = new Map<string | undefined, string>([['scale', 'scaled'], ['binding', 'scheduled']]);
-const TONES = {create: 'good', update: 'info', delete: 'bad', existing: 'neutral'};
 
 export function RecentChanges({namespace}: {namespace: string}): JSX.Element | null {
   const {data, error} = useRecentChanges(namespace);
@@ -33,9 +30,9 @@ export function RecentChanges({namespace}: {namespace: string}): JSX.Element | n
 function Changes({changes, namespace}: {changes: Change[]; namespace: string}): JSX.Element {
   return <ul class="overview-list">
     {changes.map(change => {
-      const {kind, name, operation, user = 'unknown'} = change;
-      const verb = SUBRESOURCE_VERBS.get(change.subresource) ?? VERBS[operation];
-      return <li key={`${change.revision} ${change.uid}`} class={`recent-change ${TONES[operation]}`}>
+      const {kind, name, user = 'unknown'} = change;
+      const {verb, tone} = describe(change);
+      return <li key={`${change.revision} ${change.uid}`} class={`recent-change ${tone}`}>
         <span class="dot" />
         <span class="truncate">
           {kind} <a href={objectLink(change, change.namespace, name, {tab: 'history'})} title={name}>
@@ -43,7 +40,7 @@ function Changes({changes, namespace}: {changes: Change[]; namespace: string}): 
         </span>
         <span class="muted small"><Age time={change.time} suffix=" ago" /></span>
         <span class="muted small truncate" title={user}>
-          {verb} by <strong>{user.replace(/^system:(serviceaccount:(kube-system:)?)?/, '')}</strong>
+          {verb} by <strong>{shortName(user)}</strong>
         </span>
       </li>;
     })}

@@ -38,13 +38,8 @@ export function useRecentChanges(namespace: string): Loaded<Recent | null> {
   });
 }
 
-/** A graceful deletion is an update and then a removal. It is listed once. */
+/** The requests overlap, so a change may be in both lists. */
 function merged(newer: Change[], older: Change[]): Change[] {
-  const distinct = new Map<string, Change>();
-  for (const change of [...newer, ...older]) {
-    const isDeletion = change.operation === 'delete' || change.terminating;
-    distinct.set(`${isDeletion ? change.user : change.revision} ${change.uid}`,
-      isDeletion ? {...change, operation: 'delete'} : change);
-  }
+  const distinct = new Map([...newer, ...older].map(change => [`${change.revision} ${change.uid}`, change]));
   return [...distinct.values()].sort((a, b) => Number(b.revision) - Number(a.revision)).slice(0, KEPT);
 }
