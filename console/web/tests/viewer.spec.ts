@@ -9,8 +9,9 @@ test('a viewer of one namespace reads it, and is offered nothing else', async ({
 }) => {
   await apply(busyboxPod('seen', 'echo hello; sleep 3600'),
     {apiVersion: 'v1', kind: 'Secret', metadata: {name: 'hidden'}, stringData: {word: 'open'}});
-  await kubectl('label', 'pod', 'seen', 'color=teal');
   await kubectl('wait', '--for=condition=Ready', '--timeout=200s', 'pod/seen');
+  // The history opens at the last edit, which must not be the binding.
+  await kubectl('label', 'pod', 'seen', 'color=teal');
   await menu(viewer).getByText('Pods').click();
   await viewer.getByRole('link', {name: 'seen', exact: true}).click();
   await tabs(viewer).getByText('Logs').click();
