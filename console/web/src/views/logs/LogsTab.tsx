@@ -8,13 +8,14 @@ import {useParameter} from '../../app/location';
 import {count} from '../../ui/format';
 import {useShared} from '../../ui/state';
 import {Async, Empty, Loading, Notice} from '../../ui/states';
+import type {Pod} from '../object/fields';
 import type {ObjectTabProps} from '../object/tabs';
 import {Choice, Switch, useSwitch} from './controls';
 import type {Line, Origin} from './line';
 import {MAX_LINES} from './LineBuffer';
 import {LogFeed, MAX_SOURCES} from './LogFeed';
 import {LogLines} from './LogLines';
-import {containersOf, type Pod} from './pods';
+import {containersOf} from './pods';
 import {podSelector} from './selector';
 import {sourcesOf} from './sources';
 

@@ -1,4 +1,5 @@
-import {containersOf, type Pod} from './pods';
+import type {Pod} from '../object/fields';
+import {containersOf} from './pods';
 
 /** The log of one container. */
 export interface Source {

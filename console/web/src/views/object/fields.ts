@@ -1,4 +1,4 @@
-// The fields of built-in kinds that the summary and the actions read.
+// The fields of built-in kinds that the views read.
 import type {Condition, Kind, KubeObject, Metadata} from '../../api/types';
 
 export type Amounts = Record<string, string>;
@@ -99,6 +99,10 @@ export function idOf({group, resource}: Kind): string {
 
 export function hasFinished({status}: Pod): boolean {
   return status?.phase === 'Succeeded' || status?.phase === 'Failed';
+}
+
+export function isReady(node: Node): boolean {
+  return node.status?.conditions?.some(({type, status}) => type === 'Ready' && status === 'True') ?? false;
 }
 
 /** "a=1", "b=2". */

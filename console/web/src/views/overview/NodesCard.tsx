@@ -10,7 +10,8 @@ import {useParameter} from '../../app/location';
 import {bytes, count} from '../../ui/format';
 import {Card} from '../../ui/layout';
 import {Async, Empty} from '../../ui/states';
-import {NODES, complaintOf, isReady, type Node} from './nodes';
+import {isReady, type Node} from '../object/fields';
+import {NODES, complaintOf} from './nodes';
 import {UsageChart} from './UsageChart';
 
 interface Sample {

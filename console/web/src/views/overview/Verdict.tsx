@@ -5,8 +5,8 @@ import {count} from '../../ui/format';
 import {Icon} from '../../ui/Icon';
 import {Badge} from '../../ui/layout';
 import type {Tone} from '../../ui/states';
+import {isReady, type Node} from '../object/fields';
 import {leaderOf, type Findings} from './findings';
-import {isReady, type Node} from './nodes';
 import {memberProblems, nodeProblems, workloadProblems, type Problem} from './problems';
 import type {WorkloadKind} from './workloads';
 

@@ -2,24 +2,15 @@ import {useCan} from '../../api/access';
 import {useLiveList} from '../../api/live';
 import type {Loaded} from '../../api/load';
 import {core} from '../../api/paths';
-import type {Condition, KubeObject} from '../../api/types';
+import {isReady, type Node} from '../object/fields';
 
 export const NODES = core('nodes');
-
-export interface Node extends KubeObject {
-  spec?: {unschedulable?: boolean};
-  status?: {conditions?: Condition[]; capacity?: Record<string, string>};
-}
 
 /** The data is null if the user may not list nodes. */
 export function useNodes(): Loaded<Node[] | null> {
   const mayList = useCan({verb: 'list', ...NODES});
   const loaded = useLiveList<Node>(mayList ? NODES : undefined);
   return mayList === false ? {data: null} : loaded;
-}
-
-export function isReady(node: Node): boolean {
-  return node.status?.conditions?.some(({type, status}) => type === 'Ready' && status === 'True') ?? false;
 }
 
 /** What is wrong with a node, if anything. */

@@ -1,7 +1,8 @@
 import {listLink, objectLink} from '../../app/links';
 import {count} from '../../ui/format';
+import type {Node} from '../object/fields';
 import type {Findings} from './findings';
-import {NODES, complaintOf, type Node} from './nodes';
+import {NODES, complaintOf} from './nodes';
 import {unreadyLink, type Unready, type WorkloadKind} from './workloads';
 
 export interface Problem {

@@ -6,7 +6,7 @@ import {count} from '../../../ui/format';
 import {Badge} from '../../../ui/layout';
 import {Async, type Tone} from '../../../ui/states';
 import {toast} from '../../../ui/toasts';
-import type {Node, Pod} from '../fields';
+import {isReady, type Node, type Pod} from '../fields';
 import type {DialogProps} from './available';
 import {evictAll, lossesOf, podsOn, stays, type Progress} from './eviction';
 import {patch} from './patch';
@@ -16,7 +16,7 @@ const TONES: Record<Progress['state'], Tone> =
 
 /** The browser performs the drain, so it stops when the dialog closes. */
 export default function Drain({kind, object, onClose}: DialogProps): JSX.Element {
-  const {metadata: {name}, status} = object as Node;
+  const {name} = object.metadata;
   const [failures, setFailures] = useState(0);
   const loaded = useLoad(signal => podsOn(name, signal), [failures]);
   const [accepts, setAccepts] = useState(false);
@@ -25,7 +25,6 @@ export default function Drain({kind, object, onClose}: DialogProps): JSX.Element
   useEffect(() => () => abort.abort(), []);
   const evicted = loaded.data?.filter(pod => !stays(pod)) ?? [];
   const lossy = evicted.filter(pod => lossesOf(pod).length > 0);
-  const isReady = status?.conditions?.some(each => each.type === 'Ready' && each.status === 'True');
 
   async function confirm(): Promise<void> {
     await patch(kind, object, {type: 'merge', body: {spec: {unschedulable: true}}});
@@ -60,7 +59,8 @@ export default function Drain({kind, object, onClose}: DialogProps): JSX.Element
         Also evict the {count(lossy.length, 'pod')} with a warning
       </label>}
     </>}</Async>}
-    {!isReady && <p class="muted">The node is not ready. Its pods may stay in Terminating until it is back.</p>}
+    {!isReady(object as Node) &&
+      <p class="muted">The node is not ready. Its pods may stay in Terminating until it is back.</p>}
   </Confirm>;
 }
 
