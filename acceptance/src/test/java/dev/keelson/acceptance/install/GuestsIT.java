@@ -41,6 +41,7 @@ final class GuestsIT {
       }
 
       manual.play("Reset a machine", guest);
+      guest.succeeds("ls /var/lib/keelson-backups/*.backup; rm -r /var/lib/keelson-backups"); // they outlive a reset
       installed.assertUnchanged();
       manual.play("Uninstall", guest);
       assertEquals("", guest.succeeds("find /etc /usr /var -name '*keelson*'"));
