@@ -70,15 +70,15 @@ public final class Authentication {
   }
 
   /**
-   * Returns the user whom a credential authenticates now, by the same rules as for a request.
+   * Verifies a stored credential by the same rules as for a request, and returns its user.
    *
-   * @return empty if it is unknown, or if it is that of a guest
+   * @return empty if the credential is unknown, or if its user is anonymous
    * @throws BadCredentials if its token is not valid
    */
   public Optional<User> verify(Credential credential) {
     return byCertificate(credential)
         .or(() -> tokens.authenticate(credential.token(), apiAudiences).map(TokenAuthenticator.TokenUser::user))
-        .filter(user -> user.isIn(Names.AUTHENTICATED) && !user.name().equals(Names.ANONYMOUS));
+        .filter(User::isAuthenticated);
   }
 
   private Optional<User> byCertificate(Credential credential) {

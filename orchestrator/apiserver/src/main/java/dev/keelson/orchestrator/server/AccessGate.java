@@ -10,9 +10,6 @@ import dev.keelson.orchestrator.request.Query;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.session.ConsoleLogin;
-import dev.keelson.orchestrator.status.Reason;
-import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.http.HttpCall;
 import java.util.Optional;
@@ -47,8 +44,7 @@ final class AccessGate implements Gate {
       return;
     }
     refuseForeignPage(call, info);
-    if (routes.isSelfAuthorizing(call.method(), info.path()) && user.groups().contains(Names.AUTHENTICATED)
-        && !user.name().equals(User.ANONYMOUS.name())) {
+    if (routes.isSelfAuthorizing(call.method(), info.path()) && user.isAuthenticated()) {
       AuditContext.current().authorized(true, "the route checks permissions itself");
       return;
     }
@@ -63,9 +59,7 @@ final class AccessGate implements Gate {
   private static void refuseForeignPage(HttpCall call, RequestInfo info) {
     if (info.path().startsWith(ProgramRoutes.PREFIX) && call.header("origin").isPresent() && RequestCheck.isUnsafe(call)
         && call.header(RequestCheck.HEADER).isEmpty()) {
-      RequestCheck.problem(call).ifPresent(problem -> {
-        throw new Refusal(Reason.FORBIDDEN, "forbidden: " + problem);
-      });
+      ConsoleLogin.requireOwnPage(call);
     }
   }
 }

@@ -79,9 +79,16 @@ public final class ConsoleLogin {
       return false;
     }
     if (RequestCheck.isUnsafe(call)) {
-      CookieSessions.requireOwnPage(call);
+      requireOwnPage(call);
     }
     return RequestCheck.problem(call).isEmpty();
+  }
+
+  /** Throws a refusal with status 403 unless the console's page has sent the request. */
+  public static void requireOwnPage(HttpCall call) {
+    RequestCheck.problem(call).ifPresent(problem -> {
+      throw new Refusal(Reason.FORBIDDEN, "forbidden: " + problem);
+    });
   }
 
   /** Answers a request, or returns false if its path is no login route. */

@@ -6,8 +6,6 @@ import dev.keelson.console.RequestCheck;
 import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.authn.Authentication;
 import dev.keelson.orchestrator.authn.Credential;
-import dev.keelson.orchestrator.status.Reason;
-import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.http.Header;
@@ -52,13 +50,6 @@ record CookieSessions(Sessions sessions, Authentication authentication) {
   Header end(HttpCall call) {
     handle(call).ifPresent(sessions::end);
     return COOKIE.clear(call);
-  }
-
-  /** Throws a refusal with status 403 unless the console's page has sent the request. */
-  static void requireOwnPage(HttpCall call) {
-    RequestCheck.problem(call).ifPresent(problem -> {
-      throw new Refusal(Reason.FORBIDDEN, "forbidden: " + problem);
-    });
   }
 
   private static Optional<Handle> handle(HttpCall call) {

@@ -32,7 +32,7 @@ record SessionPage(CookieSessions sessions, Tickets tickets, OidcLogin oidc, Sup
       case "GET" -> reply(call, call.user());
       case "POST" -> logIn(call);
       case "DELETE" -> {
-        CookieSessions.requireOwnPage(call.http());
+        ConsoleLogin.requireOwnPage(call.http());
         reply(call, hasOwnCredential(call) ? call.user() : User.ANONYMOUS, sessions.end(call.http()));
       }
       default -> throw Refusals.methodNotAllowed();
@@ -40,7 +40,7 @@ record SessionPage(CookieSessions sessions, Tickets tickets, OidcLogin oidc, Sup
   }
 
   private void logIn(ApiCall call) {
-    CookieSessions.requireOwnPage(call.http());
+    ConsoleLogin.requireOwnPage(call.http());
     if (!Credential.of(call.http()).isEmpty()) {
       throw new Refusal(Reason.CONFLICT, "the browser or a proxy sends a certificate or a token, which takes precedence"
           + " over a session: open the console at the server's own address, without a client certificate");

@@ -24,6 +24,11 @@ public record User(String name, String uid, List<String> groups, Map<String, Lis
     return groups.contains(group);
   }
 
+  /** Checks the name too, because a certificate or a token may name the anonymous user. */
+  public boolean isAuthenticated() {
+    return isIn(Names.AUTHENTICATED) && !name.equals(Names.ANONYMOUS);
+  }
+
   /** With one group more, at the end; the same when it is in it already. */
   public User and(String group) {
     return isIn(group) ? this : new User(name, uid, Stream.concat(groups.stream(), Stream.of(group)).toList(), extra);
