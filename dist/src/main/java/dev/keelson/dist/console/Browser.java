@@ -29,7 +29,7 @@ final class Browser {
   /**
    * Writes a private page that redirects to the link, because every local user can read a command line.
    *
-   * @return empty without a desktop, and for root, as whom no browser should run
+   * @return empty if there is no desktop or the user is root, because a browser should not run as root
    */
   static Optional<Path> writeRedirect(String link, Map<String, String> environment, String user) throws IOException {
     var directory = environment.getOrDefault("XDG_RUNTIME_DIR", "");
