@@ -57,7 +57,7 @@ test('a key is created, edited, compared with its past and deleted', async ({pag
 
 test('keys of Kubernetes have a warning, and a viewer does not see the store', async ({page, viewer, namespace}) => {
   await page.goto(`/ui/store?prefix=/registry/namespaces/${namespace}`);
-  await page.getByRole('link', {name: namespace, exact: true}).last().click();
+  await page.getByRole('row').getByRole('link', {name: namespace, exact: true}).click();
   await expect(page.getByRole('region', {name: 'Value'})).toContainText(namespace);
   await page.getByRole('button', {name: 'Delete'}).click();
   const dialog = page.getByRole('dialog');
