@@ -42,7 +42,7 @@ final class ArchitectureTest {
 
   /** The packages of orchestrator/model. */
   private static final Set<String> MODEL = Set.of("client", "codec", "defaults", "metrics", "object", "pki", "pod",
-      "quota", "rules", "schema", "selector", "status", "user", "value", "volume");
+      "quota", "release", "rules", "schema", "selector", "status", "user", "value", "volume");
 
   @ArchTest
   static final ArchRule gotext_depends_on_nothing = noClasses()
@@ -105,7 +105,7 @@ final class ArchitectureTest {
           "dev.keelson.api.proto.health..", "dev.keelson.gotext..",
           "dev.keelson.orchestrator.client..", "dev.keelson.orchestrator.value..", "dev.keelson.orchestrator.status..",
           "dev.keelson.orchestrator.selector..", "dev.keelson.orchestrator.object..",
-          "dev.keelson.orchestrator.pod.."))));
+          "dev.keelson.orchestrator.pod..", "dev.keelson.orchestrator.release.."))));
 
   /** The TLS package can accept any certificate, so its use is restricted. */
   @ArchTest

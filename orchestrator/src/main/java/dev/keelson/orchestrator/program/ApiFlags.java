@@ -131,6 +131,9 @@ final class ApiFlags {
   boolean allowPrivileged = true;
 
   @Mixin
+  ReleaseFlag emulated = new ReleaseFlag();
+
+  @Mixin
   CertificateNames names = new CertificateNames();
 
   @Mixin
@@ -191,7 +194,7 @@ final class ApiFlags {
 
   private RuntimeConfig runtime() throws IOException {
     try {
-      return RuntimeConfig.of(runtimeConfig);
+      return RuntimeConfig.of(runtimeConfig).emulating(emulated.release());
     } catch (IllegalArgumentException wrong) {
       throw new IOException(wrong.getMessage(), wrong);
     }

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.codec.Format;
 import dev.keelson.orchestrator.codec.SettingsFile;
 import dev.keelson.orchestrator.codec.Target;
 import dev.keelson.orchestrator.defaults.PodDefaults;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.Rules;
 import dev.keelson.orchestrator.rules.pod.PodRules;
 import dev.keelson.orchestrator.schema.Schema;
@@ -54,7 +55,7 @@ final class Manifest {
     var hash = hash(pod + "\nhost:" + nodeName + "\nfile:" + place);
     place(pod, hash, nodeName);
     PodDefaults.pod(pod);
-    var errors = Rules.create(PodRules.POD, true, pod);
+    var errors = Rules.of(Release.LATEST).create(PodRules.POD, true, pod);
     if (!errors.isEmpty()) {
       throw new BadManifest(
           errors.stream().map(each -> each.path() + ": " + each.body()).collect(Collectors.joining(", ")));

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.custom;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.custom.validation.ObjectCheck;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Custom;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.rules.Rules;
@@ -42,14 +43,14 @@ public final class CustomKinds implements Kinds {
 
   @Override
   public List<FieldError> checkCreate(Resource resource, ObjectNode object) {
-    var errors = new ArrayList<>(Rules.create(RULES, resource.namespaced(), object));
+    var errors = new ArrayList<>(Rules.of(Release.LATEST).create(RULES, resource.namespaced(), object));
     errors.addAll(check(resource).errors(object, MissingNode.getInstance()));
     return errors;
   }
 
   @Override
   public List<FieldError> checkUpdate(Resource resource, String subresource, ObjectNode object, ObjectNode old) {
-    var errors = new ArrayList<>(Rules.update(RULES, object, old));
+    var errors = new ArrayList<>(Rules.of(Release.LATEST).update(RULES, object, old));
     errors.addAll(check(resource).errors(object, old));
     return errors;
   }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.kind;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.rules.Rules;
 import dev.keelson.orchestrator.status.FieldError;
@@ -13,6 +14,14 @@ import java.util.stream.Stream;
 
 /** Finds the {@link BuiltInKind} of a resource. */
 public final class BuiltInKinds implements Kinds {
+  private final Release release;
+  private final Rules rules;
+
+  public BuiltInKinds(Release release) {
+    this.release = release;
+    this.rules = Rules.of(release);
+  }
+
   @Override
   public void defaults(Resource resource, ObjectNode object) {
     BuiltInKind.of(resource).fillIn(resource.version().version(), object);
@@ -20,12 +29,12 @@ public final class BuiltInKinds implements Kinds {
 
   @Override
   public void prepareCreate(Resource resource, ObjectNode object, User user) {
-    BuiltInKind.of(resource).strategy().prepareCreate(object, user);
+    BuiltInKind.of(resource).strategy().prepareCreate(object, user, release);
   }
 
   @Override
   public void prepareUpdate(Resource resource, ObjectNode object, ObjectNode old) {
-    BuiltInKind.of(resource).strategy().prepareUpdate(object, old);
+    BuiltInKind.of(resource).strategy().prepareUpdate(object, old, release);
   }
 
   @Override
@@ -43,15 +52,15 @@ public final class BuiltInKinds implements Kinds {
   @Override
   public List<FieldError> checkCreate(Resource resource, ObjectNode object) {
     var kind = BuiltInKind.of(resource);
-    return and(Rules.create(kind.rules(), resource.namespaced(), object),
-        kind.strategy().languages().apply(object, MissingNode.getInstance()));
+    return and(rules.create(kind.rules(), resource.namespaced(), object),
+        kind.strategy().languages().errors(object, MissingNode.getInstance(), release));
   }
 
   /** New events say more of themselves than those of the core group, which they are stored as. */
   @Override
   public List<FieldError> checkAsked(Resource requested, Resource resource, ObjectNode object) {
     return requested.group().equals("events.k8s.io")
-        ? Rules.create(BuiltInKind.of(requested).rules(), requested.namespaced(),
+        ? rules.create(BuiltInKind.of(requested).rules(), requested.namespaced(),
             BuiltInKind.fromStored(requested, resource, object.deepCopy()))
         : List.of();
   }
@@ -60,11 +69,12 @@ public final class BuiltInKinds implements Kinds {
   public List<FieldError> checkUpdate(Resource resource, String subresource, ObjectNode object, ObjectNode old) {
     var kind = BuiltInKind.of(resource);
     return switch (subresource) {
-      case "" -> and(Rules.update(kind.rules(), object, old), kind.strategy().languages().apply(object, old));
-      case "status" -> Rules.status(kind.rules(), object, old);
-      case "approval" -> Rules.approval(object, old);
-      case "ephemeralcontainers" -> Rules.ephemeralContainers(object, old);
-      case "resize" -> Rules.resize(object, old);
+      case "" ->
+          and(rules.update(kind.rules(), object, old), kind.strategy().languages().errors(object, old, release));
+      case "status" -> rules.status(kind.rules(), object, old);
+      case "approval" -> rules.approval(object, old);
+      case "ephemeralcontainers" -> rules.ephemeralContainers(object, old);
+      case "resize" -> rules.resize(object, old);
       default -> List.of();
     };
   }

@@ -4,8 +4,6 @@ import static dev.keelson.orchestrator.defaults.Defaults.withStatus;
 import static dev.keelson.orchestrator.kind.BuiltInKind.kind;
 import static dev.keelson.orchestrator.selector.SelectableFields.NAMES;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.allocate.CarryOver;
 import dev.keelson.orchestrator.convert.Conversion;
 import dev.keelson.orchestrator.defaults.CoreDefaults;
@@ -28,13 +26,12 @@ import dev.keelson.orchestrator.table.StorageColumns;
 import dev.keelson.orchestrator.table.Tables;
 import dev.keelson.orchestrator.table.WorkloadColumns;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /** The kinds of the core group, {@code v1}, as {@link EveryKind} has the others. */
 final class CoreKinds {
   private static final String CORE = "";
 
-  private static final BiConsumer<ObjectNode, JsonNode> POD_TEMPLATE = OffFeatures.ofPods("spec", "template", "spec");
+  private static final Strategy.Step POD_TEMPLATE = OffFeatures.ofPods("spec", "template", "spec");
 
   static final List<BuiltInKind> ALL = List.of(
       kind(CORE, "Binding",

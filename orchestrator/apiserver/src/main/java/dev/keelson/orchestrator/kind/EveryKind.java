@@ -5,8 +5,6 @@ import static dev.keelson.orchestrator.kind.BuiltInKind.kind;
 import static dev.keelson.orchestrator.kind.BuiltInKind.plain;
 import static dev.keelson.orchestrator.selector.SelectableFields.NAMES;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.match.ExpressionCheck;
 import dev.keelson.orchestrator.admission.policy.PolicyExpressions;
 import dev.keelson.orchestrator.convert.Conversion;
@@ -33,7 +31,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,7 +46,7 @@ final class EveryKind {
   private static final String FLOW_CONTROL = "flowcontrol.apiserver.k8s.io";
   private static final String ADMISSION = "admissionregistration.k8s.io";
 
-  private static final BiConsumer<ObjectNode, JsonNode> POD_TEMPLATE = OffFeatures.ofPods("spec", "template", "spec");
+  private static final Strategy.Step POD_TEMPLATE = OffFeatures.ofPods("spec", "template", "spec");
 
   private static final List<BuiltInKind> WORKLOADS = List.of(
       kind("apps", "ControllerRevision",

@@ -4,8 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.release.Feature;
+import dev.keelson.orchestrator.release.Release;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -30,27 +31,32 @@ final class OffFeatures {
   private OffFeatures() {}
 
   /** Of persistent volumes and their claims. */
-  static void dropOfVolume(JsonNode volume, JsonNode old) {
-    drop(volume.path("spec"), old.path("spec"), "volumeAttributesClassName");
+  static void dropOfVolume(JsonNode volume, JsonNode old, Release release) {
+    if (!release.has(Feature.VOLUME_ATTRIBUTES_CLASS)) {
+      drop(volume.path("spec"), old.path("spec"), "volumeAttributesClassName");
+    }
   }
 
   /** MaxUnavailableStatefulSet, and those of its pods. */
-  static void dropOfStatefulSet(ObjectNode set, JsonNode old) {
+  static void dropOfStatefulSet(ObjectNode set, JsonNode old, Release release) {
     var rolling = "/spec/updateStrategy/rollingUpdate";
     drop(set.at(rolling), old.at(rolling), "maxUnavailable");
-    ofPods("spec", "template", "spec").accept(set, old);
+    ofPods("spec", "template", "spec").apply(set, old, release);
   }
 
   /** HPAConfigurableTolerance. */
-  static void dropOfAutoscaler(JsonNode autoscaler, JsonNode old) {
+  static void dropOfAutoscaler(JsonNode autoscaler, JsonNode old, Release release) {
+    if (release.has(Feature.HPA_CONFIGURABLE_TOLERANCE)) {
+      return;
+    }
     for (var rules : List.of("/spec/behavior/scaleUp", "/spec/behavior/scaleDown")) {
       drop(autoscaler.at(rules), old.at(rules), "tolerance");
     }
   }
 
   /** @param path to the pod's spec in objects of a kind */
-  static BiConsumer<ObjectNode, JsonNode> ofPods(String... path) {
-    return (object, old) -> dropOfPod(at(object, path), at(old, path));
+  static Strategy.Step ofPods(String... path) {
+    return (object, old, _) -> dropOfPod(at(object, path), at(old, path));
   }
 
   private static JsonNode at(JsonNode object, String... path) {

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.kind;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.user.User;
 import java.util.List;
@@ -20,13 +21,22 @@ import java.util.function.Consumer;
  *     when there is none
  */
 record Strategy(
-    BiConsumer<ObjectNode, JsonNode> off,
+    Step off,
     BiConsumer<ObjectNode, User> creation,
     BiConsumer<ObjectNode, ObjectNode> change,
-    BiFunction<ObjectNode, JsonNode, List<FieldError>> languages) {
+    Languages languages) {
+  /** A change that depends on the release. */
+  interface Step {
+    /** The old object is missing when the object is created. */
+    void apply(ObjectNode object, JsonNode old, Release release);
+  }
+
+  interface Languages {
+    List<FieldError> errors(ObjectNode object, JsonNode old, Release release);
+  }
+
   /** Objects are stored as they come. */
-  static final Strategy PLAIN =
-      new Strategy((object, old) -> {}, (object, user) -> {}, (object, old) -> {}, (object, old) -> List.of());
+  static final Strategy PLAIN = new Strategy((_, _, _) -> {}, (_, _) -> {}, (_, _) -> {}, (_, _, _) -> List.of());
 
   static Strategy create(Consumer<ObjectNode> creation) {
     return create((object, _) -> creation.accept(object));
@@ -41,7 +51,7 @@ record Strategy(
     return new Strategy(off, creation.andThen((object, _) -> more.accept(object)), change, languages);
   }
 
-  Strategy without(BiConsumer<ObjectNode, JsonNode> features) {
+  Strategy without(Step features) {
     return new Strategy(features, creation, change, languages);
   }
 
@@ -50,16 +60,20 @@ record Strategy(
   }
 
   Strategy check(BiFunction<ObjectNode, JsonNode, List<FieldError>> errors) {
+    return checkByRelease((object, old, _) -> errors.apply(object, old));
+  }
+
+  Strategy checkByRelease(Languages errors) {
     return new Strategy(off, creation, change, errors);
   }
 
-  void prepareCreate(ObjectNode object, User user) {
-    off.accept(object, MissingNode.getInstance());
+  void prepareCreate(ObjectNode object, User user, Release release) {
+    off.apply(object, MissingNode.getInstance(), release);
     creation.accept(object, user);
   }
 
-  void prepareUpdate(ObjectNode object, ObjectNode old) {
-    off.accept(object, old);
+  void prepareUpdate(ObjectNode object, ObjectNode old, Release release) {
+    off.apply(object, old, release);
     change.accept(object, old);
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.resource;
 
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.Schema;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -52,7 +53,7 @@ public final class Registry {
 
   /** Those that an operator has chosen; what is not served is stored all the same. */
   public static Registry builtIn(Schema schema, RuntimeConfig config) {
-    return new Registry(new ResourceTable(schema).read(), config, List.of());
+    return new Registry(new ResourceTable(schema, config.release()).read(), config, List.of());
   }
 
   /**
@@ -62,6 +63,11 @@ public final class Registry {
    */
   public Registry withCustom(List<Resource> custom) {
     return new Registry(builtIn, config, custom);
+  }
+
+  /** The release of Kubernetes whose API this is. */
+  public Release release() {
+    return config.release();
   }
 
   public Optional<Resource> find(GroupVersion version, String plural) {

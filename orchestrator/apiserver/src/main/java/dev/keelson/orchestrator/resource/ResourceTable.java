@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.resource;
 
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.schema.StructShape;
 import java.io.IOException;
@@ -11,19 +12,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads resources.tsv, whose header explains the columns. */
 final class ResourceTable {
   private static final String FILE = "resources.tsv";
   private static final String NOTHING = "-";
+  private static final String SINCE = "since=";
 
   private final Schema schema;
+  private final Release release;
 
   /** Shapes of built-in kinds are there anyway. */
   private record Known(StructShape get) implements Supplier<StructShape> {}
 
-  ResourceTable(Schema schema) {
+  ResourceTable(Schema schema, Release release) {
     this.schema = schema;
+    this.release = release;
   }
 
   List<Resource> read() {
@@ -55,9 +60,15 @@ final class ResourceTable {
         .orElseThrow(() -> new IllegalStateException("no schema for " + groupVersion + " " + kind));
   }
 
-  private static Set<Trait> traits(String cell) {
-    return list(cell).stream().map(name -> Trait.valueOf(name.toUpperCase(Locale.ROOT)))
-        .collect(Collectors.toSet());
+  private Set<Trait> traits(String cell) {
+    return list(cell).stream().flatMap(this::trait).collect(Collectors.toSet());
+  }
+
+  private Stream<Trait> trait(String name) {
+    if (name.startsWith(SINCE)) {
+      return release.atLeast(Release.parse(name.substring(SINCE.length()))) ? Stream.empty() : Stream.of(Trait.HIDDEN);
+    }
+    return Stream.of(Trait.valueOf(name.toUpperCase(Locale.ROOT)));
   }
 
   private static List<String> list(String cell) {

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.resource;
 
+import dev.keelson.orchestrator.release.Release;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,10 +13,11 @@ import java.util.stream.Stream;
  * setting wins.
  *
  * @param choices by {@code api/all}, {@code api/beta}, {@code apps/v1}, {@code apps/v1/deployments}
+ * @param release {@code --emulated-version}
  */
-public record RuntimeConfig(Map<String, Boolean> choices) {
+public record RuntimeConfig(Map<String, Boolean> choices, Release release) {
   /** Serves what Kubernetes serves by default, and its removed versions. */
-  public static final RuntimeConfig USUAL = new RuntimeConfig(Map.of());
+  public static final RuntimeConfig USUAL = new RuntimeConfig(Map.of(), Release.LATEST);
 
   private static final Pattern CHOICE = Pattern.compile("([^=/]+(?:/[^=/]+){0,2})(?:=(true|false|))?");
 
@@ -39,7 +41,11 @@ public record RuntimeConfig(Map<String, Boolean> choices) {
       var name = choice.group(1).matches("v\\d+") ? "api/" + choice.group(1) : choice.group(1);
       choices.put(name, !"false".equals(choice.group(2)));
     }
-    return new RuntimeConfig(choices);
+    return new RuntimeConfig(choices, Release.LATEST);
+  }
+
+  public RuntimeConfig emulating(Release other) {
+    return new RuntimeConfig(choices, other);
   }
 
   boolean serves(Resource resource) {

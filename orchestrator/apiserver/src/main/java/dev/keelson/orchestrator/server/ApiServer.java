@@ -9,7 +9,6 @@ import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.LiveKeys;
 import dev.keelson.orchestrator.server.background.Announcer;
 import dev.keelson.orchestrator.server.page.ProgramRoutes;
-import dev.keelson.orchestrator.server.page.VersionPage;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.grpc.CallMetrics;
@@ -31,8 +30,6 @@ import java.util.random.RandomGenerator;
 
 /** A running API server. */
 public final class ApiServer implements AutoCloseable {
-  public static final String VERSION = VersionPage.GIT_VERSION;
-
   /** Watches are ended, then connections are closed. */
   private static final Duration GRACE = Duration.ofSeconds(2);
 

@@ -225,7 +225,7 @@ final class Wiring {
   }
 
   private EndpointWiring pipelines(ServiceAllocator allocator) {
-    var kinds = new AllKinds(new BuiltInKinds(), new CustomKinds());
+    var kinds = new AllKinds(new BuiltInKinds(settings.runtime().release()), new CustomKinds());
     var admission = Plugins.standard(lookup,
         (user, verb, group, resource, name) -> access.authorizer()
             .decide(Attributes.ofResource(user, verb, group, resource, "", name)).isAllowed(),
@@ -307,7 +307,7 @@ final class Wiring {
     return new Pages().list(discovery::paths)
         .add("/openapi/v2", openApi::v2)
         .addTree("/openapi/v3", openApi::v3)
-        .addService("/version", new VersionPage())
+        .addService("/version", new VersionPage(settings.runtime().release()))
         .addTree("/healthz", healthz).addTree("/livez", livez).addTree("/readyz", readyz)
         .add("/metrics/slis", HealthPage.indicators(List.of(healthz, livez, readyz)))
         .addService(IssuerDocuments.CONFIGURATION_PATH, text("application/json", () -> documents.get().configuration()))

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.Rules;
 import dev.keelson.orchestrator.schema.AnyShape;
 import dev.keelson.orchestrator.schema.Kind;
@@ -54,9 +55,9 @@ final class AnyObjectPropertiesTest {
       var object = object(kind, random);
       var old = random.nextBoolean() ? object(kind, random) : object.deepCopy();
       known(kind).fillIn(kind.version(), object);
-      Rules.create(known(kind).rules(), !kind.clusterScoped(), object);
-      Rules.update(known(kind).rules(), object, old);
-      Rules.status(known(kind).rules(), object, old);
+      Rules.of(Release.LATEST).create(known(kind).rules(), !kind.clusterScoped(), object);
+      Rules.of(Release.LATEST).update(known(kind).rules(), object, old);
+      Rules.of(Release.LATEST).status(known(kind).rules(), object, old);
     }
   }
 

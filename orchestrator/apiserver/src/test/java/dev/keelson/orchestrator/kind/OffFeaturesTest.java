@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.release.Release;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,9 +27,9 @@ final class OffFeaturesTest {
   void they_go_unless_the_object_had_them(String group, String kind, String spec, String kept) {
     var off = BuiltInKind.of(group, kind).strategy().off();
     var object = Yaml.object("{spec: " + spec + "}");
-    off.accept(object, object.deepCopy());
+    off.apply(object, object.deepCopy(), Release.V1_32);
     assertEquals(Yaml.node(spec), object.path("spec"));
-    off.accept(object, MissingNode.getInstance());
+    off.apply(object, MissingNode.getInstance(), Release.V1_32);
     assertEquals(Yaml.node(kept), object.path("spec"));
   }
 

@@ -2,31 +2,36 @@ package dev.keelson.orchestrator.kind;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.Rules;
 import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.status.FieldError;
 import java.util.List;
 
 /** What is wrong with objects of a kind, a line each. Metadata that every object has is put in where it is left out. */
-record RuleErrors(String group, String kind, boolean namespaced) {
+record RuleErrors(String group, String kind, boolean namespaced, Release release) {
   static RuleErrors namespaced(String group, String kind) {
-    return new RuleErrors(group, kind, true);
+    return new RuleErrors(group, kind, true, Release.LATEST);
   }
 
   static RuleErrors cluster(String group, String kind) {
-    return new RuleErrors(group, kind, false);
+    return new RuleErrors(group, kind, false, Release.LATEST);
+  }
+
+  RuleErrors in(Release other) {
+    return new RuleErrors(group, kind, namespaced, other);
   }
 
   String created(String yaml) {
-    return lines(Rules.create(rules(), namespaced, object(yaml)));
+    return lines(Rules.of(release).create(rules(), namespaced, object(yaml)));
   }
 
   String updated(String old, String yaml) {
-    return lines(Rules.update(rules(), object(yaml), object(old)));
+    return lines(Rules.of(release).update(rules(), object(yaml), object(old)));
   }
 
   String status(String old, String yaml) {
-    return lines(Rules.status(rules(), object(yaml), object(old)));
+    return lines(Rules.of(release).status(rules(), object(yaml), object(old)));
   }
 
   private KindRules rules() {

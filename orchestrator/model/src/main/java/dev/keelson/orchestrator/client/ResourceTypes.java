@@ -6,6 +6,7 @@ import java.util.Set;
 /** The resources that programs of this project work with, each in the version that they read and write. */
 public final class ResourceTypes {
   private static final Set<ResourceType> NAMED = new HashSet<>();
+  private static final Set<ResourceType> NEWER = new HashSet<>();
 
   public static final ResourceType PODS = type("", "v1", "pods", "Pod");
   public static final ResourceType NODES = type("", "v1", "nodes", "Node");
@@ -49,10 +50,31 @@ public final class ResourceTypes {
   public static final ResourceType STORAGE_CLASSES = type("storage.k8s.io", "v1", "storageclasses", "StorageClass");
   public static final ResourceType CSI_NODES = type("storage.k8s.io", "v1", "csinodes", "CSINode");
 
+  public static final ResourceType SERVICE_CIDRS = newer("networking.k8s.io", "servicecidrs", "ServiceCIDR");
+  public static final ResourceType IP_ADDRESSES = newer("networking.k8s.io", "ipaddresses", "IPAddress");
+  public static final ResourceType VOLUME_ATTRIBUTES_CLASSES =
+      newer("storage.k8s.io", "volumeattributesclasses", "VolumeAttributesClass");
+  public static final ResourceType DEVICE_CLASSES = newer("resource.k8s.io", "deviceclasses", "DeviceClass");
+  public static final ResourceType RESOURCE_CLAIMS = newer("resource.k8s.io", "resourceclaims", "ResourceClaim");
+  public static final ResourceType RESOURCE_CLAIM_TEMPLATES =
+      newer("resource.k8s.io", "resourceclaimtemplates", "ResourceClaimTemplate");
+  public static final ResourceType RESOURCE_SLICES = newer("resource.k8s.io", "resourceslices", "ResourceSlice");
+
   /** Each of these. */
   public static final Set<ResourceType> ALL = Set.copyOf(NAMED);
 
   private ResourceTypes() {}
+
+  /** Whether a server may lack it, because it runs or emulates an older release. Then there are no such objects. */
+  public static boolean isNewer(ResourceType type) {
+    return NEWER.contains(type);
+  }
+
+  private static ResourceType newer(String group, String plural, String kind) {
+    var type = type(group, "v1", plural, kind);
+    NEWER.add(type);
+    return type;
+  }
 
   private static ResourceType type(String group, String version, String plural, String kind) {
     var type = new ResourceType(group, version, plural, kind);

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.rules;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.access.AccessRules;
 import dev.keelson.orchestrator.rules.check.Change;
 import dev.keelson.orchestrator.rules.check.FieldValue;
@@ -16,12 +17,20 @@ import java.util.List;
  * dev.keelson.orchestrator.status.Refusals#invalid}, or none.
  */
 public final class Rules {
-  private Rules() {}
+  private final Release release;
+
+  private Rules(Release release) {
+    this.release = release;
+  }
+
+  public static Rules of(Release release) {
+    return new Rules(release);
+  }
 
   /** Of an object that is to be created; a name has been generated and defaults are filled in. */
-  public static List<FieldError> create(KindRules rules, boolean namespaced, ObjectNode object) {
+  public List<FieldError> create(KindRules rules, boolean namespaced, ObjectNode object) {
     var errors = new ArrayList<FieldError>();
-    var value = FieldValue.of(object, errors);
+    var value = FieldValue.of(object, errors, release);
     Metadata.created(value.at("metadata"), rules.names(), namespaced);
     finalizers(rules, value);
     rules.check().on(value);
@@ -29,7 +38,7 @@ public final class Rules {
   }
 
   /** Of an object that is to take the old one's place. */
-  public static List<FieldError> update(KindRules rules, ObjectNode object, ObjectNode old) {
+  public List<FieldError> update(KindRules rules, ObjectNode object, ObjectNode old) {
     return changed(object, old, (now, before) -> {
       finalizers(rules, now);
       rules.change().on(now, before);
@@ -37,22 +46,22 @@ public final class Rules {
   }
 
   /** Of an object whose status is to be written; the rest has been taken from the old one. */
-  public static List<FieldError> status(KindRules rules, ObjectNode object, ObjectNode old) {
+  public List<FieldError> status(KindRules rules, ObjectNode object, ObjectNode old) {
     return changed(object, old, rules.status());
   }
 
   /** Of a pod to which containers are added through its subresource. */
-  public static List<FieldError> ephemeralContainers(ObjectNode pod, ObjectNode old) {
+  public List<FieldError> ephemeralContainers(ObjectNode pod, ObjectNode old) {
     return changed(pod, old, PodChanges::ephemeralChanged);
   }
 
   /** Of a pod whose resources are changed through its subresource. */
-  public static List<FieldError> resize(ObjectNode pod, ObjectNode old) {
+  public List<FieldError> resize(ObjectNode pod, ObjectNode old) {
     return changed(pod, old, PodChanges::resized);
   }
 
   /** Of a certificate request that is approved or denied through its subresource. */
-  public static List<FieldError> approval(ObjectNode request, ObjectNode old) {
+  public List<FieldError> approval(ObjectNode request, ObjectNode old) {
     return changed(request, old, AccessRules::decided);
   }
 
@@ -62,10 +71,10 @@ public final class Rules {
     }
   }
 
-  private static List<FieldError> changed(ObjectNode object, ObjectNode old, Change change) {
+  private List<FieldError> changed(ObjectNode object, ObjectNode old, Change change) {
     var errors = new ArrayList<FieldError>();
-    var value = FieldValue.of(object, errors);
-    var before = FieldValue.of(old, new ArrayList<>());
+    var value = FieldValue.of(object, errors, release);
+    var before = FieldValue.of(old, new ArrayList<>(), release);
     Metadata.updated(value.at("metadata"), before.at("metadata"));
     change.on(value, before);
     return errors;

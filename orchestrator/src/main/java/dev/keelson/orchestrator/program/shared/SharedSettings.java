@@ -41,12 +41,13 @@ public final class SharedSettings {
       "cluster-cidr", "allocate-node-cidrs", "load-balancer-pool", "service-account-issuer",
       "enable-admission-plugins", "disable-admission-plugins", "runtime-config", "api-virtual-address",
       "pod-network", "disable-network-policy", "disable-kube-proxy",
-      "history-retention", "history-max-bytes", "history-include", "console")).toList();
+      "history-retention", "history-max-bytes", "history-include", "console", "emulated-version")).toList();
 
   /** What a cluster has if its record was written by a version without these flags. */
   private static final Map<String, String> UNRECORDED =
       Map.of("pod-network", "auto", "disable-network-policy", "false", "disable-kube-proxy", "false",
-          "history-retention", "24h", "history-max-bytes", "64Mi", "history-include", "", "console", "true");
+          "history-retention", "24h", "history-max-bytes", "64Mi", "history-include", "", "console", "true",
+          "emulated-version", "");
 
   /** Lists whose order has no meaning. */
   private static final Set<String> UNORDERED =

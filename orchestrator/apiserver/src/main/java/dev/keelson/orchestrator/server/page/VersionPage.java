@@ -4,26 +4,30 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.gotext.Product;
 import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.release.Release;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /** /version: the Kubernetes version of this API, from which clients derive what they can use. */
 public final class VersionPage implements Page {
-  static final String MAJOR = "1";
-  static final String MINOR = "32";
-  public static final String GIT_VERSION = "v1.32.5+keelson";
+  private final ObjectNode version = JsonNodeFactory.instance.objectNode();
 
-  private final ObjectNode version = JsonNodeFactory.instance.objectNode()
-      .put("major", MAJOR)
-      .put("minor", MINOR)
-      .put("gitVersion", GIT_VERSION)
-      .put("gitCommit", commit())
-      .put("gitTreeState", "clean")
-      .put("buildDate", "1970-01-01T00:00:00Z")
-      .put("goVersion", "java" + Runtime.version().feature())
-      .put("compiler", "javac")
-      .put("platform", "linux/" + Product.architecture());
+  public VersionPage(Release release) {
+    var minor = String.valueOf(release.minor());
+    version.put("major", "1").put("minor", minor);
+    if (release.atLeast(Release.V1_33)) {
+      version.put("emulationMajor", "1").put("emulationMinor", minor)
+          .put("minCompatibilityMajor", "1").put("minCompatibilityMinor", String.valueOf(release.minor() - 1));
+    }
+    version.put("gitVersion", release.gitVersion())
+        .put("gitCommit", commit())
+        .put("gitTreeState", "clean")
+        .put("buildDate", "1970-01-01T00:00:00Z")
+        .put("goVersion", "java" + Runtime.version().feature())
+        .put("compiler", "javac")
+        .put("platform", "linux/" + Product.architecture());
+  }
 
   /** Of the source that this was built from, as the build has noted it; empty where there was no repository. */
   private static String commit() {

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.client.ChangeEvent;
 import dev.keelson.orchestrator.client.ChangeStream;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
+import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.object.Metadata;
@@ -142,6 +143,9 @@ public final class Informer implements AutoCloseable {
     if (refused.reason() == Reason.NOT_FOUND && !type.group().isEmpty()) {
       LOG.debug("{} is not served", type);
       objects.keys().forEach(this::remove);
+      if (ResourceTypes.isNewer(type)) {
+        synced.complete(null);
+      }
       pause();
       return;
     }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.keelson.orchestrator.release.Feature;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,21 +25,38 @@ public final class FieldValue {
   private final String step;
   private final JsonNode node;
   private final List<FieldError> errors;
+  private final Release release;
 
-  private FieldValue(@Nullable FieldValue parent, String step, JsonNode node, List<FieldError> errors) {
+  private FieldValue(
+      @Nullable FieldValue parent, String step, JsonNode node, List<FieldError> errors, Release release) {
     this.parent = parent;
     this.step = step;
     this.node = node;
     this.errors = errors;
+    this.release = release;
   }
 
   /** A whole object. */
+  public static FieldValue of(JsonNode object, List<FieldError> errors, Release release) {
+    return new FieldValue(null, "", object, errors, release);
+  }
+
+  /** For rules that are the same in every release. */
   public static FieldValue of(JsonNode object, List<FieldError> errors) {
-    return new FieldValue(null, "", object, errors);
+    return of(object, errors, Release.LATEST);
+  }
+
+  /** The release whose rules apply. */
+  public Release release() {
+    return release;
+  }
+
+  public boolean enabled(Feature feature) {
+    return release.has(feature);
   }
 
   public FieldValue at(String field) {
-    return new FieldValue(this, parent == null ? field : "." + field, node.path(field), errors);
+    return new FieldValue(this, parent == null ? field : "." + field, node.path(field), errors, release);
   }
 
   public FieldValue at(String first, String second) {
@@ -50,17 +69,17 @@ public final class FieldValue {
 
   /** An item of a list. */
   public FieldValue at(int index) {
-    return new FieldValue(this, "[" + index + "]", node.path(index), errors);
+    return new FieldValue(this, "[" + index + "]", node.path(index), errors, release);
   }
 
   /** An entry of a map. */
   public FieldValue key(String key) {
-    return new FieldValue(this, "[" + key + "]", node.path(key), errors);
+    return new FieldValue(this, "[" + key + "]", node.path(key), errors, release);
   }
 
   /** Another value in the same place: the old one, or one that was put together for a check. */
   public FieldValue with(JsonNode value) {
-    return new FieldValue(parent, step, value, errors);
+    return new FieldValue(parent, step, value, errors, release);
   }
 
   /** The items of a list; none where there is no list. */

@@ -1,0 +1,46 @@
+package dev.keelson.orchestrator.release;
+
+import static dev.keelson.orchestrator.release.Release.V1_33;
+import static dev.keelson.orchestrator.release.Release.V1_34;
+import static dev.keelson.orchestrator.release.Release.V1_35;
+import static dev.keelson.orchestrator.release.Release.V1_36;
+
+/** Kubernetes' feature gates that were off in 1.32, each with the release that turned it on by default. */
+public enum Feature {
+  // Pods
+  IN_PLACE_POD_VERTICAL_SCALING(V1_33),
+  USER_NAMESPACES_SUPPORT(V1_33),
+  SUPPLEMENTAL_GROUPS_POLICY(V1_33),
+  POD_LEVEL_RESOURCES(V1_34),
+  POD_OBSERVED_GENERATION_TRACKING(V1_34),
+  CONTAINER_RESTART_RULES(V1_35),
+  IMAGE_VOLUME(V1_35),
+
+  // Workloads
+  HPA_CONFIGURABLE_TOLERANCE(V1_35),
+
+  // Network
+  MULTI_CIDR_SERVICE_ALLOCATOR(V1_33),
+
+  // Storage
+  VOLUME_ATTRIBUTES_CLASS(V1_34),
+
+  // Devices
+  DYNAMIC_RESOURCE_ALLOCATION(V1_34),
+
+  // Admission
+  MUTATING_ADMISSION_POLICY(V1_36),
+
+  // Access and the server itself
+  COMPONENT_STATUSZ(V1_36);
+
+  private final Release since;
+
+  Feature(Release since) {
+    this.since = since;
+  }
+
+  Release since() {
+    return since;
+  }
+}

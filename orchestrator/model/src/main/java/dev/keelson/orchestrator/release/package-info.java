@@ -1,0 +1,11 @@
+/**
+ * The releases of Kubernetes whose API a server can present, and the features that each of them enables.
+ *
+ * <p>Enter at {@link dev.keelson.orchestrator.release.Release}. No state.
+ *
+ * <p>Must not know: objects, storage, HTTP.
+ */
+@NullMarked
+package dev.keelson.orchestrator.release;
+
+import org.jspecify.annotations.NullMarked;
