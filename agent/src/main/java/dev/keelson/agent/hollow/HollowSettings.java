@@ -1,6 +1,7 @@
 package dev.keelson.agent.hollow;
 
 import dev.keelson.agent.node.NodeInfo.Machine;
+import dev.keelson.orchestrator.release.Release;
 import java.util.Map;
 
 /**
@@ -14,7 +15,7 @@ import java.util.Map;
 public record HollowSettings(
     int nodes, String prefix, Map<String, String> capacity, Latency latency, boolean events, int inFlightMax) {
   static final Machine MACHINE =
-      new Machine("amd64", "6.1.0-hollow", "Keelson hollow node", "hollow://0.1.0", "v1.32.0");
+      new Machine("amd64", "6.1.0-hollow", "Keelson hollow node", "hollow://0.1.0", "v" + Release.LATEST + ".0");
 
   public HollowSettings {
     capacity = Map.copyOf(capacity);

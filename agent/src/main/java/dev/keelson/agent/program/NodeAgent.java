@@ -70,6 +70,7 @@ import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.event.EventWriter;
 import dev.keelson.orchestrator.client.informer.Informer;
 import dev.keelson.orchestrator.client.informer.Listener;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.value.Quantity;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
@@ -91,7 +92,7 @@ final class NodeAgent {
 
   /** The kubelet version that the agent is compatible with, and its own release for {@code keelson status}. */
   private static final String KUBELET_VERSION =
-      "v1.32.0+keelson." + Product.version().replaceAll("[^\\p{Alnum}.]", "-");
+      "v" + Release.LATEST + ".0+keelson." + Product.version().replaceAll("[^\\p{Alnum}.]", "-");
 
   static final Path LOGS = Path.of("/var/log/pods");
   static final Path CONTAINERD_STATE = Path.of("/run/keelson/containerd");

@@ -10,6 +10,7 @@ import dev.keelson.agent.pod.probe.wire.HttpGet;
 import dev.keelson.agent.pod.probe.wire.Port;
 import dev.keelson.agent.pod.probe.wire.Port.BadPort;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.release.Release;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -19,7 +20,7 @@ import java.time.InstantSource;
  * there is none.
  */
 public final class Hooks {
-  private static final String AGENT = "kube-lifecycle/1.32";
+  private static final String AGENT = "kube-lifecycle/" + Release.LATEST;
 
   private final Commands commands;
   private final InstantSource clock;

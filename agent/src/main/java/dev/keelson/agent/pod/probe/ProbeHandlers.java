@@ -11,6 +11,7 @@ import dev.keelson.agent.pod.probe.wire.HttpGet;
 import dev.keelson.agent.pod.probe.wire.Port;
 import dev.keelson.agent.pod.probe.wire.Port.BadPort;
 import dev.keelson.gotext.GoDuration;
+import dev.keelson.orchestrator.release.Release;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -24,7 +25,7 @@ import java.util.List;
 record ProbeHandlers(Commands commands, InstantSource clock, JsonNode container, String containerId,
     String podAddress) {
   /** The User-Agent of kubelet; some servers accept its requests without authentication. */
-  private static final String AGENT = "kube-probe/1.32";
+  private static final String AGENT = "kube-probe/" + Release.LATEST;
 
   private static final int WELL_FROM = 200;
   private static final int REDIRECT_FROM = 300;

@@ -82,7 +82,7 @@ final class HooksTest {
     } finally {
       server.stop(0);
     }
-    assertEquals(List.of("/started kube-lifecycle/1.32"), ran);
+    assertEquals(List.of("/started kube-lifecycle/1.36"), ran);
   }
 
   @Test
