@@ -207,7 +207,7 @@ final class EveryKind {
       plain("authorization.k8s.io", "SubjectAccessReview"));
 
   private static final Map<String, BuiltInKind> BY_NAME =
-      Stream.of(CoreKinds.ALL, WORKLOADS, POLICY, NETWORK, STORAGE_KINDS, ACCESS, EXTENSIONS, QUESTIONS)
+      Stream.of(CoreKinds.ALL, DeviceKinds.ALL, WORKLOADS, POLICY, NETWORK, STORAGE_KINDS, ACCESS, EXTENSIONS, QUESTIONS)
           .flatMap(List::stream)
           .collect(Collectors.toUnmodifiableMap(kind -> name(kind.group(), kind.kind()), Function.identity()));
 
