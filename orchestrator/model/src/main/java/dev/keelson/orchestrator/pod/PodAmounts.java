@@ -22,9 +22,10 @@ public final class PodAmounts {
     return limits.plus(Amounts.of(spec.path("overhead")).only(limits.positive().names()));
   }
 
-  /** The limit of the pod's cgroup. Empty unless every container has a limit for the resource. */
+  /** The limit of the pod's cgroup. Empty unless the pod itself or every container has a limit for the resource. */
   public static Optional<Quantity> cgroupLimit(JsonNode spec, String resource) {
-    boolean limited = Containers.withResources(spec).stream().allMatch(each -> limitsOf(each).isPositive(resource));
+    boolean limited = limitsOf(spec).isPositive(resource)
+        || Containers.withResources(spec).stream().allMatch(each -> limitsOf(each).isPositive(resource));
     return limited ? limits(spec).find(resource) : Optional.empty();
   }
 
@@ -44,6 +45,22 @@ public final class PodAmounts {
     return requestsOf(spec).over(together).plus(Amounts.of(spec.path("overhead")));
   }
 
+  /** The requests of the containers together, without pod-level resources and overhead. */
+  public static Amounts containerRequests(JsonNode spec) {
+    return together(spec, PodAmounts::requestsOf);
+  }
+
+  /** The limits of the containers together, without pod-level resources and overhead. */
+  public static Amounts containerLimits(JsonNode spec) {
+    return together(spec, PodAmounts::limitsOf);
+  }
+
+  /** Whether {@code spec.resources} has a request or a limit. */
+  public static boolean hasPodLevel(JsonNode spec) {
+    return !spec.path("resources").path("requests").isEmpty() || !spec.path("resources").path("limits").isEmpty();
+  }
+
+  /** Of a container, or the pod-level requests of a pod's spec. */
   public static Amounts requestsOf(JsonNode container) {
     return Amounts.of(container.path("resources").path("requests"));
   }
@@ -72,7 +89,7 @@ public final class PodAmounts {
     return together.plus(sidecars).max(before);
   }
 
-  private static boolean isSidecar(JsonNode container) {
+  static boolean isSidecar(JsonNode container) {
     return container.path("restartPolicy").asText("").equals("Always");
   }
 }

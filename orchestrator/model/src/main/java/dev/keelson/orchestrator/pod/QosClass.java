@@ -17,11 +17,14 @@ public enum QosClass {
     this.text = text;
   }
 
-  /** A quantity of zero counts as not set, and a request that is not set as equal to the limit. */
+  /**
+   * A quantity of zero counts as not set, and a request that is not set as equal to the limit. Pod-level resources
+   * replace those of the containers.
+   */
   public static QosClass of(JsonNode spec) {
     boolean anySet = false;
     boolean allGuaranteed = true;
-    for (var container : Containers.withResources(spec)) {
+    for (JsonNode container : PodAmounts.hasPodLevel(spec) ? List.of(spec) : Containers.withResources(spec)) {
       var requests = PodAmounts.requestsOf(container);
       var limits = PodAmounts.limitsOf(container);
       for (var resource : RESOURCES) {
