@@ -15,6 +15,7 @@ final class GnosticSchema {
       written.message(5, Gnostic.any(schema.path("default")));
     }
     schema.path("required").forEach(name -> written.element(19, name.asText()));
+    schema.path("enum").forEach(value -> written.message(20, Gnostic.any(value)));
     if (schema.has("additionalProperties")) {
       written.message(21, new ProtoMessage().message(1, of(schema.path("additionalProperties"))));
     }

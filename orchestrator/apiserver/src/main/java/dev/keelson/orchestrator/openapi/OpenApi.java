@@ -33,7 +33,7 @@ public final class OpenApi {
     this.neighbours = neighbours;
     this.schema = schema;
     this.descriptions = descriptions;
-    this.fingerprint = new Fingerprint(schema.table(), descriptions);
+    this.fingerprint = new Fingerprint(schema.table(), descriptions, Enumerations.read());
   }
 
   /**

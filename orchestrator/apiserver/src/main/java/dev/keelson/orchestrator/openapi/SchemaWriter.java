@@ -28,6 +28,7 @@ final class SchemaWriter {
 
   private final Dialect dialect;
   private final Descriptions descriptions;
+  private final Enumerations enumerations = new Enumerations();
   private final CommonTypes common;
   private final TreeMap<String, ObjectNode> schemas = new TreeMap<>();
 
@@ -142,6 +143,8 @@ final class SchemaWriter {
 
   private ObjectNode field(StructShape struct, Field field) {
     var bare = shape(field.shape());
+    enumerations.of(struct, field.name()).forEach(
+        value -> (bare.has("items") ? bare.withObjectProperty("items") : bare).withArrayProperty("enum").add(value));
     var description = description(struct, field);
     var schema = dialect == Dialect.V3 && bare.has("$ref") && (!description.isEmpty() || field.initial().isPresent())
         ? wrapped(bare)

@@ -42,6 +42,16 @@ final class OpenApiTest {
     assertEquals("/openapi/v3/" + path + "?hash=" + page.hash(), url);
   }
 
+  @Test
+  void fields_and_items_list_their_possible_values() throws IOException {
+    var schemas = MAPPER.readTree(OPEN_API.v3("api/v1").orElseThrow().body()).at("/components/schemas");
+    assertEquals("[\"Always\",\"IfNotPresent\",\"Never\"]",
+        schemas.at("/io.k8s.api.core.v1.EphemeralContainer/properties/imagePullPolicy/enum").toString());
+    assertEquals("[\"\",\"BlockDevice\",\"CharDevice\",\"Directory\",\"DirectoryOrCreate\",\"File\",\"FileOrCreate\","
+        + "\"Socket\"]", schemas.at("/io.k8s.api.core.v1.HostPathVolumeSource/properties/type/enum").toString());
+    assertEquals(4, schemas.at("/io.k8s.api.core.v1.PersistentVolumeSpec/properties/accessModes/items/enum").size());
+  }
+
   /** A schema of schemas has a property of this name too. */
   private static void assertReferences(JsonNode document) {
     document.findValues("$ref").stream().filter(JsonNode::isTextual).map(JsonNode::textValue).forEach(reference ->
