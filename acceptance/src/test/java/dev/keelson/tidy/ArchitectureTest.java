@@ -42,7 +42,7 @@ final class ArchitectureTest {
 
   /** The packages of orchestrator/model. */
   private static final Set<String> MODEL = Set.of("client", "codec", "defaults", "metrics", "object", "pki", "pod",
-      "quota", "release", "rules", "schema", "selector", "status", "user", "value", "volume");
+      "quota", "release", "rules", "schema", "selector", "status", "user", "value", "volume", "zpages");
 
   @ArchTest
   static final ArchRule gotext_depends_on_nothing = noClasses()

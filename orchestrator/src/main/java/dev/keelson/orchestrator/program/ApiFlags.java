@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.server.AccessSettings;
 import dev.keelson.orchestrator.server.ApiSettings;
 import dev.keelson.orchestrator.value.IpSyntax;
+import dev.keelson.orchestrator.zpages.FlagValues;
 import dev.keelson.serving.http.HostAddress;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -184,7 +185,7 @@ final class ApiFlags {
     var admission = new Choice(Set.copyOf(enabledPlugins), Set.copyOf(disabledPlugins));
     return new ApiSettings(address, advertised() + ":" + securePort, serviceRange, nodePortRange, admission, access(),
         runtime(), flow.settings(), kubelet.trust(), new AddressPolicy(store, proxyToLoopback), audit.settings(),
-        history.settings());
+        history.settings(), () -> FlagValues.of(this));
   }
 
   /** For flags that are accepted, but have no effect. */

@@ -14,6 +14,9 @@ import dev.keelson.orchestrator.program.controllers.Controllers;
 import dev.keelson.orchestrator.program.controllers.ControllersConfiguration;
 import dev.keelson.orchestrator.program.monitor.MonitorFlags;
 import dev.keelson.orchestrator.program.monitor.MonitorPages;
+import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.zpages.FlagValues;
+import dev.keelson.orchestrator.zpages.ZPages;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -82,7 +85,8 @@ public final class ControllersCommand implements Callable<Integer> {
       var settings = flags.settings(ControllerKeys.none(Kubeconfig.authorities(kubeconfigs.getFirst())), serviceRange);
       var transport = parts.add(ServerRing.read(kubeconfigs, servers, "kube-controller-manager"));
       var client = new RestClient(transport);
-      var pages = new MonitorPages(metrics, ControllersConfiguration.of(settings, leaderElect, ownAccounts));
+      var pages = new MonitorPages(metrics, ControllersConfiguration.of(settings, leaderElect, ownAccounts),
+          new ZPages("kube-controller-manager", Release.LATEST, () -> FlagValues.of(this), SystemTime.CLOCK));
       monitor.open(PORT, pages, client, SystemTime.CLOCK, SystemRandom.seeded(), parts);
       Controllers.Accounts accounts =
           ownAccounts ? parts.add(new OwnAccounts(kubeconfigs, servers, transport)) : everyone(client);

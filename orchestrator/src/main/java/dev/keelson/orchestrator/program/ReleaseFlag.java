@@ -4,7 +4,7 @@ import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.release.Release;
 import picocli.CommandLine.Option;
 
-/** The flag with which API server, controllers and scheduler behave as an earlier release of Kubernetes. */
+/** The flag with which the API server behaves as an earlier release of Kubernetes. */
 final class ReleaseFlag {
   /** Empty rather than the latest release, so that a cluster's recorded value does not hold back its next upgrade. */
   @Option(names = "--emulated-version", paramLabel = "VERSION",

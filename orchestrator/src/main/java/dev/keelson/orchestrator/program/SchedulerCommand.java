@@ -9,9 +9,12 @@ import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.program.controllers.ControllersConfiguration;
 import dev.keelson.orchestrator.program.monitor.MonitorFlags;
 import dev.keelson.orchestrator.program.monitor.MonitorPages;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.scheduler.profile.BadConfiguration;
 import dev.keelson.orchestrator.scheduler.profile.ConfigurationPage;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
+import dev.keelson.orchestrator.zpages.FlagValues;
+import dev.keelson.orchestrator.zpages.ZPages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -77,8 +80,9 @@ public final class SchedulerCommand implements Callable<Integer> {
           metrics.scheduler());
       boolean elects = leaderElect == null ? configuration.leaderElect() : leaderElect;
       var election = ControllersConfiguration.election(elects, Scheduling.LEASE);
-      monitor.open(PORT, new MonitorPages(metrics, ConfigurationPage.of(file, configuration, election)), client,
-          SystemTime.CLOCK, SystemRandom.seeded(), parts);
+      var pages = new MonitorPages(metrics, ConfigurationPage.of(file, configuration, election),
+          new ZPages("kube-scheduler", Release.LATEST, () -> FlagValues.of(this), SystemTime.CLOCK));
+      monitor.open(PORT, pages, client, SystemTime.CLOCK, SystemRandom.seeded(), parts);
       parts.add(elects ? scheduling.elect(SystemRandom.identity()) : scheduling.run());
     });
   }

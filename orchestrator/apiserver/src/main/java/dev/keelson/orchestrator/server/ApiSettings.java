@@ -8,6 +8,8 @@ import dev.keelson.orchestrator.relay.AddressPolicy;
 import dev.keelson.orchestrator.relay.NodeTrust;
 import dev.keelson.orchestrator.resource.RuntimeConfig;
 import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Settings of an API server.
@@ -19,6 +21,7 @@ import java.net.InetSocketAddress;
  * @param runtime which built-in resources are served
  * @param nodes how agents of nodes know this server, and it them
  * @param addressPolicy where users' calls may be passed on to; this server's own address need not be in it
+ * @param flags what {@code /flagz} shows
  */
 public record ApiSettings(
     InetSocketAddress address,
@@ -32,4 +35,5 @@ public record ApiSettings(
     NodeTrust nodes,
     AddressPolicy addressPolicy,
     AuditSettings audit,
-    HistorySettings history) {}
+    HistorySettings history,
+    Supplier<Map<String, String>> flags) {}

@@ -49,6 +49,7 @@ import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.registry.StoredPresence;
 import dev.keelson.orchestrator.relay.Dialer;
 import dev.keelson.orchestrator.relay.Relay;
+import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.schema.Schema;
@@ -76,6 +77,7 @@ import dev.keelson.orchestrator.storage.Compactor;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.verb.SystemFields;
 import dev.keelson.orchestrator.workload.WorkloadsPage;
+import dev.keelson.orchestrator.zpages.ZPages;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.metrics.Family;
 import dev.keelson.serving.metrics.Family.Kind;
@@ -304,10 +306,15 @@ final class Wiring {
     var healthz = new HealthPage("/healthz", withStoreChecks(live));
     var livez = new HealthPage("/livez", live);
     var readyz = new HealthPage("/readyz", withStoreChecks(ready));
-    return new Pages().list(discovery::paths)
+    var release = settings.runtime().release();
+    var pages = new Pages();
+    if (release.has(Feature.COMPONENT_STATUSZ)) {
+      pages.addZPages(new ZPages("kube-apiserver", release, settings.flags(), clock));
+    }
+    return pages.list(discovery::paths)
         .add("/openapi/v2", openApi::v2)
         .addTree("/openapi/v3", openApi::v3)
-        .addService("/version", new VersionPage(settings.runtime().release()))
+        .addService("/version", new VersionPage(release))
         .addTree("/healthz", healthz).addTree("/livez", livez).addTree("/readyz", readyz)
         .add("/metrics/slis", HealthPage.indicators(List.of(healthz, livez, readyz)))
         .addService(IssuerDocuments.CONFIGURATION_PATH, text("application/json", () -> documents.get().configuration()))

@@ -2,11 +2,13 @@ package dev.keelson.orchestrator.program.monitor;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
+import dev.keelson.orchestrator.zpages.ZPages;
 import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.metrics.ProcessMetrics;
 import dev.keelson.serving.metrics.Registry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 
 /** Health, metrics and configuration of a program. Any thread. */
@@ -16,13 +18,15 @@ public final class MonitorPages {
 
   private final Registry metrics;
   private final ObjectNode configuration;
+  private final ZPages zpages;
 
   /** @param configuration what {@code /configz} shows */
-  public MonitorPages(WorkMetrics work, ObjectNode configuration) {
+  public MonitorPages(WorkMetrics work, ObjectNode configuration, ZPages zpages) {
     var families = new ArrayList<>(work.families());
     families.addAll(new ProcessMetrics().families());
     this.metrics = new Registry(families);
     this.configuration = configuration;
+    this.zpages = zpages;
   }
 
   /** Whether everybody may see a page, even without credentials. */
@@ -30,7 +34,7 @@ public final class MonitorPages {
     return HEALTH.contains(path);
   }
 
-  /** Answers everything but the configuration. */
+  /** Answers health and metrics. */
   void answerAnyone(HttpCall call) {
     if (isOpen(call.path())) {
       call.respond(200, TEXT, text("ok"));
@@ -43,11 +47,19 @@ public final class MonitorPages {
 
   /** For clients that have permission. */
   void answer(HttpCall call) {
-    if (call.path().equals("/configz")) {
-      call.respond(200, "application/json", configuration.toString().getBytes(StandardCharsets.UTF_8));
-    } else {
-      answerAnyone(call);
+    var accept = call.header("accept").orElse("");
+    switch (call.path()) {
+      case "/configz" ->
+          call.respond(200, "application/json", configuration.toString().getBytes(StandardCharsets.UTF_8));
+      case "/flagz" -> respond(call, zpages.flagz(accept));
+      case "/statusz" -> respond(call,
+          zpages.statusz(accept, List.of("/configz", "/flagz", "/healthz", "/livez", "/metrics", "/readyz")));
+      default -> answerAnyone(call);
     }
+  }
+
+  private static void respond(HttpCall call, ZPages.Reply reply) {
+    call.respond(200, reply.type(), reply.body());
   }
 
   private static byte[] text(String text) {

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.server.page;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.zpages.ZPages;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashSet;
@@ -46,6 +47,21 @@ public final class Pages {
   public Pages addUnlisted(String path, Page page) {
     unlisted.add(path);
     return add(path, page);
+  }
+
+  /** Adds {@code /statusz} and {@code /flagz}. */
+  public Pages addZPages(ZPages zpages) {
+    var debugging = List.of("/flagz", "/healthz", "/livez", "/metrics", "/readyz", "/version");
+    return add("/flagz", call -> reply(call, zpages.flagz(accept(call))))
+        .add("/statusz", call -> reply(call, zpages.statusz(accept(call), debugging)));
+  }
+
+  private static String accept(ApiCall call) {
+    return call.http().header("accept").orElse("");
+  }
+
+  private static void reply(ApiCall call, ZPages.Reply reply) {
+    call.replyBytes(200, reply.type(), reply.body());
   }
 
   /** Has the index of paths show more than the pages that were added. */

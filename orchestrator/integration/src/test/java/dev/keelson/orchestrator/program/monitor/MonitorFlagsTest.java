@@ -9,6 +9,8 @@ import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.live.Callers;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
+import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.zpages.ZPages;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,6 +61,7 @@ final class MonitorFlagsTest {
       }
       assertTrue(get(http, flags.address + "/metrics").body().contains("workqueue_depth{name=\"job\"} 0"));
       assertEquals(404, get(http, flags.address + "/configz").statusCode());
+      assertEquals(404, get(http, flags.address + "/flagz").statusCode());
       assertEquals(404, get(http, flags.address + "/").statusCode());
     }
   }
@@ -81,6 +85,10 @@ final class MonitorFlagsTest {
       try (var body = callers.ask("GET", "/configz", "*/*", "text/plain", new byte[0]).body()) {
         assertEquals("{\"a\":1}", new String(body.readAllBytes(), StandardCharsets.UTF_8));
       }
+      try (var body = callers.ask("GET", "/statusz", "*/*", "text/plain", new byte[0]).body()) {
+        assertTrue(new String(body.readAllBytes(), StandardCharsets.UTF_8).startsWith("kube-scheduler statusz"));
+      }
+      assertEquals(403, callers.status("", "GET", "/flagz", ""));
       assertEquals(404, callers.status("kubernetes-admin", "GET", "/", ""));
     }
   }
@@ -129,7 +137,8 @@ final class MonitorFlagsTest {
   private void open(MonitorFlags flags, int usualPort) throws IOException {
     var metrics = new WorkMetrics();
     var _ = metrics.queue("job");
-    var pages = new MonitorPages(metrics, JsonNodeFactory.instance.objectNode().put("a", 1));
+    var pages = new MonitorPages(metrics, JsonNodeFactory.instance.objectNode().put("a", 1),
+        new ZPages("kube-scheduler", Release.LATEST, Map::of, InstantSource.system()));
     flags.open(usualPort, pages, api.user("system:kube-scheduler"), InstantSource.system(), new SplittableRandom(1),
         parts);
   }

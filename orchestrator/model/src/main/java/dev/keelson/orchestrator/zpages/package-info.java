@@ -1,0 +1,11 @@
+/**
+ * The debugging pages {@code /statusz} and {@code /flagz}, which every component of Kubernetes serves.
+ *
+ * <p>Enter at {@link dev.keelson.orchestrator.zpages.ZPages}. No mutable state.
+ *
+ * <p>Must not know: which program serves them, or who may read them.
+ */
+@NullMarked
+package dev.keelson.orchestrator.zpages;
+
+import org.jspecify.annotations.NullMarked;
