@@ -30,6 +30,7 @@
     <module>etcdutl</module>
     <module>orchestrator/fixtures</module>
     <module>orchestrator/model</module>
+    <module>orchestrator/cel</module>
     <module>orchestrator/apiserver</module>
     <module>orchestrator/controllers</module>
     <module>orchestrator/scheduler</module>
@@ -213,6 +214,11 @@
       <dependency>
         <groupId>dev.keelson</groupId>
         <artifactId>keelson-model</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
+        <artifactId>keelson-cel</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -123,7 +124,10 @@ final class ArchitectureTest {
 
   @ArchTest
   static final ArchRule the_scheduler_does_not_depend_on_the_api_server =
-      knowsOnlyTheModel("dev.keelson.orchestrator.scheduler..");
+      knowsOnlyTheModel("dev.keelson.orchestrator.scheduler..", "dev.keelson.orchestrator.cel..");
+
+  @ArchTest
+  static final ArchRule cel_does_not_depend_on_its_users = knowsOnlyTheModel("dev.keelson.orchestrator.cel..");
 
   @ArchTest
   static final ArchRule agents_do_not_depend_on_the_api_server = knowsOnlyTheModel("dev.keelson.agent..");
@@ -256,9 +260,10 @@ final class ArchitectureTest {
   static final ArchRule only_system_time_reads_the_clock =
       noClasses().that().doNotHaveSimpleName("SystemTime").should().accessTargetWhere(readsClockOrDice());
 
-  private static ArchRule knowsOnlyTheModel(String home) {
+  private static ArchRule knowsOnlyTheModel(String home, String... libraries) {
     return noClasses().that().resideInAPackage(home).should().dependOnClassesThat(
-        resideInAPackage("dev.keelson.orchestrator..").and(not(inModel())).and(not(resideInAPackage(home))));
+        resideInAPackage("dev.keelson.orchestrator..").and(not(inModel())).and(not(resideInAPackage(home)))
+            .and(resideOutsideOfPackages(libraries)));
   }
 
   private static DescribedPredicate<JavaClass> inModel() {
