@@ -6,6 +6,7 @@ import dev.cel.runtime.RuntimeEquality;
 import dev.cel.runtime.RuntimeHelpers;
 import dev.cel.runtime.standard.AddOperator.AddOverload;
 import dev.cel.runtime.standard.EqualsOperator.EqualsOverload;
+import dev.cel.runtime.standard.InOperator.InOverload;
 import dev.cel.runtime.standard.NotEqualsOperator.NotEqualsOverload;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** {@code ==} and {@code +} for all values of the language, and for lists without an order, which it does not know. */
+/** {@code ==}, {@code in} and {@code +}, also for the values that CEL does not know, such as unordered lists. */
 final class Equality {
   private static final RuntimeEquality USUAL =
       RuntimeEquality.create(RuntimeHelpers.create(), CelOptions.current().build());
@@ -25,7 +26,7 @@ final class Equality {
   /** Whether {@link #bindings} has what replaces this function of the language. */
   static boolean replaces(Object overload) {
     return overload instanceof EqualsOverload || overload instanceof NotEqualsOverload
-        || overload instanceof AddOverload;
+        || overload instanceof AddOverload || overload instanceof InOverload;
   }
 
   static List<CelFunctionBinding> bindings() {
@@ -34,6 +35,9 @@ final class Equality {
             CelFunctionBinding.from("equals", Object.class, Object.class, Equality::same)),
         CelFunctionBinding.fromOverloads("_!=_",
             CelFunctionBinding.from("not_equals", Object.class, Object.class, (one, other) -> !same(one, other))),
+        CelFunctionBinding.fromOverloads("@in",
+            CelFunctionBinding.from("in_list", Object.class, List.class, Equality::isItem),
+            CelFunctionBinding.from("in_map", Object.class, Map.class, Equality::isKey)),
         CelFunctionBinding.fromOverloads("_+_", Stream.of(AddOverload.values()).map(Equality::addition).toList()))
         .flatMap(Collection::stream).toList();
   }
@@ -42,6 +46,14 @@ final class Equality {
     return overload == AddOverload.ADD_LIST
         ? CelFunctionBinding.from("add_list", Collection.class, Collection.class, Equality::joined)
         : overload.newFunctionBinding(CelOptions.current().build(), USUAL);
+  }
+
+  private static boolean isItem(Object item, List<?> list) {
+    return list.stream().anyMatch(each -> same(item, each));
+  }
+
+  private static boolean isKey(Object key, Map<?, ?> map) {
+    return map instanceof Domains ? map.containsKey(key) : USUAL.findInMap(map, key).isPresent();
   }
 
   static boolean same(Object one, Object other) {

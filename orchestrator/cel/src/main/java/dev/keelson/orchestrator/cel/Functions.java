@@ -32,6 +32,15 @@ final class Functions {
     return this;
   }
 
+  /** {@code name(first, second)}. */
+  <A, B> Functions global(
+      String name, CelType result, ValueType<A> first, ValueType<B> second, BiFunction<A, B, Object> body) {
+    var id = id(name, first, second);
+    add(name, CelOverloadDecl.newGlobalOverload(id, result, first.type(), second.type()));
+    bind(name, CelFunctionBinding.from(id, first.java(), second.java(), body::apply));
+    return this;
+  }
+
   /** {@code name()}. */
   Functions constant(String name, CelType result, Object value) {
     var id = "kubernetes_" + name.replace('.', '_');

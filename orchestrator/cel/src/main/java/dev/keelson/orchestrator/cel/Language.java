@@ -3,69 +3,52 @@ package dev.keelson.orchestrator.cel;
 import com.google.common.collect.ImmutableCollection;
 import com.google.common.collect.ImmutableMap;
 import dev.cel.bundle.Cel;
-import dev.cel.bundle.CelFactory;
+import dev.cel.bundle.CelBuilder;
 import dev.cel.common.CelAbstractSyntaxTree;
-import dev.cel.common.CelOptions;
 import dev.cel.common.CelValidationException;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.CelTypeProvider;
-import dev.cel.extensions.CelExtensions;
-import dev.cel.parser.CelStandardMacro;
 import dev.cel.runtime.CelEvaluationException;
-import dev.cel.runtime.CelStandardFunctions;
-import dev.keelson.orchestrator.cel.cost.Meter;
 import dev.keelson.orchestrator.cel.type.Declared;
-import java.util.EnumSet;
+import dev.keelson.orchestrator.release.Release;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Compiles expressions with given variables. */
 public final class Language {
-  /** Iterations of macros in one evaluation. Each costs something, so that the meter ends it before. */
-  private static final int ITERATIONS_MAX = (int) Meter.LIMIT;
-
   private final Map<String, Declared> variables;
+  private final Release release;
+
+  /** What only some kinds of expressions have. */
+  private final UnaryOperator<CelBuilder> additions;
+
   private final Cel cel;
-
-  /** Made once for all: it takes long. */
-  private static final class Shared {
-    static final Cel CEL = cel();
-
-    private static Cel cel() {
-      var functions = KubernetesFunctions.all();
-      var strings = CelExtensions.strings(EnumSet.complementOf(EnumSet.copyOf(TextFunctions.REPLACED)));
-      var options = CelOptions.current().comprehensionMaxIterations(ITERATIONS_MAX)
-          .enableHeterogeneousNumericComparisons(true).build();
-      var standard = CelStandardFunctions.newBuilder().filterFunctions((_, overload) ->
-          !Equality.replaces(overload) && !Printing.replaces(overload) && !Matching.replaces(overload)).build();
-      return CelFactory.plannerCelBuilder().setOptions(options).setStandardFunctions(standard)
-          .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
-          .addCompilerLibraries(strings, CelExtensions.optional(), CelExtensions.sets())
-          .addRuntimeLibraries(strings, CelExtensions.optional(), CelExtensions.sets())
-          .addFunctionDeclarations(functions.declarations())
-          .addFunctionBindings(functions.bindings())
-          .addFunctionBindings(Matching.bindings())
-          .addFunctionBindings(Equality.bindings()).build();
-    }
-  }
 
   /** The types of these variables are known when expressions are evaluated, not before. */
   public Language(Set<String> variables) {
     this(variables.stream().collect(Collectors.toMap(Function.identity(), _ -> Declared.ANY)));
   }
 
+  /** With all libraries, as stored expressions need them whichever release is emulated. */
   public Language(Map<String, Declared> variables) {
+    this(variables, Release.LATEST, UnaryOperator.identity());
+  }
+
+  Language(Map<String, Declared> variables, Release release, UnaryOperator<CelBuilder> additions) {
     this.variables = Map.copyOf(variables);
+    this.release = release;
+    this.additions = additions;
     var objects = new HashMap<String, CelType>();
     variables.values().forEach(variable -> variable.objects(objects::put));
-    var builder = Shared.CEL.toCelBuilder().setTypeProvider(new Objects(ImmutableMap.copyOf(objects)));
+    var builder = Libraries.of(release).toCelBuilder().setTypeProvider(new Objects(ImmutableMap.copyOf(objects)));
     variables.forEach((name, variable) -> builder.addVar(name, variable.type()));
-    this.cel = builder.build();
+    this.cel = additions.apply(builder).build();
   }
 
   private record Objects(ImmutableMap<String, CelType> known) implements CelTypeProvider {
@@ -84,7 +67,12 @@ public final class Language {
   public Language with(Map<String, Declared> more) {
     var all = new LinkedHashMap<>(variables);
     all.putAll(more);
-    return new Language(all);
+    return new Language(all, release, additions);
+  }
+
+  /** With only the libraries that this release accepts in new expressions. */
+  public Language in(Release other) {
+    return other == release ? this : new Language(variables, other, additions);
   }
 
   /**

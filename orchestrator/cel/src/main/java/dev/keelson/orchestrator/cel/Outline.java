@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.cel;
 
 import dev.cel.common.CelAbstractSyntaxTree;
+import dev.cel.common.types.CelTypes;
 import dev.keelson.orchestrator.cel.cost.Estimator;
 import dev.keelson.orchestrator.cel.type.Declared;
 
@@ -15,6 +16,11 @@ public final class Outline {
   /** Of its result, as the language names it: {@code bool}, {@code list}. */
   public String type() {
     return ast.getResultType().name();
+  }
+
+  /** Of its result, with parameters: {@code list(int)}. */
+  public String fullType() {
+    return CelTypes.format(ast.getResultType());
   }
 
   /** Of its result, to be that of a variable in other expressions. */

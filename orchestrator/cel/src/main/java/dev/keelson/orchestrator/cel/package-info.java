@@ -1,5 +1,5 @@
 /**
- * The Common Expression Language (CEL), in which users write rules for objects.
+ * The Common Expression Language (CEL), in which users write rules for objects and selectors for devices.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.cel.Language}. Expressions are immutable and can be shared. The library
  * is loaded when the first expression is compiled.

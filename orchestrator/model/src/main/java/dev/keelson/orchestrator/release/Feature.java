@@ -37,6 +37,9 @@ public enum Feature {
   // Admission
   MUTATING_ADMISSION_POLICY(V1_36),
 
+  // CEL libraries. They have no gates: new expressions may use one a release after it was added.
+  CEL_SEMVER(V1_34),
+
   // Access and the server itself
   COMPONENT_STATUSZ(V1_36);
 

@@ -203,7 +203,9 @@ public final class Estimator {
       type = type.flatMap(each -> switch (step) {
         case "@items", "@values" -> each.item();
         case "@keys" -> each.item().map(_ -> Declared.TEXT);
-        default -> Optional.ofNullable(each.fields().get(step));
+        // The attributes of a device have one maximum size, whatever their names.
+        default -> Optional.ofNullable(each.fields().get(step))
+            .or(() -> each.item().filter(item -> item.type().kind() == CelKind.ANY));
       });
     }
     return type.map(each -> new Range(0, each.most()));

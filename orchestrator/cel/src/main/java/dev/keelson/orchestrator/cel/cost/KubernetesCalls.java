@@ -21,7 +21,7 @@ final class KubernetesCalls {
 
   /** Types whose values are compared in constant time, although their size is unknown. */
   private static final Set<String> SMALL =
-      Set.of("kubernetes.Quantity", "kubernetes.NamedFormat", "net.CIDR", "net.IP");
+      Set.of("kubernetes.Quantity", "kubernetes.Semver", "kubernetes.NamedFormat", "net.CIDR", "net.IP");
 
   private KubernetesCalls() {}
 
@@ -45,7 +45,7 @@ final class KubernetesCalls {
       case "join" -> Estimate.of(Texts.joined(call).times(CHARACTER), Texts.joined(call));
       case "find", "findAll" -> Estimate.of(match(call.first().size(), call.size(0)),
           new Range(0, call.first().size().most()));
-      case "cidr", "isIP", "isCIDR", "quantity", "isQuantity", "format" ->
+      case "cidr", "isIP", "isCIDR", "quantity", "isQuantity", "semver", "isSemver", "format" ->
           Estimate.of(call.first().size().times(CHARACTER));
       case "ip" -> Estimate.of(call.self().isPresent() ? Range.ONE : call.size(0).times(CHARACTER));
       case "ip.isCanonical" -> Estimate.of(call.size(0).times(2 * CHARACTER));

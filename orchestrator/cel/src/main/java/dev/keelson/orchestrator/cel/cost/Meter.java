@@ -71,7 +71,7 @@ public final class Meter implements CelEvaluationListener {
       case "check" -> Units.AUTHORIZATION;
       case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" -> traversal(argument(call, 0));
       case "startsWith", "endsWith", "bytes", "url", "lowerAscii", "upperAscii", "substring", "trim", "cidr", "isIP",
-          "isCIDR", "ip", "quantity", "isQuantity", "format" -> characters(size(argument(call, 0)));
+          "isCIDR", "ip", "quantity", "isQuantity", "semver", "isSemver", "format" -> characters(size(argument(call, 0)));
       case "replace", "split", "ip.isCanonical" -> characters(2 * size(argument(call, 0)));
       case "join" -> characters(2 * size(result));
       case "find", "findAll", "matches" -> LongMath.saturatedMultiply(characters(1 + size(argument(call, 0))),

@@ -1,0 +1,104 @@
+package dev.keelson.orchestrator.cel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.cel.common.types.SimpleType;
+import dev.cel.extensions.CelExtensions;
+import dev.keelson.orchestrator.cel.cost.Meter;
+import dev.keelson.orchestrator.cel.type.Declared;
+import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.value.InvalidValue;
+import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.orchestrator.value.SemanticVersion;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** An expression by which a DeviceClass or a ResourceClaim selects devices. */
+public final class DeviceSelector {
+  /** The highest estimated cost that a new selector may have. */
+  public static final long COST_MAX = Meter.LIMIT;
+
+  private static final String DEVICE = "device";
+  private static final int ENTRIES_MAX = 32;
+  private static final Map<Release, Language> LANGUAGES = new ConcurrentHashMap<>();
+
+  private final Expression expression;
+
+  /** A stored selector. If it does not compile, {@link #matches} says so. */
+  public DeviceSelector(String text) {
+    this.expression = language(Release.LATEST).compileStored(text);
+  }
+
+  /**
+   * Checks a new selector.
+   *
+   * @return its estimated cost, to compare with {@link #COST_MAX}
+   * @throws BadExpression with the detail of the field's error
+   */
+  public static long check(String text, Release release) {
+    Outline outline;
+    try {
+      outline = language(release).examine(text);
+    } catch (BadExpression wrong) {
+      throw new BadExpression("compilation failed: " + wrong.text());
+    }
+    if (!Set.of("bool", "dyn", SimpleType.ANY.name()).contains(outline.type())) {
+      throw new BadExpression("must evaluate to bool or the unknown type, not " + outline.fullType());
+    }
+    return outline.cost(type(release));
+  }
+
+  /**
+   * Evaluates the selector.
+   *
+   * @param device an item of a ResourceSlice's {@code spec.devices}
+   * @throws BadExpression when that fails, costs too much or gives no boolean
+   */
+  public boolean matches(String driver, JsonNode device) {
+    Map<String, Object> value;
+    try {
+      value = Map.of("driver", driver,
+          "allowMultipleAllocations", device.path("allowMultipleAllocations").asBoolean(),
+          "attributes", new Domains(device.path("attributes"), driver, DeviceSelector::attribute),
+          "capacity", new Domains(device.path("capacity"), driver, one -> Quantity.parse(one.path("value").asText())));
+    } catch (InvalidValue | IllegalArgumentException wrong) {
+      throw new BadExpression("invalid device: " + wrong.getMessage());
+    }
+    if (expression.evaluate(Map.of(DEVICE, value), new Budget(Budget.RULES)) instanceof Boolean result) {
+      return result;
+    }
+    throw new BadExpression("the result of the expression is not a bool");
+  }
+
+  private static Object attribute(JsonNode attribute) {
+    if (attribute.has("version")) {
+      return SemanticVersion.parse(attribute.path("version").asText());
+    }
+    return attribute.valueStream().filter(JsonNode::isValueNode).findFirst()
+        .map(value -> Values.of(value, MissingNode.getInstance()))
+        .orElseThrow(() -> new IllegalArgumentException("unsupported attribute value"));
+  }
+
+  private static Language language(Release release) {
+    return LANGUAGES.computeIfAbsent(release, _ -> new Language(Map.of(DEVICE, type(release)), release,
+        builder -> builder.addCompilerLibraries(CelExtensions.bindings())));
+  }
+
+  private static Declared type(Release release) {
+    var fields = new HashMap<String, Declared>();
+    fields.put("driver", new Declared(SimpleType.STRING, 63, 2, Map.of(), Optional.empty()));
+    fields.put("attributes", byDomain(new Declared(SimpleType.ANY, 64, 1, Map.of(), Optional.empty())));
+    fields.put("capacity", byDomain(Declared.opaque("kubernetes.Quantity")));
+    if (release.atLeast(Release.V1_36)) {
+      fields.put("allowMultipleAllocations", Declared.BOOL);
+    }
+    return Declared.object("kubernetes.DRADevice", fields, 2);
+  }
+
+  private static Declared byDomain(Declared value) {
+    return Declared.map(Declared.map(value, ENTRIES_MAX), ENTRIES_MAX);
+  }
+}
