@@ -103,6 +103,7 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
       case Action.PullImage(var container) -> fetch(pod, container);
       case Action.StartContainer(var container, int attempt) -> begin(pod, container, attempt);
       case Action.StopContainer(var container, var grace) -> halt(pod, container, grace);
+      case Action.KillContainer(var container) -> kill(pod, container);
       case Action.RemoveSandbox _ -> {
         clear(pod);
         answer(pod, Duration.ZERO, new Signal.SandboxRemoved());
@@ -240,6 +241,12 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
     boolean killed = time.compareTo(grace) > 0;
     during(pod, name, pod.attempts.getOrDefault(name, 0), killed ? grace : time,
         new Signal.Exited(name, End.of(killed ? Termination.KILLED : TERMINATED)));
+  }
+
+  private void kill(HollowPod pod, ContainerSpec container) {
+    var name = container.name();
+    during(pod, name, pod.attempts.getOrDefault(name, 0), Duration.ZERO,
+        new Signal.Exited(name, End.of(Termination.KILLED)));
   }
 
   private void answer(HollowPod pod, Duration delay, Signal signal) {

@@ -16,6 +16,9 @@ public sealed interface Action {
   /** Stop it, and kill it after the grace period. May be repeated with a shorter one. */
   record StopContainer(ContainerSpec container, Duration grace) implements Action {}
 
+  /** Kill it at once, without its preStop hook. It may be in its postStart hook, or stopping already. */
+  record KillContainer(ContainerSpec container) implements Action {}
+
   /**
    * Remove the sandbox, also one that is being made, and all else that the node keeps for the pod. Nothing runs in it.
    * Comes once, when the pod has ended.

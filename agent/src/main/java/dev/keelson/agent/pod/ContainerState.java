@@ -54,7 +54,7 @@ public sealed interface ContainerState {
     REST,
     /** It is started at once, as what it is asked to be now. */
     REPLACEMENT,
-    /** It is started again as one that failed. */
+    /** It has failed: its rules and its restart policy decide. */
     RETRY
   }
 }

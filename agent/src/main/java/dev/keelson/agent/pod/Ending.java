@@ -17,10 +17,12 @@ import dev.keelson.agent.pod.Stage.Ended;
 import dev.keelson.agent.pod.Stage.Initialising;
 import dev.keelson.agent.pod.Stage.Preparing;
 import dev.keelson.agent.pod.Stage.Renewing;
+import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Stopping;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
+import dev.keelson.agent.pod.spec.RestartAction;
 import dev.keelson.agent.pod.spec.RestartPolicy;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,14 +39,16 @@ final class Ending {
   static void exited(MutableRun mutableRun, Signal.Exited exited) {
     mutableRun.container(exited.container()).ifPresent(run -> {
       switch (run.state()) {
-        case Live live -> after(mutableRun, ended(mutableRun, run, live, exited.end()), exited.end().exitCode());
+        case Live live -> after(mutableRun, ended(mutableRun, run, live, exited.end()),
+            run.spec().onExit(exited.end().exitCode(), mutableRun.spec.restartPolicy()), mutableRun.now);
         case Halting(var was, _, var afterwards) -> {
           var ended = ended(mutableRun, run, was, exited.end());
           switch (afterwards) {
             case REST -> mutableRun.put(ended.in(new Done()));
             case REPLACEMENT -> mutableRun.put(ended.in(new Crashed(mutableRun.now)));
             // From the end before, so that what fails rarely never waits.
-            case RETRY -> pause(mutableRun, ended, run.last().map(Termination::finishedAt).orElse(mutableRun.now));
+            case RETRY -> after(mutableRun, ended, afterProbe(mutableRun, run, exited.end().exitCode()),
+                run.last().map(Termination::finishedAt).orElse(mutableRun.now));
           }
         }
         case Idle _, Fetching _, FetchFailed _, FetchDelayed _, Creating _, CreateFailed _, Crashed _, Done _ -> { }
@@ -57,12 +61,21 @@ final class Ending {
     return run.ended(Termination.of(end, live.startedAt(), mutableRun.now, id));
   }
 
-  private static void after(MutableRun mutableRun, ContainerRun run, int exitCode) {
-    if (mutableRun.stage instanceof Stopping || !run.spec().role().startsAgain(exitCode,
-        mutableRun.spec.restartPolicy())) {
-      mutableRun.put(run.in(new Done()));
-    } else {
-      pause(mutableRun, run, mutableRun.now);
+  /** A container that failed a probe has failed, also if it then exits with code 0. */
+  private static RestartAction afterProbe(MutableRun mutableRun, ContainerRun run, int exitCode) {
+    return run.spec().rule(exitCode).orElse(isRetried(mutableRun, run) ? RestartAction.RESTART : RestartAction.NONE);
+  }
+
+  private static boolean isRetried(MutableRun mutableRun, ContainerRun run) {
+    return run.spec().restartPolicy(mutableRun.spec.restartPolicy()) != RestartPolicy.NEVER;
+  }
+
+  /** A crash delay counts from {@code since}. */
+  private static void after(MutableRun mutableRun, ContainerRun run, RestartAction action, Instant since) {
+    switch (mutableRun.stage instanceof Stopping ? RestartAction.NONE : action) {
+      case NONE -> mutableRun.put(run.in(new Done()));
+      case RESTART -> pause(mutableRun, run, since);
+      case RESTART_ALL_CONTAINERS -> RestartAll.begin(mutableRun, run);
     }
   }
 
@@ -72,23 +85,25 @@ final class Ending {
     var due = since.plus(delay.delay());
     boolean waits = due.isAfter(mutableRun.now);
     if (waits) {
-      mutableRun.warn(run, "BackOff", "Back-off restarting failed container %s in pod %s_%s(%s)"
-          .formatted(run.name(), mutableRun.spec.name(), mutableRun.spec.namespace(), mutableRun.spec.uid()));
+      recordBackOff(mutableRun, run);
     }
     mutableRun.put(run.delayed(delay, run.failures()).in(new Crashed(waits ? due : mutableRun.now)));
+  }
+
+  static void recordBackOff(MutableRun mutableRun, ContainerRun run) {
+    mutableRun.warn(run, "BackOff", "Back-off restarting failed container %s in pod %s_%s(%s)"
+        .formatted(run.name(), mutableRun.spec.name(), mutableRun.spec.namespace(), mutableRun.spec.uid()));
   }
 
   /** Kubelet says so of what is started again, and of nothing else. */
   static void failing(MutableRun mutableRun, Signal.ProbeFailed failing) {
     mutableRun.container(failing.container()).ifPresent(run -> {
       if (run.state() instanceof Live live && !(mutableRun.stage instanceof Stopping)) {
-        boolean again = run.is(ContainerRole.SIDECAR) || mutableRun.spec.restartPolicy() != RestartPolicy.NEVER;
         mutableRun.event(run, "Killing", "Container " + run.name() + " failed " + failing.probe() + " probe"
-            + (again ? ", will be restarted" : ""));
+            + (isRetried(mutableRun, run) ? ", will be restarted" : ""));
         var grace = failing.grace().orElse(mutableRun.spec.grace());
         mutableRun.actions.add(new Action.StopContainer(run.spec(), grace));
-        mutableRun.put(run.in(new Halting(live, mutableRun.now.plus(grace),
-            again ? Afterwards.RETRY : Afterwards.REST)));
+        mutableRun.put(run.in(new Halting(live, mutableRun.now.plus(grace), Afterwards.RETRY)));
       }
     });
   }
@@ -100,7 +115,8 @@ final class Ending {
     switch (mutableRun.stage) {
       case Preparing _ when mutableRun.containers.stream().noneMatch(ContainerRun::hasRun) ->
           end(mutableRun, new Verdict(refused.reason(), "Pod was rejected: " + refused.message()));
-      case Preparing _, Initialising _, Working _, Renewing _ -> mutableRun.stage = new Stopping(verdict, killAt);
+      case Preparing _, Initialising _, Working _, Restarting _, Renewing _ ->
+          mutableRun.stage = new Stopping(verdict, killAt);
       case Suspended(var due, _) -> mutableRun.stage = new Stopping(verdict, due).atLatest(killAt, verdict);
       case Stopping stopping -> mutableRun.stage = stopping.atLatest(killAt, verdict);
       case Ended _ -> {

@@ -6,6 +6,7 @@ import dev.keelson.agent.pod.Stage.Ended;
 import dev.keelson.agent.pod.Stage.Initialising;
 import dev.keelson.agent.pod.Stage.Preparing;
 import dev.keelson.agent.pod.Stage.Renewing;
+import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Stopping;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Stage.Working;
@@ -42,7 +43,7 @@ public final class PodMachine {
     return switch (step.run().stage()) {
       case Preparing _ -> with(step, new Action.CreateSandbox());
       case Ended _ when run.hasEnded() -> with(step, new Action.RemoveSandbox());
-      case Initialising _, Working _, Renewing _, Suspended _, Stopping _, Ended _ -> step;
+      case Initialising _, Working _, Restarting _, Renewing _, Suspended _, Stopping _, Ended _ -> step;
     };
   }
 
@@ -113,7 +114,7 @@ public final class PodMachine {
     }
   }
 
-  /** Only a signal leads back to an earlier stage, so the loop terminates. */
+  /** Only a signal leads to Renewing or Restarting, so the loop terminates. */
   private static Step settle(MutableRun mutableRun) {
     Stage before;
     do {
@@ -122,6 +123,7 @@ public final class PodMachine {
       switch (mutableRun.stage) {
         case Initialising _ -> Progress.initialise(mutableRun);
         case Working _ -> Progress.work(mutableRun);
+        case Restarting restarting -> RestartAll.go(mutableRun, restarting);
         case Renewing renewing -> Renewal.go(mutableRun, renewing);
         case Suspended suspended -> Suspension.go(mutableRun, suspended);
         case Stopping stopping -> Ending.stop(mutableRun, stopping);

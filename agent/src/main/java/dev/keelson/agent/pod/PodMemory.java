@@ -10,6 +10,7 @@ import dev.keelson.agent.pod.Stage.Cause.Verdict;
 import dev.keelson.agent.pod.Stage.Ended;
 import dev.keelson.agent.pod.Stage.Initialising;
 import dev.keelson.agent.pod.Stage.Preparing;
+import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.ContainerSpec;
@@ -47,7 +48,7 @@ public final class PodMemory {
     var addresses = status.path("podIPs").valueStream().map(each -> each.path("ip").asText()).toList();
     var stage = stage(addresses, containers);
     if (stage instanceof Preparing) {
-      containers.replaceAll(each -> Renewal.anew(each, spec.restartPolicy()));
+      containers.replaceAll(each -> Renewal.anew(each, false, spec.restartPolicy()));
     }
     var startTime = Times.parse(status.path("startTime").asText());
     return new PodRun(spec, stage, containers, startTime, addresses);
@@ -62,9 +63,20 @@ public final class PodMemory {
     if (addresses.isEmpty()) {
       return new Preparing();
     }
+    if (status.path("conditions").valueStream().anyMatch(each ->
+        each.path("type").asText().equals(RestartAll.CONDITION) && each.path("status").asText().equals("True"))) {
+      return new Restarting(Instant.EPOCH);
+    }
     boolean worked = containers.stream().anyMatch(
-        each -> each.is(ContainerRole.MAIN) && (each.isAlive() || each.last().isPresent()));
+        each -> each.is(ContainerRole.MAIN) && (each.isAlive() || each.last().isPresent()) && !awaitsRestart(each));
     return worked ? new Working() : new Initialising();
+  }
+
+  /** Its earlier run does not show that the init containers have completed, because they run again. */
+  private boolean awaitsRestart(ContainerRun main) {
+    return status.path("containerStatuses").valueStream().anyMatch(each ->
+        each.path("name").asText().equals(main.name())
+            && each.at("/state/waiting/reason").asText().equals(RestartAll.WAITING));
   }
 
   private ContainerRun container(ContainerSpec asked) {
@@ -95,7 +107,7 @@ public final class PodMemory {
       return new Live(time(running.path("startedAt")), reported.path("started").asBoolean(true), ready);
     }
     boolean stays = ended.isPresent()
-        && !asked.role().startsAgain(ended.get().exitCode(), spec.restartPolicy());
+        && !asked.startsAgain(ended.get().exitCode(), spec.restartPolicy());
     return stays ? new Done() : new Idle();
   }
 

@@ -6,6 +6,7 @@ import dev.keelson.agent.pod.Stage.Ended;
 import dev.keelson.agent.pod.Stage.Initialising;
 import dev.keelson.agent.pod.Stage.Preparing;
 import dev.keelson.agent.pod.Stage.Renewing;
+import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Stopping;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Stage.Working;
@@ -66,8 +67,14 @@ public record PodRun(
     return switch (stage) {
       case Preparing _, Initialising _, Working _ -> Stream.concat(
           deadline().stream(), containers.stream().flatMap(each -> each.wakeAt().stream())).min(Instant::compareTo);
+      case Restarting(var until) -> isKilling() ? deadline()
+          : Stream.concat(deadline().stream(), Stream.of(until)).min(Instant::compareTo);
       case Renewing _, Suspended _, Stopping _, Ended _ -> Optional.empty();
     };
+  }
+
+  private boolean isKilling() {
+    return Stream.concat(inits(), mains()).anyMatch(Ending::isBusy);
   }
 
   Optional<Instant> deadline() {
@@ -95,7 +102,7 @@ public record PodRun(
       case Stopping(_, var killAt) -> Optional.of(killAt);
       case Renewing(var killAt) -> Optional.of(killAt);
       case Suspended(var killAt, _) -> Optional.of(killAt);
-      case Preparing _, Initialising _, Working _, Ended _ -> Optional.empty();
+      case Preparing _, Initialising _, Working _, Restarting _, Ended _ -> Optional.empty();
     };
   }
 
@@ -104,7 +111,7 @@ public record PodRun(
     return switch (stage) {
       case Stopping(var cause, _) -> Optional.of(cause);
       case Ended(var cause, _) -> Optional.of(cause);
-      case Preparing _, Initialising _, Working _, Renewing _, Suspended _ -> Optional.empty();
+      case Preparing _, Initialising _, Working _, Restarting _, Renewing _, Suspended _ -> Optional.empty();
     };
   }
 
@@ -116,11 +123,19 @@ public record PodRun(
   /** {@code status.phase}. It is final only when nothing runs (kubelet since 1.27). */
   public Phase phase() {
     if (stage instanceof Ended(var cause, _)) {
-      boolean through = !(cause instanceof Verdict) && mains().allMatch(ContainerRun::hasSucceeded);
+      boolean through = !(cause instanceof Verdict) && mains().allMatch(ContainerRun::hasSucceeded)
+          && !(spec.mayRestartAll() && hasOpenInitContainer());
       return through ? Phase.SUCCEEDED : Phase.FAILED;
+    }
+    if (stage instanceof Initialising && spec.mayRestartAll() && hasOpenInitContainer()) {
+      return Phase.PENDING;
     }
     boolean begun = isInitialised() && mains().allMatch(each -> each.isAlive() || each.last().isPresent());
     return begun ? Phase.RUNNING : Phase.PENDING;
+  }
+
+  private boolean hasOpenInitContainer() {
+    return inits().anyMatch(each -> each.is(ContainerRole.INIT) && !each.hasSucceeded());
   }
 
   /** Whether its main containers may run, or did: a sidecar that is started again takes nothing back. */

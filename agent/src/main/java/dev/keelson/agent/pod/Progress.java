@@ -96,7 +96,7 @@ final class Progress {
   }
 
   /** Nothing waits longer than the longest delay: if it seems to, the clock was set back. */
-  private static boolean isDue(Instant due, Instant now) {
+  static boolean isDue(Instant due, Instant now) {
     return !now.isBefore(due) || due.isAfter(now.plus(RetryDelay.LONGEST));
   }
 

@@ -5,9 +5,10 @@ import dev.keelson.agent.pod.Stage.Cause.Through;
 import dev.keelson.agent.pod.Stage.Initialising;
 import dev.keelson.agent.pod.Stage.Preparing;
 import dev.keelson.agent.pod.Stage.Renewing;
+import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Stopping;
 import dev.keelson.agent.pod.Stage.Working;
-import dev.keelson.agent.pod.spec.ContainerRole;
+import dev.keelson.agent.pod.spec.RestartAction;
 import dev.keelson.agent.pod.spec.RestartPolicy;
 import java.util.List;
 
@@ -19,7 +20,8 @@ final class Renewal {
   private Renewal() {}
 
   static void begin(MutableRun mutableRun) {
-    if (mutableRun.stage instanceof Initialising || mutableRun.stage instanceof Working) {
+    if (mutableRun.stage instanceof Initialising || mutableRun.stage instanceof Working
+        || mutableRun.stage instanceof Restarting) {
       mutableRun.actions.add(new Action.RecordEvent(
           false, "SandboxChanged", "Pod sandbox changed, it will be killed and re-created.", ""));
       mutableRun.stage = new Renewing(mutableRun.now.plus(mutableRun.spec.grace()));
@@ -30,12 +32,15 @@ final class Renewal {
     if (!Ending.quieten(mutableRun, renewing.killAt())) {
       return;
     }
-    if (mutableRun.spec.restartPolicy() == RestartPolicy.NEVER
+    var rules = mutableRun.containers.stream()
+        .flatMap(run -> run.last().flatMap(end -> run.spec().rule(end.exitCode())).stream()).toList();
+    if (mutableRun.spec.runsOnce() && rules.isEmpty()
         && mutableRun.containers.stream().anyMatch(ContainerRun::hasRun)) {
       mutableRun.stage = new Stopping(new Through(), renewing.killAt());
       return;
     }
-    mutableRun.containers.replaceAll(run -> anew(run, mutableRun.spec.restartPolicy()));
+    boolean all = rules.contains(RestartAction.RESTART_ALL_CONTAINERS);
+    mutableRun.containers.replaceAll(run -> anew(run, all, mutableRun.spec.restartPolicy()));
     mutableRun.addresses = List.of();
     mutableRun.stage = new Preparing();
     mutableRun.actions.add(new Action.CreateSandbox());
@@ -44,12 +49,14 @@ final class Renewal {
   /**
    * For a new sandbox. Containers that have completed are not run again, except init containers, because their results
    * may be lost.
+   *
+   * @param all whether a rule restarts all containers, also completed ones
    */
-  static ContainerRun anew(ContainerRun run, RestartPolicy policy) {
+  static ContainerRun anew(ContainerRun run, boolean all, RestartPolicy policy) {
     boolean kept = switch (run.spec().role()) {
       case INIT, SIDECAR -> false;
-      case MAIN -> run.isDone()
-          && !ContainerRole.MAIN.startsAgain(run.last().map(Termination::exitCode).orElse(0), policy);
+      case MAIN -> !all && run.isDone()
+          && !run.spec().startsAgain(run.last().map(Termination::exitCode).orElse(0), policy);
       case EPHEMERAL -> run.isDone();
     };
     return kept ? run : run.in(new Idle());

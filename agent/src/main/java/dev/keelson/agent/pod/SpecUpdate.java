@@ -17,6 +17,7 @@ import dev.keelson.agent.pod.Stage.Ended;
 import dev.keelson.agent.pod.Stage.Initialising;
 import dev.keelson.agent.pod.Stage.Preparing;
 import dev.keelson.agent.pod.Stage.Renewing;
+import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Stopping;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Stage.Working;
@@ -90,7 +91,8 @@ final class SpecUpdate {
   private static void delete(MutableRun mutableRun) {
     var killAt = mutableRun.now.plus(mutableRun.spec.grace());
     switch (mutableRun.stage) {
-      case Preparing _, Initialising _, Working _, Renewing _ -> mutableRun.stage = new Stopping(new Deleted(), killAt);
+      case Preparing _, Initialising _, Working _, Restarting _, Renewing _ ->
+          mutableRun.stage = new Stopping(new Deleted(), killAt);
       case Suspended(var due, _) -> mutableRun.stage = new Stopping(new Deleted(), due).atLatest(killAt, new Deleted());
       case Stopping stopping -> {
         boolean through = stopping.cause() instanceof Through;

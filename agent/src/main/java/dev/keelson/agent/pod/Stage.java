@@ -3,7 +3,7 @@ package dev.keelson.agent.pod;
 import java.time.Instant;
 import java.util.Set;
 
-/** The phases of a pod on its node. The only way back is from Renewing to Preparing. */
+/** The phases of a pod on its node. Only Renewing and Restarting lead back to an earlier one. */
 public sealed interface Stage {
   /** Its sandbox is being made. */
   record Preparing() implements Stage {}
@@ -21,6 +21,12 @@ public sealed interface Stage {
 
   /** Its main containers run, are started, or started again. */
   record Working() implements Stage {}
+
+  /**
+   * A rule restarts all its containers: they are killed, and start again with the first init container, but not before
+   * {@code until}.
+   */
+  record Restarting(Instant until) implements Stage {}
 
   /**
    * Its sandbox was lost: remaining containers are stopped, and killed at {@code killAt}; then everything starts again.

@@ -117,9 +117,11 @@ final class Starting {
   /** A failed start counts as a start and an exit, and is retried like a crash. */
   private static void ends(MutableRun mutableRun, ContainerRun ended, String reason, String message) {
     int exitCode = ended.last().orElseThrow().exitCode();
-    boolean again = ended.spec().role().startsAgain(exitCode, mutableRun.spec.restartPolicy());
-    mutableRun.put(
-        ended.in(again ? new CreateFailed(reason, message, mutableRun.now.plus(FAILURE_SHOWN)) : new Done()));
+    switch (ended.spec().onExit(exitCode, mutableRun.spec.restartPolicy())) {
+      case NONE -> mutableRun.put(ended.in(new Done()));
+      case RESTART -> mutableRun.put(ended.in(new CreateFailed(reason, message, mutableRun.now.plus(FAILURE_SHOWN))));
+      case RESTART_ALL_CONTAINERS -> RestartAll.begin(mutableRun, ended);
+    }
   }
 
   /** Whether a container that failed to start for this reason had been created. */

@@ -6,6 +6,7 @@ import dev.keelson.agent.pod.Stage.Ended;
 import dev.keelson.agent.pod.Stage.Initialising;
 import dev.keelson.agent.pod.Stage.Preparing;
 import dev.keelson.agent.pod.Stage.Renewing;
+import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Stopping;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Stage.Working;
@@ -23,11 +24,13 @@ final class Suspension {
   static void begin(MutableRun mutableRun, Duration graceMax) {
     var killAt = mutableRun.now.plus(Collections.min(List.of(mutableRun.spec.grace(), graceMax)));
     switch (mutableRun.stage) {
-      case Preparing _, Initialising _, Working _, Renewing _ -> {
-        boolean fails = mutableRun.spec.restartPolicy() == RestartPolicy.NEVER
+      case Preparing _, Initialising _, Working _, Restarting _, Renewing _ -> {
+        boolean fails = mutableRun.spec.runsOnce()
             && mutableRun.containers.stream().anyMatch(run -> run.hasRun() || Ending.isBusy(run));
         var interrupted = mutableRun.containers.stream()
             .filter(run -> !run.isDone() && !run.is(ContainerRole.EPHEMERAL))
+            .filter(run -> !run.is(ContainerRole.MAIN)
+                || run.spec().restartPolicy(mutableRun.spec.restartPolicy()) != RestartPolicy.NEVER)
             .map(ContainerRun::name).collect(Collectors.toSet());
         mutableRun.stage = fails ? new Stopping(Verdict.SHUTDOWN, killAt) : new Suspended(killAt, interrupted);
       }

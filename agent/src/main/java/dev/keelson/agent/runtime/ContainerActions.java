@@ -175,6 +175,20 @@ final class ContainerActions {
     });
   }
 
+  /** For a container in its postStart hook, the task that starts it reports the end. */
+  void kill(RuntimePod pod, ContainerSpec container) {
+    pod.active(container.name()).ifPresent(active -> {
+      var object = pod.pod();
+      var kill = stops.kill(pod, active);
+      threads.start(() -> {
+        kill.run();
+        if (active instanceof Running running) {
+          checkExit(pod, object, running);
+        }
+      });
+    });
+  }
+
   /** Finds out whether a container has exited, and how. Blocks. */
   private void checkExit(RuntimePod pod, ObjectNode object, Running running) {
     try {

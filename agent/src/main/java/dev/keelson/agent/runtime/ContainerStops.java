@@ -60,6 +60,20 @@ final class ContainerStops {
     };
   }
 
+  /** Returns the task that kills a container, without its preStop hook. */
+  Work kill(RuntimePod pod, Active container) {
+    prober.ending(container.id());
+    var _ = container.preStop().claim();
+    return () -> {
+      try {
+        containers.kill(container.id());
+      } catch (CriFailure failed) {
+        signalSender.warn(pod, container.spec(), FAILED_KILL, "Failed to kill container: " + failed.textWithCode());
+        signalSender.after(RETRY, () -> stopAgain(pod, container, Duration.ZERO));
+      }
+    };
+  }
+
   /** The state machine asks only once. The periodic check notices the exit. */
   private void stopAgain(RuntimePod pod, Active container, Duration grace) {
     if (pod.active(container.spec().name()).filter(now -> now.id().equals(container.id())).isPresent()) {

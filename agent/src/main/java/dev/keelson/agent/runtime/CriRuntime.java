@@ -122,6 +122,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
       case Action.PullImage(var container) -> fetch(pod, container);
       case Action.StartContainer(var container, int attempt) -> containers.begin(pod, container, attempt);
       case Action.StopContainer(var container, var grace) -> containers.halt(pod, container, grace);
+      case Action.KillContainer(var container) -> containers.kill(pod, container);
       case Action.RemoveSandbox _ -> {
         sandboxes.clearAll(pod);
         references.release(pod);

@@ -169,7 +169,7 @@ final class PodMachinePropertiesTest {
       case Stage.Preparing _ -> 0;
       case Stage.Initialising _ -> 1;
       case Stage.Working _ -> 2;
-      case Stage.Renewing _ -> RENEWING;
+      case Stage.Restarting _, Stage.Renewing _ -> RENEWING;
       case Stage.Suspended _, Stage.Stopping _ -> 4;
       case Stage.Ended _ -> 5;
     };

@@ -61,12 +61,22 @@ final class Story {
     return this;
   }
 
+  /** A new agent continues from the pod's status. */
+  Story resumed() {
+    var step = PodMachine.resume(PodMemory.of(pod).orElseThrow(), now);
+    run = step.run();
+    asked.clear();
+    note(step);
+    return this;
+  }
+
   private void note(Step step) {
     for (var action : step.actions()) {
       switch (action) {
         case Action.RecordEvent event ->
             events.add((event.warning() ? "! " : "") + event.reason() + ": " + event.message());
         case Action.CreateSandbox _ -> asked.add("prepare");
+        case Action.KillContainer kill -> asked.add("kill " + kill.container().name());
         case Action.RemoveSandbox _ -> asked.add("clear");
         case Action.PullImage fetch -> asked.add("fetch " + fetch.container().name());
         case Action.StartContainer begin -> asked.add("begin " + begin.container().name() + " " + begin.attempt());

@@ -11,7 +11,7 @@ public enum ContainerRole {
   EPHEMERAL;
 
   /** Whether a container of this role that ended with {@code exitCode} is started again. */
-  public boolean startsAgain(int exitCode, RestartPolicy policy) {
+  boolean startsAgain(int exitCode, RestartPolicy policy) {
     return switch (this) {
       case SIDECAR -> true;
       case EPHEMERAL -> false;

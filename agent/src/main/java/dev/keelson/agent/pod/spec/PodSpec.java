@@ -40,6 +40,24 @@ public record PodSpec(
         Metadata.isDeleting(pod), grace(metadata, spec));
   }
 
+  /** Whether the policy of every main container is Never. Their rules may still restart them. */
+  public boolean runsOnce() {
+    return containers.stream().filter(each -> each.role() == ContainerRole.MAIN)
+        .allMatch(each -> each.restartPolicy(restartPolicy) == RestartPolicy.NEVER);
+  }
+
+  /** Whether a container has a rule with the action RestartAllContainers. */
+  public boolean mayRestartAll() {
+    for (var container : containers) {
+      for (var rule : container.json().path("restartPolicyRules")) {
+        if (RestartAction.of(rule) == RestartAction.RESTART_ALL_CONTAINERS) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
   private static Duration grace(JsonNode metadata, JsonNode spec) {
     return seconds(metadata.path("deletionGracePeriodSeconds"))
         .or(() -> seconds(spec.path("terminationGracePeriodSeconds")))

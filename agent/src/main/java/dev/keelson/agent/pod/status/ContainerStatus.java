@@ -16,6 +16,7 @@ import dev.keelson.agent.pod.ContainerState.Idle;
 import dev.keelson.agent.pod.ContainerState.Live;
 import dev.keelson.agent.pod.Instance;
 import dev.keelson.agent.pod.PodRun;
+import dev.keelson.agent.pod.RestartAll;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Termination;
 import dev.keelson.agent.pod.spec.ContainerRole;
@@ -64,6 +65,8 @@ final class ContainerStatus {
       case Crashed _ -> isPaused(run) ? paused(run, pod) : ended(run, pod);
       case Idle _ when pod.stage() instanceof Suspended ->
           waiting("NodeShutdown", "The container starts when its node has booted.");
+      case Idle _ when run.last().isPresent() && pod.spec().mayRestartAll() ->
+          waiting(RestartAll.WAITING, "The container is removed because RestartAllContainers in place");
       case Idle _, Fetching _, Creating _ ->
           wouldBeFinal(run, pod) ? waiting("ContainerCreating", "") : ended(run, pod);
       case FetchFailed failed -> waiting(failed.reason(), failed.message());
@@ -79,11 +82,11 @@ final class ContainerStatus {
         pod.inits().findAny().isPresent() ? "PodInitializing" : "ContainerCreating", ""));
   }
 
-  /** Whether the API would never let the container run again once its state shows its last end. */
+  /** Whether the API or the next agent could take the container for finished if its state showed its last end. */
   private static boolean wouldBeFinal(ContainerRun run, PodRun pod) {
-    return run.is(ContainerRole.MAIN)
-        && run.last().filter(end -> !ContainerRole.MAIN.startsAgain(end.exitCode(), pod.spec().restartPolicy()))
-            .isPresent();
+    return run.last().filter(end -> pod.spec().mayRestartAll()
+        || (run.is(ContainerRole.MAIN) && !run.spec().startsAgain(end.exitCode(), pod.spec().restartPolicy())))
+        .isPresent();
   }
 
   private static boolean isPaused(ContainerRun run) {

@@ -7,9 +7,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.ContainerRun;
 import dev.keelson.agent.pod.Phase;
 import dev.keelson.agent.pod.PodRun;
+import dev.keelson.agent.pod.RestartAll;
 import dev.keelson.agent.pod.Signal.PodRejected;
 import dev.keelson.agent.pod.Stage.Cause.Verdict;
 import dev.keelson.agent.pod.Stage.Ended;
+import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.orchestrator.value.Times;
@@ -45,6 +47,9 @@ final class PodConditions {
     ready();
     containersReady("ContainersReady");
     add("PodScheduled", true, "", "");
+    if (run.spec().mayRestartAll()) {
+      restartingAll();
+    }
     if (run.cause().orElse(null) instanceof Verdict(var reason, var message)
         && (reason.equals("Evicted") || reason.equals("Terminated"))) {
       add("DisruptionTarget", true, "TerminationByKubelet", message);
@@ -53,6 +58,18 @@ final class PodConditions {
           "Pod was preempted by Kubelet to accommodate a critical pod.");
     }
     return conditions;
+  }
+
+  private void restartingAll() {
+    if (run.stage() instanceof Restarting) {
+      add(RestartAll.CONDITION, true, "RestartAllContainersStarted", "container exited with restart policy rule");
+    } else {
+      add(RestartAll.CONDITION, false, run.hasEnded() ? endReason() : "", "");
+    }
+  }
+
+  private String endReason() {
+    return run.phase() == Phase.SUCCEEDED ? "PodCompleted" : "PodFailed";
   }
 
   private void initialised() {
@@ -88,7 +105,7 @@ final class PodConditions {
 
   private void containersReady(String type) {
     if (run.stage() instanceof Ended) {
-      add(type, false, run.phase() == Phase.SUCCEEDED ? "PodCompleted" : "PodFailed", "");
+      add(type, false, endReason(), "");
       return;
     }
     var unready = unready();

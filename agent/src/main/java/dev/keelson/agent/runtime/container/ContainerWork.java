@@ -285,6 +285,11 @@ public final class ContainerWork {
     retries.until("stop container " + id, () -> podDependencies.cri().containers().stop(id, time));
   }
 
+  /** Sends SIGKILL at once. Returns when it has exited. */
+  public void kill(String id) throws CriFailure, InterruptedException {
+    retries.until("kill container " + id, () -> podDependencies.cri().containers().stop(id, Duration.ZERO));
+  }
+
   /** How it ended; empty while it runs. */
   public Optional<End> ended(ObjectNode pod, JsonNode container, String id) throws CriFailure {
     ContainerStatus status;
