@@ -13,11 +13,14 @@ import dev.keelson.orchestrator.controller.bootstrap.TokenCleanerController;
 import dev.keelson.orchestrator.controller.certificate.ApprovalController;
 import dev.keelson.orchestrator.controller.certificate.CleaningController;
 import dev.keelson.orchestrator.controller.certificate.SigningController;
+import dev.keelson.orchestrator.controller.device.ClaimReleaseController;
+import dev.keelson.orchestrator.controller.device.ResourceClaimController;
 import dev.keelson.orchestrator.controller.endpoint.EndpointSliceController;
 import dev.keelson.orchestrator.controller.endpoint.EndpointsController;
 import dev.keelson.orchestrator.controller.endpoint.MirroringController;
 import dev.keelson.orchestrator.controller.garbage.GarbageController;
 import dev.keelson.orchestrator.controller.namespace.NamespaceController;
+import dev.keelson.orchestrator.controller.node.DeviceTaintEvictionController;
 import dev.keelson.orchestrator.controller.node.NodeAddressesController;
 import dev.keelson.orchestrator.controller.node.NodeLifecycleController;
 import dev.keelson.orchestrator.controller.node.NodeNetworkController;
@@ -77,6 +80,8 @@ final class ClusterControllers {
             VolumeProtectionController::new),
         new Entry("persistentvolumeclaim-protection", "pvc-protection-controller",
             ClaimProtectionController::new),
+        new Entry("resourceclaim", "resource-claim-controller", "resource_claim", ResourceClaimController::new),
+        new Entry("resourceclaim-release", "resource-claim-controller", "resource_claim", ClaimReleaseController::new),
         new Entry("resourcequota", "resourcequota-controller", QuotaController::new),
         new Entry("serviceaccount", "service-account-controller", DefaultAccountController::new),
         new Entry("token-cleaner", "token-cleaner", TokenCleanerController::new));
@@ -84,6 +89,7 @@ final class ClusterControllers {
 
   private static List<Entry> ofNodes() {
     return List.of(
+        new Entry("device-taint-eviction", "device-taint-eviction-controller", DeviceTaintEvictionController::new),
         new Entry("node-lifecycle", "node-controller", NodeLifecycleController::new),
         new Entry("pod-garbage-collector", "pod-garbage-collector", PodGcController::new),
         new Entry("taint-eviction", "node-controller", "taint-eviction-controller", TaintEvictionController::new),

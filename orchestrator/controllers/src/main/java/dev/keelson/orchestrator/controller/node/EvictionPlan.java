@@ -21,7 +21,7 @@ final class EvictionPlan {
   static Stay stay(JsonNode pod, List<Taint> taints, Sightings seen) {
     Stay stay = new Stay.ForEver();
     for (var taint : taints) {
-      var seconds = tolerated(pod, taint);
+      var seconds = tolerated(pod.path("spec").path("tolerations"), taint);
       if (seconds.isPresent()) {
         var end = seen.since(taint).plusSeconds(seconds.getAsLong());
         if (!(stay instanceof Stay.Until(var earlier)) || end.isBefore(earlier)) {
@@ -41,10 +41,10 @@ final class EvictionPlan {
   }
 
   /** For how many seconds; 0 if the taint is not tolerated, empty if it is tolerated without limit. */
-  private static OptionalLong tolerated(JsonNode pod, Taint taint) {
+  static OptionalLong tolerated(JsonNode tolerations, Taint taint) {
     boolean found = false;
     long least = Long.MAX_VALUE;
-    for (var toleration : pod.path("spec").path("tolerations")) {
+    for (var toleration : tolerations) {
       if (taint.isToleratedBy(toleration)) {
         found = true;
         if (toleration.hasNonNull("tolerationSeconds")) {

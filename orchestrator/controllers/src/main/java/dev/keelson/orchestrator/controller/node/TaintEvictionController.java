@@ -1,8 +1,6 @@
 package dev.keelson.orchestrator.controller.node;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
@@ -14,12 +12,8 @@ import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.node.EvictionPlan.Stay;
 import dev.keelson.orchestrator.controller.pods.Condition;
-import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.status.Reason;
-import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.value.Times;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
@@ -29,7 +23,7 @@ import java.util.stream.Stream;
 
 /** Deletes pods that do not tolerate a NoExecute taint of their node, or no longer. */
 public final class TaintEvictionController implements Controller {
-  private final ApiClient client;
+  private final TaintDeletion deletion;
   private final EventRecorder events;
   private final InstantSource clock;
   private final Indexer pods;
@@ -39,7 +33,8 @@ public final class TaintEvictionController implements Controller {
   private final Map<ObjectKey, Sightings> waiting = new ConcurrentHashMap<>();
 
   public TaintEvictionController(ControllerContext context) {
-    this.client = context.client();
+    this.deletion = new TaintDeletion(context, "TaintManagerEviction", new Condition("DisruptionTarget", "True",
+        "DeletionByTaintManager", "Taint manager: deleting due to NoExecute taint"));
     this.events = context.events();
     this.clock = context.clock();
     this.pods = context.informers().of(ResourceTypes.PODS);
@@ -94,28 +89,10 @@ public final class TaintEvictionController implements Controller {
         yield Outcome.checkAgainAfter(Duration.between(now, end));
       }
       case Stay.Until _ -> {
-        evict(key, pod.get());
+        deletion.delete(pod.get());
         waiting.remove(key);
         yield Outcome.SETTLED;
       }
     };
-  }
-
-  private void evict(ObjectKey key, ObjectNode pod) {
-    events.record(pod, EventType.NORMAL, "TaintManagerEviction", "Marking for deletion Pod " + key);
-    try {
-      var live = client.get(ResourceTypes.PODS, key);
-      if (!Metadata.uid(live).equals(Metadata.uid(pod))) {
-        return; // its successor under the same name, of which nothing was decided
-      }
-      Conditions.put(live.withObjectProperty("status"), new Condition("DisruptionTarget", "True",
-          "DeletionByTaintManager", "Taint manager: deleting due to NoExecute taint"), Times.seconds(clock.instant()));
-      client.updateStatus(ResourceTypes.PODS, live);
-      client.delete(ResourceTypes.PODS, key, Deletion.usual().ifUid(Metadata.uid(pod)));
-    } catch (Refusal refusal) {
-      if (refusal.reason() != Reason.NOT_FOUND) {
-        throw refusal;
-      }
-    }
   }
 }

@@ -1,0 +1,12 @@
+/**
+ * Creates ResourceClaims from templates, and reserves and releases them as their pods come and go.
+ *
+ * <p>Enter at {@link dev.keelson.orchestrator.controller.device.ResourceClaimController} and {@link
+ * dev.keelson.orchestrator.controller.device.ClaimReleaseController}. No state.
+ *
+ * <p>Must not know: how devices are chosen or prepared.
+ */
+@NullMarked
+package dev.keelson.orchestrator.controller.device;
+
+import org.jspecify.annotations.NullMarked;
