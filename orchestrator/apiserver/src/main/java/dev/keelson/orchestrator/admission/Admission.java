@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.admission;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Runs the admission plugins in Kubernetes' order (apiserver's recommended plugin order). */
 public final class Admission {
@@ -27,6 +28,12 @@ public final class Admission {
   /** The second phase: the object stays as it is. */
   public void check(Review review) {
     checkers.forEach(plugin -> plugin.check(review));
+  }
+
+  /** Adds plugins that cannot be disabled, before all others. */
+  public Admission after(Mutator mutator, Checker checker) {
+    return new Admission(Stream.concat(Stream.of(mutator), mutators.stream()).toList(),
+        Stream.concat(Stream.of(checker), checkers.stream()).toList());
   }
 
   /** Adds a plugin that cannot be disabled, after all others. */

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param namespace empty for cluster scope
  * @param name empty for the whole collection, and for objects whose name is not known yet
  * @param path empty for resources
- * @param selected values that a list or a watch demands of fields
+ * @param selected values that a list, a watch or a deletecollection demands of fields
  */
 public record Attributes(
     User user,
@@ -52,7 +52,7 @@ public record Attributes(
   public static Attributes of(User user, RequestInfo request, String fieldSelector) {
     var attributes = of(user, request);
     if (!SELECTING.contains(attributes.verb)) {
-      return attributes;
+      return attributes.verb.equals("deletecollection") ? attributes.selecting(selected(fieldSelector)) : attributes;
     }
     var selected = selected(fieldSelector);
     var name = attributes.name.isEmpty() ? selected.getOrDefault("metadata.name", "") : attributes.name;

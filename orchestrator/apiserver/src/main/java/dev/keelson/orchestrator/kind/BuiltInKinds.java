@@ -45,6 +45,7 @@ public final class BuiltInKinds implements Kinds {
       case "CertificateSigningRequest/status" -> StatusUpdates.signingRequest(object, old, now.get());
       case "PersistentVolume/status" -> StatusUpdates.persistentVolume(object, old, now.get());
       case "Pod/status" -> StatusUpdates.pod(object, old);
+      case "ResourceClaim/status" -> DeviceKinds.claimStatus(object, old, release);
       default -> { }
     }
   }

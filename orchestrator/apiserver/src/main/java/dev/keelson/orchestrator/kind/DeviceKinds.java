@@ -3,9 +3,13 @@ package dev.keelson.orchestrator.kind;
 import static dev.keelson.orchestrator.kind.BuiltInKind.kind;
 import static dev.keelson.orchestrator.selector.SelectableFields.NAMES;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.defaults.Defaults;
 import dev.keelson.orchestrator.defaults.DeviceDefaults;
-import dev.keelson.orchestrator.rules.check.KindRules;
+import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.rules.device.DeviceIds;
+import dev.keelson.orchestrator.rules.device.DeviceRules;
 import dev.keelson.orchestrator.selector.SelectableFields;
 import dev.keelson.orchestrator.table.DeviceColumns;
 import java.util.List;
@@ -16,15 +20,32 @@ final class DeviceKinds {
 
   static final List<BuiltInKind> ALL = List.of(
       kind(GROUP, "DeviceClass",
-          DeviceDefaults::deviceClass, KindRules.NONE, NAMES, DeviceColumns.NAME_AND_AGE, Strategy.PLAIN),
+          DeviceDefaults::deviceClass, DeviceRules.DEVICE_CLASS, NAMES, DeviceColumns.NAME_AND_AGE,
+          Strategy.PLAIN.without(OffDeviceFeatures::ofClass).checkByRelease(DeviceSelectors::ofClass)),
       kind(GROUP, "ResourceClaim",
-          DeviceDefaults::claim, KindRules.NONE, NAMES, DeviceColumns.RESOURCE_CLAIM,
-          Strategy.create(FirstStatus::empty)),
+          DeviceDefaults::claim, DeviceRules.RESOURCE_CLAIM, NAMES, DeviceColumns.RESOURCE_CLAIM,
+          Strategy.create(FirstStatus::empty).without(OffDeviceFeatures::ofClaim)
+              .checkByRelease(DeviceSelectors::ofClaim)),
       kind(GROUP, "ResourceClaimTemplate",
-          DeviceDefaults::template, KindRules.NONE, NAMES, DeviceColumns.NAME_AND_AGE, Strategy.PLAIN),
+          DeviceDefaults::template, DeviceRules.RESOURCE_CLAIM_TEMPLATE, NAMES, DeviceColumns.NAME_AND_AGE,
+          Strategy.PLAIN.without(OffDeviceFeatures::ofTemplate).checkByRelease(DeviceSelectors::ofTemplate)),
       kind(GROUP, "ResourceSlice",
-          Defaults.NONE, KindRules.NONE, SelectableFields.of("spec.nodeName", "spec.driver"),
-          DeviceColumns.RESOURCE_SLICE, Strategy.PLAIN));
+          Defaults.NONE, DeviceRules.RESOURCE_SLICE, SelectableFields.of("spec.nodeName", "spec.driver"),
+          DeviceColumns.RESOURCE_SLICE, Strategy.PLAIN.without(OffDeviceFeatures::ofSlice)));
 
   private DeviceKinds() {}
+
+  /** The reports about devices go with their allocation, so that who deallocates need not know of them. */
+  static void claimStatus(ObjectNode claim, ObjectNode old, Release release) {
+    OffDeviceFeatures.ofClaimStatus(claim, old, release);
+    var status = claim.withObjectProperty("status");
+    var before = DeviceIds.allocated(old.at("/status/allocation"));
+    var now = DeviceIds.allocated(status.path("allocation"));
+    if (status.path("devices") instanceof ArrayNode reports) {
+      reports.removeIf(report -> before.contains(DeviceIds.of(report)) && !now.contains(DeviceIds.of(report)));
+      if (reports.isEmpty()) {
+        status.remove("devices");
+      }
+    }
+  }
 }

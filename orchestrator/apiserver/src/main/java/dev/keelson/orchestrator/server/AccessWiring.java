@@ -122,6 +122,7 @@ final class AccessWiring implements AutoCloseable {
     follow("", "pods", Observer.of(index::putPod, index::removePod));
     follow("", "persistentvolumes", Observer.of(index::putVolume, index::removeVolume));
     follow("storage.k8s.io", "volumeattachments", Observer.of(index::putAttachment, index::removeAttachment));
+    follow("resource.k8s.io", "resourceslices", Observer.of(index::putSlice, index::removeSlice));
     return new NodeAuthorizer(index);
   }
 

@@ -1,6 +1,8 @@
 package dev.keelson.orchestrator.server;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.admission.plugin.DeviceAccess;
+import dev.keelson.orchestrator.admission.plugin.DeviceTaintTimes;
 import dev.keelson.orchestrator.admission.plugin.Plugins;
 import dev.keelson.orchestrator.admission.plugin.RoleEscalation;
 import dev.keelson.orchestrator.aggregate.Aggregator;
@@ -232,6 +234,7 @@ final class Wiring {
         (user, verb, group, resource, name) -> access.authorizer()
             .decide(Attributes.ofResource(user, verb, group, resource, "", name)).isAllowed(),
         identities, extensions.plugins(schema, kinds), settings.admission())
+        .after(new DeviceTaintTimes(clock), new DeviceAccess(lookup, access.authorizer(), settings.runtime().release()))
         .with(new RoleEscalation(new Escalation(access.roles(), access.authorizer())));
     var knowledge = new Knowledge(schema, kinds, new FieldAccounts(clock), admission,
         new ServiceClaims(allocator), lookup);

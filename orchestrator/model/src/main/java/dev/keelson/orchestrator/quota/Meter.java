@@ -19,6 +19,7 @@ public interface Meter {
       case "pods" -> new PodMeter(now);
       case "services" -> new ServiceMeter();
       case "persistentvolumeclaims" -> new ClaimMeter();
+      case DeviceMeter.RESOURCE -> new DeviceMeter();
       default -> new ObjectMeter(resource);
     };
   }

@@ -52,7 +52,7 @@ public final class QuotaCount {
   }
 
   private static Map<String, Meter> meters(Set<String> hard, Instant now) {
-    var resources = new LinkedHashSet<>(List.of("pods", "services", "persistentvolumeclaims"));
+    var resources = new LinkedHashSet<>(List.of("pods", "services", "persistentvolumeclaims", DeviceMeter.RESOURCE));
     resources.addAll(ObjectMeter.SHORT);
     hard.stream().filter(name -> name.startsWith(COUNT)).map(name -> name.substring(COUNT.length()))
         .forEach(resources::add);

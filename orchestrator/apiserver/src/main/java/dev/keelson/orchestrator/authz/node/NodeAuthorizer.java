@@ -77,6 +77,7 @@ public final class NodeAuthorizer implements Authorizer {
       case "/serviceaccounts" -> serviceAccount(wanted, node);
       case "coordination.k8s.io/leases" -> lease(wanted, node);
       case "storage.k8s.io/csinodes" -> csiNode(wanted, node);
+      case "resource.k8s.io/resourceslices" -> slice(wanted, node);
       default -> general(wanted);
     };
   }
@@ -109,6 +110,19 @@ public final class NodeAuthorizer implements Authorizer {
     }
     return wanted.name().isEmpty() ? "can only list/watch pods with spec.nodeName field selector"
         : related(wanted, node);
+  }
+
+  /** Admission checks the node name of a new slice. */
+  private String slice(Attributes wanted, String node) {
+    if (!wanted.subresource().isEmpty()) {
+      return "cannot authorize ResourceSlice subresources";
+    }
+    return switch (wanted.verb()) {
+      case "create" -> "";
+      case "list", "watch", "deletecollection" -> node.equals(wanted.selected().get("spec.nodeName")) ? ""
+          : "can only list/watch/deletecollection resourceslices with nodeName field selector";
+      default -> KEEPING.contains(wanted.verb()) ? related(wanted, node) : UNKNOWN;
+    };
   }
 
   private String reading(Attributes wanted, String node) {

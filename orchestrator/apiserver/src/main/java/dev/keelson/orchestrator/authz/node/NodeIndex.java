@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects that the pods of each node use. A watch updates it with pods, volumes and attachments, one at a time for
- * each kind; any thread may read.
+ * The objects that the pods of each node use. A watch updates it with pods, volumes, attachments and slices, one at a
+ * time for each kind; any thread may read.
  *
  * <p>For each node and object, it contains the set of pods that use it. Volumes are linked to the claims that they are
  * bound to.
@@ -28,6 +28,7 @@ public final class NodeIndex {
   private final Map<String, Volume> volumes = new ConcurrentHashMap<>();
   private final Map<Reference, Set<String>> volumesOfSecrets = new ConcurrentHashMap<>();
   private final Map<String, String> attachments = new ConcurrentHashMap<>();
+  private final Map<String, String> slices = new ConcurrentHashMap<>();
 
   /** A pod is new, or has changed. One that has ended, or that a kubelet only mirrors, uses nothing. */
   public void putPod(ObjectNode pod) {
@@ -86,11 +87,20 @@ public final class NodeIndex {
     attachments.remove(name(attachment));
   }
 
+  public void putSlice(ObjectNode slice) {
+    slices.put(name(slice), slice.path("spec").path("nodeName").asText());
+  }
+
+  public void removeSlice(ObjectNode slice) {
+    slices.remove(name(slice));
+  }
+
   /** Whether something on the node has to do with an object. */
   boolean uses(String node, Reference object) {
     return switch (object.resource()) {
       case "pods" -> runs(node, object);
       case "volumeattachments" -> node.equals(attachments.get(object.name()));
+      case "resourceslices" -> node.equals(slices.get(object.name()));
       case "persistentvolumes" -> usesVolume(node, object.name());
       case "secrets" -> usesItself(node, object)
           || volumesOfSecrets.getOrDefault(object, Set.of()).stream().anyMatch(volume -> usesVolume(node, volume));

@@ -40,6 +40,7 @@ final class PodReferences {
     var references = new PodReferences(metadata.path("namespace").asText());
     references.walk(pod.path("spec"));
     pod.path("status").path("resourceClaimStatuses").forEach(references::walk);
+    references.walk(pod.path("status").path("extendedResourceClaimStatus"));
     for (var secret : pod.path("spec").path("imagePullSecrets")) {
       references.add(SECRETS, secret.path("name"));
     }

@@ -114,7 +114,7 @@ public final class Amounts {
     return !name.contains("/") || name.contains("kubernetes.io/");
   }
 
-  private static boolean isExtended(String name) {
+  public static boolean isExtended(String name) {
     return !isNative(name) && !name.startsWith("requests.") && Labels.key("requests." + name).isEmpty();
   }
 }

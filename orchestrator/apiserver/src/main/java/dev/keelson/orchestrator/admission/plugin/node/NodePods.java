@@ -54,6 +54,10 @@ final class NodePods {
     if (!pod.path("status").path(claims).equals(old.path("status").path(claims))) {
       throw review.forbidden("node \"" + node + "\" cannot update resource claim statues");
     }
+    var extended = "extendedResourceClaimStatus";
+    if (!pod.path("status").path(extended).equals(old.path("status").path(extended))) {
+      throw review.forbidden("node \"" + node + "\" cannot update extended resource claim status");
+    }
   }
 
   private void checkEviction(Review review, String node) {

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.user.User;
+import java.util.Locale;
 
 /** Restricts nodes to writes about themselves and their own pods. */
 public final class NodeRestriction implements Mutator {
@@ -46,6 +47,7 @@ public final class NodeRestriction implements Mutator {
       case "serviceaccounts" -> tokens.check(review, node);
       case "leases.coordination.k8s.io" -> checkLease(review, node);
       case "csinodes.storage.k8s.io" -> checkStorage(review, node);
+      case "resourceslices.resource.k8s.io" -> checkSlice(review, node);
       default -> { }
     }
   }
@@ -74,6 +76,14 @@ public final class NodeRestriction implements Mutator {
     }
     if (!review.subject().name().equals(node)) {
       throw review.forbidden("can only access node lease with the same name as the requesting node");
+    }
+  }
+
+  /** The node name of a slice is immutable, so the stored one decides where there is one. */
+  private static void checkSlice(Review review, String node) {
+    if (review.old().or(review::object).filter(slice -> slice.at("/spec/nodeName").asText().equals(node)).isEmpty()) {
+      throw review.forbidden("can only " + review.operation().name().toLowerCase(Locale.ROOT)
+          + " ResourceSlice with the same NodeName as the requesting node");
     }
   }
 

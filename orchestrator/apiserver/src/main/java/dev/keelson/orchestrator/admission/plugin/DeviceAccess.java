@@ -1,0 +1,131 @@
+package dev.keelson.orchestrator.admission.plugin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.admission.Checker;
+import dev.keelson.orchestrator.admission.Lookup;
+import dev.keelson.orchestrator.admission.Operation;
+import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.authz.Attributes;
+import dev.keelson.orchestrator.authz.Authorizer;
+import dev.keelson.orchestrator.release.Feature;
+import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.rules.check.SemanticEquality;
+import dev.keelson.orchestrator.rules.device.DeviceIds;
+import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.user.User;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Decides who may write what to a ResourceClaim, beyond the permission for the resource itself. As in Kubernetes, this
+ * cannot be disabled, and a refusal has the form of a validation error.
+ */
+public final class DeviceAccess implements Checker {
+  private static final String GROUP = "resource.k8s.io";
+  private static final String CLAIMS = "resourceclaims";
+  private static final String ADMIN_LABEL = "resource.kubernetes.io/admin-access";
+  private static final String TOKEN_NODE = "authentication.kubernetes.io/node-name";
+  private static final List<String> VERBS = List.of("update", "patch");
+
+  private final Lookup lookup;
+  private final Authorizer authorizer;
+  private final Release release;
+
+  public DeviceAccess(Lookup lookup, Authorizer authorizer, Release release) {
+    this.lookup = lookup;
+    this.authorizer = authorizer;
+    this.release = release;
+  }
+
+  @Override
+  public void check(Review review) {
+    var subject = review.subject();
+    if (!subject.resource().group().equals(GROUP) || review.object().isEmpty()) {
+      return;
+    }
+    var object = review.object().get();
+    var errors = new ArrayList<FieldError>();
+    if (subject.is(GROUP, CLAIMS, "status")) {
+      checkStatus(review, object.path("status"), review.old().orElseThrow().path("status"), errors);
+    } else if (review.operation() == Operation.CREATE) {
+      var spec = subject.is(GROUP, CLAIMS) ? object.path("spec") : object.path("spec").path("spec");
+      checkAdmin(review, spec.at("/devices/requests"), "/exactly/adminAccess", "spec.devices.requests", errors);
+    }
+    if (!errors.isEmpty()) {
+      throw Refusals.invalid(GROUP, subject.resource().kind(), subject.name(), errors);
+    }
+  }
+
+  private void checkStatus(Review review, JsonNode status, JsonNode old, List<FieldError> errors) {
+    if (!old.has("allocation")) {
+      checkAdmin(review, status.at("/allocation/devices/results"), "/adminAccess", "status.allocation.devices.results",
+          errors);
+    }
+    if (!release.has(Feature.DRA_RESOURCE_CLAIM_GRANULAR_STATUS_AUTHORIZATION)) {
+      return;
+    }
+    var user = review.user();
+    boolean binds = status.has("allocation") != old.has("allocation")
+        || !SemanticEquality.same(status.path("reservedFor"), old.path("reservedFor"));
+    if (binds && !allows(user, "", "binding", "", "")) {
+      errors.add(FieldError.forbidden("status", "changing status.allocation or status.reservedFor requires"
+          + " resource=\"resourceclaims/binding\", verb=\"update\" or \"patch\" permission at the cluster scope,"
+          + " which user \"" + user.name() + "\" lacks"));
+    }
+    var prefixes = isOnNodeOf(status.path("allocation"), user)
+        ? List.of("associated-node:", "arbitrary-node:") : List.of("arbitrary-node:");
+    for (var driver : changedDrivers(status, old)) {
+      if (prefixes.stream().noneMatch(each -> allows(user, each, "driver", review.subject().namespace(), driver))) {
+        errors.add(FieldError.forbidden("status.devices", "changing status.devices requires"
+            + " resource=\"resourceclaims/driver\", verb=\"" + prefixes.getFirst() + "update\" or \""
+            + prefixes.getFirst() + "patch\" permission for \"" + driver + "\", which user \"" + user.name()
+            + "\" lacks"));
+      }
+    }
+  }
+
+  private void checkAdmin(Review review, JsonNode list, String flag, String path, List<FieldError> errors) {
+    var first = IntStream.range(0, list.size()).filter(index -> list.path(index).at(flag).asBoolean()).findFirst();
+    if (first.isPresent() && lookup.read("", "namespaces", "", review.subject().namespace())
+        .filter(namespace -> namespace.path("metadata").path("labels").path(ADMIN_LABEL).asText().equals("true"))
+        .isEmpty()) {
+      errors.add(FieldError.forbidden(path + "[" + first.getAsInt() + "].adminAccess",
+          "admin access to devices requires the `" + ADMIN_LABEL + ": true` label on the containing namespace"));
+    }
+  }
+
+  private boolean allows(User user, String verbPrefix, String subresource, String namespace, String name) {
+    return VERBS.stream().anyMatch(verb -> authorizer.decide(
+        Attributes.ofResource(user, verbPrefix + verb, GROUP, CLAIMS + "/" + subresource, namespace, name))
+        .isAllowed());
+  }
+
+  /** Who deallocates a claim removes the reports about its devices, and needs no driver's permission for that. */
+  private static Set<String> changedDrivers(JsonNode status, JsonNode old) {
+    var allocated = DeviceIds.allocated(status.path("allocation"));
+    var before = old.path("devices").valueStream().filter(device -> allocated.contains(DeviceIds.of(device))).toList();
+    var after = status.path("devices").valueStream().toList();
+    return Stream.concat(missingIn(before, after), missingIn(after, before))
+        .map(device -> device.path("driver").asText()).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static Stream<JsonNode> missingIn(List<JsonNode> list, List<JsonNode> others) {
+    return others.stream().filter(other -> list.stream().noneMatch(each -> SemanticEquality.same(each, other)));
+  }
+
+  /** Whether the devices are on one node, and the user's token belongs to a pod there. */
+  private static boolean isOnNodeOf(JsonNode allocation, User user) {
+    var terms = allocation.at("/nodeSelector/nodeSelectorTerms");
+    var fields = terms.path(0).path("matchFields");
+    var nodes = fields.path(0).path("values").valueStream().map(JsonNode::asText).toList();
+    return user.name().startsWith("system:serviceaccount:") && terms.size() == 1 && fields.size() == 1
+        && fields.path(0).path("operator").asText().equals("In") && terms.path(0).path("matchExpressions").isEmpty()
+        && nodes.size() == 1 && nodes.equals(user.extra().get(TOKEN_NODE));
+  }
+}

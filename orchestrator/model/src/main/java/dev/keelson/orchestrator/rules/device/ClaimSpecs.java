@@ -1,0 +1,143 @@
+package dev.keelson.orchestrator.rules.device;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.keelson.orchestrator.release.Feature;
+import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.Values;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** What a claim asks for: requests, constraints, and configuration for drivers. */
+final class ClaimSpecs {
+  static final int ITEMS_MAX = 32;
+
+  private static final int ALTERNATIVES_MAX = 8;
+  private static final int TEXT_BYTES_MAX = 10 << 10;
+  private static final String ONE_FORM = "exactly one of `exactly` or `firstAvailable` is required";
+
+  private ClaimSpecs() {}
+
+  static void check(FieldValue spec) {
+    var devices = spec.at("devices");
+    var names = requestNames(spec);
+    Lists.keyed(devices.at("requests"), ITEMS_MAX, "name", ClaimSpecs::request);
+    Lists.bounded(devices.at("constraints"), ITEMS_MAX, constraint -> constraint(constraint, names));
+    Lists.bounded(devices.at("config"), ITEMS_MAX, config -> config(config, names));
+  }
+
+  /** Each request, and each of its alternatives as {@code request/alternative}. */
+  static Set<String> requestNames(FieldValue spec) {
+    var names = new HashSet<String>();
+    for (var request : spec.at("devices", "requests").items()) {
+      var name = request.at("name").text();
+      names.add(name);
+      request.at("firstAvailable").items().forEach(each -> names.add(name + "/" + each.at("name").text()));
+    }
+    return names;
+  }
+
+  private static void request(FieldValue request) {
+    Values.label(request.at("name"));
+    var exactly = request.at("exactly");
+    var alternatives = request.at("firstAvailable");
+    Lists.keyed(alternatives, ALTERNATIVES_MAX, "name", alternative -> {
+      Values.label(alternative.at("name"));
+      demand(alternative);
+    });
+    if (exactly.present()) {
+      demand(exactly);
+      if (!alternatives.blank()) {
+        request.invalid(NullNode.getInstance(), ONE_FORM + ", but multiple fields are set");
+      }
+    } else if (alternatives.blank()) {
+      request.required(ONE_FORM);
+    }
+  }
+
+  /** The fields that an exact request and an alternative have in common. */
+  private static void demand(FieldValue demand) {
+    var deviceClass = demand.at("deviceClassName");
+    if (deviceClass.blank()) {
+      deviceClass.required("");
+    } else {
+      Values.subdomain(deviceClass);
+    }
+    selectors(demand.at("selectors"));
+    var mode = demand.at("allocationMode");
+    var count = demand.at("count");
+    Values.supported(mode, List.of("All", "ExactCount"));
+    if (mode.is("ExactCount")) {
+      Values.positive(count);
+    } else if (mode.is("All") && count.number() != 0) {
+      count.invalid("must not be specified when allocationMode is 'All'");
+    }
+    demand.at("tolerations").items().forEach(Taints::toleration);
+  }
+
+  static void selectors(FieldValue selectors) {
+    Lists.bounded(selectors, ITEMS_MAX, selector -> {
+      if (!selector.at("cel").present()) {
+        selector.at("cel").required("");
+      }
+      DeviceNames.length(selector.at("cel", "expression"), TEXT_BYTES_MAX);
+    });
+  }
+
+  private static void constraint(FieldValue constraint, Set<String> names) {
+    references(constraint.at("requests"), names);
+    var match = constraint.at("matchAttribute");
+    var distinct = constraint.at("distinctAttribute");
+    if (match.present() || distinct.present()) {
+      DeviceNames.attributeWithDomain(match.present() ? match : distinct);
+    } else if (constraint.enabled(Feature.DRA_CONSUMABLE_CAPACITY)) {
+      constraint.required("exactly one of \"matchAttribute\" or \"distinctAttribute\" is required");
+    } else {
+      match.required("");
+    }
+  }
+
+  static void config(FieldValue config, Set<String> names) {
+    references(config.at("requests"), names);
+    opaque(config);
+  }
+
+  private static void references(FieldValue list, Set<String> names) {
+    Lists.distinct(list, ITEMS_MAX, name -> reference(name, names));
+  }
+
+  static void reference(FieldValue name, Set<String> names) {
+    var parts = List.of(name.text().split("/", -1));
+    if (parts.size() <= 2) {
+      parts.forEach(part -> Values.label(name.with(TextNode.valueOf(part))));
+    }
+    if (!names.contains(name.text())) {
+      name.invalid("must be the name of a request in the claim or the name of a request and a subrequest separated"
+          + " by '/'");
+    }
+  }
+
+  static void opaque(FieldValue config) {
+    var opaque = config.at("opaque");
+    if (opaque.present()) {
+      DeviceNames.driver(opaque.at("driver"));
+      driverData(opaque.at("parameters"));
+    } else {
+      opaque.required("");
+    }
+  }
+
+  /** A JSON object that only the driver understands. */
+  static void driverData(FieldValue data) {
+    if (!data.present()) {
+      data.required("");
+    } else if (data.node().toString().getBytes(UTF_8).length > TEXT_BYTES_MAX) {
+      data.tooLong(TEXT_BYTES_MAX);
+    } else if (!data.node().isObject()) {
+      data.invalid("<value omitted>", "must be a valid JSON object");
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package dev.keelson.orchestrator.rules.device;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.value.Labels;
+import dev.keelson.orchestrator.value.Names;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** The syntax of the names of drivers, pools and attributes. */
+final class DeviceNames {
+  private static final int DRIVER_BYTES_MAX = 63;
+  private static final int POOL_BYTES_MAX = 253;
+  private static final int IDENTIFIER_BYTES_MAX = 32;
+  private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+
+  private DeviceNames() {}
+
+  static void driver(FieldValue name) {
+    Values.requiredText(name);
+    length(name, DRIVER_BYTES_MAX);
+    Names.subdomain(name.text().toLowerCase(Locale.ROOT)).forEach(problem -> name.invalid(name.text(), problem));
+  }
+
+  /** DNS subdomains, separated by slashes. */
+  static void pool(FieldValue name) {
+    if (name.blank()) {
+      name.required("");
+      return;
+    }
+    length(name, POOL_BYTES_MAX);
+    for (var part : name.text().split("/", -1)) {
+      name.invalidKey(part, Names.subdomain(part));
+    }
+  }
+
+  /** The name of an attribute or a capacity: an identifier, with or without a domain. */
+  static void attribute(String name, FieldValue place) {
+    int slash = name.indexOf('/');
+    if (name.isEmpty()) {
+      place.required("name required");
+    } else if (slash < 0) {
+      identifier(text(place, name));
+    } else if (slash == name.lastIndexOf('/')) {
+      part(text(place, name.substring(0, slash)), "domain", DeviceNames::driver);
+      part(text(place, name.substring(slash + 1)), "name", DeviceNames::identifier);
+    }
+  }
+
+  static void attributeWithDomain(FieldValue name) {
+    attribute(name.text(), name);
+    if (!name.blank() && !name.text().contains("/")) {
+      name.invalid("must include a domain");
+    }
+  }
+
+  static void labelValue(FieldValue value) {
+    value.invalid(Labels.value(value.text()));
+  }
+
+  static void length(FieldValue text, int bytesMax) {
+    if (text.text().getBytes(UTF_8).length > bytesMax) {
+      text.tooLong(bytesMax);
+    }
+  }
+
+  private static void part(FieldValue part, String role, Consumer<FieldValue> check) {
+    if (part.blank()) {
+      part.required("the " + role + " must not be empty");
+    } else {
+      check.accept(part);
+    }
+  }
+
+  private static void identifier(FieldValue name) {
+    length(name, IDENTIFIER_BYTES_MAX);
+    if (!IDENTIFIER.matcher(name.text()).matches()) {
+      name.invalid("a valid C identifier must start with alphabetic character or '_', followed by a string of"
+          + " alphanumeric characters or '_' (e.g. 'my_name',  or 'MY_NAME',  or 'MyName', regex used for validation"
+          + " is '" + IDENTIFIER + "')");
+    }
+  }
+
+  private static FieldValue text(FieldValue place, String text) {
+    return place.with(TextNode.valueOf(text));
+  }
+}

@@ -1,0 +1,44 @@
+package dev.keelson.orchestrator.rules.device;
+
+import dev.keelson.orchestrator.rules.check.Amounts;
+import dev.keelson.orchestrator.rules.check.Change;
+import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.KindRules;
+import dev.keelson.orchestrator.rules.check.Metadata;
+import dev.keelson.orchestrator.rules.check.Values;
+import java.util.List;
+
+/** The rules of the kinds of {@code resource.k8s.io}. */
+public final class DeviceRules {
+  private static final Change SAME_SPEC = Values.unchanging("spec");
+  private static final List<String> NOT_IN_TEMPLATES = List.of("name", "generateName", "namespace", "selfLink", "uid",
+      "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds",
+      "ownerReferences", "finalizers", "managedFields");
+
+  public static final KindRules DEVICE_CLASS = KindRules.of(DeviceRules::deviceClass);
+  public static final KindRules RESOURCE_CLAIM =
+      KindRules.of(claim -> ClaimSpecs.check(claim.at("spec"))).changing(SAME_SPEC).status(ClaimStatuses::changed);
+  public static final KindRules RESOURCE_CLAIM_TEMPLATE = KindRules.of(DeviceRules::template, SAME_SPEC);
+  public static final KindRules RESOURCE_SLICE = KindRules.of(slice -> Slices.check(slice.at("spec")),
+      (slice, old) -> Slices.changed(slice.at("spec"), old.at("spec")));
+
+  private DeviceRules() {}
+
+  private static void deviceClass(FieldValue deviceClass) {
+    var spec = deviceClass.at("spec");
+    ClaimSpecs.selectors(spec.at("selectors"));
+    Lists.bounded(spec.at("config"), ClaimSpecs.ITEMS_MAX, ClaimSpecs::opaque);
+    var resource = spec.at("extendedResourceName");
+    if (resource.present() && !Amounts.isExtended(resource.text())) {
+      resource.invalid("must be a valid extended resource name");
+    }
+  }
+
+  private static void template(FieldValue template) {
+    var metadata = template.at("spec", "metadata");
+    Metadata.template(metadata.with(template.at("spec").node()));
+    NOT_IN_TEMPLATES.stream().map(metadata::at).filter(field -> !field.blank())
+        .forEach(field -> field.forbidden("cannot be set"));
+    ClaimSpecs.check(template.at("spec", "spec"));
+  }
+}
