@@ -3,7 +3,12 @@ package dev.keelson.acceptance.agents;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.acceptance.cluster.Manifests;
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 /** What users see of their containers. */
 abstract class ContainerCases {
@@ -24,6 +29,14 @@ abstract class ContainerCases {
     assertEquals("a b\n", nodes.succeeds("printf 'a b\\n' | kubectl exec -i look -- cat"));
     nodes.succeeds("kubectl cp dev look:/tmp/dev && kubectl exec look -- cat /tmp/dev | cmp - dev");
     nodes.untilContains("Address", "kubectl exec look -- nslookup kubernetes.default.svc.cluster.local");
+  }
+
+  /** For the cases of containerd 2, put it on the PATH, with runc 1.2 or crun 1.9 or later. */
+  @TestFactory
+  Stream<DynamicTest> a_pod_gets_the_features_of_the_runtime_or_a_refusal() throws IOException {
+    var runtime = nodes.succeeds("kubectl get node node1 -o jsonpath='{.status.nodeInfo.containerRuntimeVersion}'");
+    var directory = Manifests.FILES.resolve(runtime.startsWith("containerd://1.") ? "containerd-1" : "containerd-2");
+    return new Manifests(directory, nodes::succeeds, nodes::await).tests();
   }
 
   @Test

@@ -24,7 +24,7 @@ final class GuestNode implements AutoCloseable {
   private static final String SHARE_MANIFESTS = """
       mkdir -p acceptance/src/test/resources; cp -r '%s' acceptance/src/test/resources
       sed -Ei 's/\\bnode[123]/m1/g; s/(KEELSON_NETWORK.0.1)[123]/\\1/; s/\\btimeout [0-9]+/&0/g' \
-        acceptance/src/test/resources/containers/*
+        acceptance/src/test/resources/containers/*.*
       cp /usr/lib/nginx/modules/ngx_stream_module.so .
       """.formatted(Manifests.FILES);
 

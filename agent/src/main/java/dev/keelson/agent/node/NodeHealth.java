@@ -40,4 +40,9 @@ public interface NodeHealth {
   default List<NodeRuntimeHandler> runtimeHandlers() {
     return List.of();
   }
+
+  /** Whether the runtime supports {@code supplementalGroupsPolicy}; empty if it has not said so yet. */
+  default Optional<Boolean> hasGroupsPolicy() {
+    return Optional.empty();
+  }
 }

@@ -9,6 +9,9 @@ import java.util.TreeMap;
 
 /** Writes a Node object as kubelet does. */
 final class NodeReport {
+  /** Sorted. The scheduler and the API server let a pod use such a feature only on nodes that declare it. */
+  private static final List<String> DECLARED_FEATURES = List.of();
+
   private NodeReport() {}
 
   /** The object to register. */
@@ -50,6 +53,8 @@ final class NodeReport {
     status.set("nodeInfo", info(live));
     live.vitals().runtimeHandlers().forEach(
         handler -> status.withArrayProperty("runtimeHandlers").add(handler.json()));
+    live.vitals().hasGroupsPolicy().ifPresent(has -> status.putObject("features").put("supplementalGroupsPolicy", has));
+    DECLARED_FEATURES.forEach(feature -> status.withArrayProperty("declaredFeatures").add(feature));
     if (!images.isEmpty()) {
       status.set("images", images(images));
     }

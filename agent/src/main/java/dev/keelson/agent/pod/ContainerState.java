@@ -12,10 +12,10 @@ public sealed interface ContainerState {
   record Fetching() implements ContainerState {}
 
   /** The image could not be had; this is shown until {@code until}. */
-  record FetchFailed(String reason, String message, Instant until) implements ContainerState {}
+  record FetchFailed(String image, String reason, String message, Instant until) implements ContainerState {}
 
   /** The image is asked for again at {@code until}. */
-  record FetchDelayed(String message, Instant until) implements ContainerState {}
+  record FetchDelayed(String image, String message, Instant until) implements ContainerState {}
 
   /**
    * The runtime was asked to start it.

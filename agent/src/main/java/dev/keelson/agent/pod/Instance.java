@@ -1,5 +1,7 @@
 package dev.keelson.agent.pod;
 
+import java.util.Optional;
+
 /**
  * A container as the runtime created it.
  *
@@ -7,9 +9,11 @@ package dev.keelson.agent.pod;
  * @param image the reference that the runtime resolved
  * @param imageId the image's digest
  * @param recursiveIfPossible whether its mounts with {@code recursiveReadOnly: IfPossible} are recursive
+ * @param user empty if the runtime does not report it, as containerd 1.x
  */
-public record Instance(String id, String image, String imageId, boolean recursiveIfPossible) {
+public record Instance(
+    String id, String image, String imageId, boolean recursiveIfPossible, Optional<ContainerUser> user) {
   public Instance(String id, String image, String imageId) {
-    this(id, image, imageId, false);
+    this(id, image, imageId, false, Optional.empty());
   }
 }

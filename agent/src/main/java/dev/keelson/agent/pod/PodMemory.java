@@ -92,7 +92,8 @@ public final class PodMemory {
     var id = reported.path("containerID").asText("");
     boolean recursive = reported.path("volumeMounts").findValuesAsText("recursiveReadOnly").contains("Enabled");
     var instance = Optional
-        .of(new Instance(id, reported.path("image").asText(), reported.path("imageID").asText(), recursive))
+        .of(new Instance(id, reported.path("image").asText(), reported.path("imageID").asText(), recursive,
+            ContainerUser.in(reported)))
         .filter(_ -> !id.isEmpty());
     return new ContainerRun(asked, state(asked, reported, ended), reported.path("restartCount").asInt(), instance,
         ended.or(() -> earlier), ended.flatMap(_ -> earlier), RetryDelay.NONE, RetryDelay.NONE);

@@ -103,9 +103,10 @@ final class Progress {
   private static void retry(MutableRun mutableRun, ContainerRun run) {
     switch (run.state()) {
       case FetchFailed failed when failed.reason().equals(Starting.PULL_FAILED) -> {
-        mutableRun.event(run, "BackOff", "Back-off pulling image \"" + run.spec().image() + "\"");
+        mutableRun.event(run, "BackOff", "Back-off pulling image \"" + failed.image() + "\"");
         mutableRun.warn(run, "Failed", "Error: ImagePullBackOff");
-        mutableRun.put(run.in(new FetchDelayed(failed.message(), mutableRun.now.plus(run.failures().delay()))));
+        mutableRun.put(run.in(
+            new FetchDelayed(failed.image(), failed.message(), mutableRun.now.plus(run.failures().delay()))));
       }
       case CreateFailed failed when Starting.wasMade(failed.reason()) -> Ending.pause(mutableRun, run, mutableRun.now);
       case FetchFailed _, FetchDelayed _, CreateFailed _ -> Starting.fetch(mutableRun, run);

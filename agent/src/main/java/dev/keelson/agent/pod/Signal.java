@@ -1,7 +1,9 @@
 package dev.keelson.agent.pod;
 
 import dev.keelson.agent.pod.spec.PodSpec;
+import dev.keelson.gotext.GoDuration;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,10 +37,26 @@ public sealed interface Signal {
   record ImagePulled(String container, Optional<Pull> pull) implements Signal {}
 
   /** How long a pull took, and the size of the image. */
-  record Pull(Duration time, long imageBytes) {}
+  record Pull(Duration time, long imageBytes) {
+    /** The message of the event {@code Pulled}. */
+    public static String describe(String image, Optional<Pull> pull) {
+      return pull.map(done -> "Successfully pulled image \"%s\" in %s (%<s including waiting). Image size: %d bytes."
+          .formatted(image, GoDuration.format(done.time.truncatedTo(ChronoUnit.MILLIS)), done.imageBytes))
+          .orElseGet(() -> "Container image \"" + image + "\" already present on machine");
+    }
+  }
 
-  /** The pull failed; {@code reason} is for the status: {@code ErrImagePull}, {@code InvalidImageName} ... */
-  record PullFailed(String container, String reason, String message) implements Signal {}
+  /**
+   * The pull failed.
+   *
+   * @param reason for the status: {@code ErrImagePull}, {@code InvalidImageName} ...
+   * @param volumeImage present if it was the image of a volume, not the container's own
+   */
+  record PullFailed(String container, String reason, String message, Optional<String> volumeImage) implements Signal {
+    public PullFailed(String container, String reason, String message) {
+      this(container, reason, message, Optional.empty());
+    }
+  }
 
   /** The container runs. */
   record Started(String container, Instance instance) implements Signal {}

@@ -7,10 +7,8 @@ import dev.keelson.agent.pod.ContainerState.FetchFailed;
 import dev.keelson.agent.pod.ContainerState.Fetching;
 import dev.keelson.agent.pod.ContainerState.Halting;
 import dev.keelson.agent.pod.ContainerState.Live;
-import dev.keelson.gotext.GoDuration;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /** Starts one container: pulls its image, starts its process, and evaluates its probes. */
@@ -44,8 +42,7 @@ final class Starting {
 
   static void fetched(MutableRun mutableRun, Signal.ImagePulled fetched) {
     mutableRun.container(fetched.container()).filter(run -> run.state() instanceof Fetching).ifPresent(run -> {
-      mutableRun.event(run, "Pulled", fetched.pull().map(pull -> pulled(run, pull)).orElseGet(() ->
-          "Container image \"" + run.spec().image() + "\" already present on machine"));
+      mutableRun.event(run, "Pulled", Signal.Pull.describe(run.spec().image(), fetched.pull()));
       if (Progress.hasCompletedEarlier(mutableRun, run)) {
         markCompleted(mutableRun, run);
       } else {
@@ -63,25 +60,20 @@ final class Starting {
         .ended(Termination.of(End.of(0), now, now, "")).in(new Done()));
   }
 
-  private static String pulled(ContainerRun run, Signal.Pull pull) {
-    var seconds = GoDuration.format(pull.time().truncatedTo(ChronoUnit.MILLIS));
-    return "Successfully pulled image \"%s\" in %s (%s including waiting). Image size: %d bytes."
-        .formatted(run.spec().image(), seconds, seconds, pull.imageBytes());
-  }
-
   static void fetchRefused(MutableRun mutableRun, Signal.PullFailed refused) {
     mutableRun.container(refused.container()).filter(run -> run.state() instanceof Fetching).ifPresent(run -> {
       boolean pulled = refused.reason().equals(PULL_FAILED);
+      var image = refused.volumeImage().orElse(run.spec().image());
       switch (refused.reason()) {
         case PULL_FAILED -> mutableRun.warn(
-            run, "Failed", "Failed to pull image \"" + run.spec().image() + "\": " + refused.message());
+            run, "Failed", "Failed to pull image \"" + image + "\": " + refused.message());
         case NEVER_PULLED -> mutableRun.warn(run, NEVER_PULLED, refused.message());
         default -> mutableRun.warn(run, "InspectFailed", refused.message());
       }
       mutableRun.warn(run, "Failed", "Error: " + refused.reason());
       var failing = pulled ? delayed(mutableRun, run) : run;
       mutableRun.put(failing.in(new FetchFailed(
-          refused.reason(), refused.message(), mutableRun.now.plus(pulled ? FAILURE_SHOWN : RETRY))));
+          image, refused.reason(), refused.message(), mutableRun.now.plus(pulled ? FAILURE_SHOWN : RETRY))));
     });
   }
 

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.AdmissionChecks;
 import dev.keelson.agent.admission.AppArmor;
+import dev.keelson.agent.admission.GroupsPolicy;
 import dev.keelson.agent.admission.OperatingSystem;
 import dev.keelson.agent.cgroup.CgroupDriver;
 import dev.keelson.agent.cgroup.PodCgroups;
@@ -82,7 +83,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -173,7 +173,7 @@ final class NodeAgent {
     var statics = parts.add(new StaticPods(settings.manifests(), settings.name(), mirrors, SystemTime.CLOCK));
     life.started();
     archives.awaitImported();
-    var admission = new PreemptingAdmission(life.guard(gate(nodes, pressures::get)), nodes, settings.name());
+    var admission = new PreemptingAdmission(life.guard(gate(nodes, vitals)), nodes, settings.name());
     var node = parts.add(PodNode.start(equipment, place, new PodNode.Dependencies(
         statics.reports(reports::offer), events, admission, SystemTime.CLOCK, fault::complete)));
     life.supervise(new NodeShutdown(new PodShutdown(node, cri), readiness, reports,
@@ -275,12 +275,13 @@ final class NodeAgent {
   }
 
   /** While the node object is unknown, the checks that need it are skipped. */
-  private PodAdmission gate(Informer nodes, Supplier<Set<Pressure>> pressures) {
+  private PodAdmission gate(Informer nodes, RuntimeHealth vitals) {
     boolean confines = AppArmor.isEnabled(MachinePaths.USUAL.sys());
     return (running, pod) -> OperatingSystem.refusal(pod)
         .or(() -> nodes.indexer().get(ObjectKey.of(settings.name()))
-            .flatMap(node -> AdmissionChecks.refusal(node, running, pod, pressures.get())))
+            .flatMap(node -> AdmissionChecks.refusal(node, running, pod, vitals.pressures())))
         .or(() -> settings.limits().sysctls().refusal(pod))
+        .or(() -> vitals.hasGroupsPolicy().flatMap(supported -> GroupsPolicy.refusal(supported, pod)))
         .or(() -> AppArmor.refusal(confines, pod))
         .map(refusal -> new Signal.PodRejected(refusal.reason(), refusal.message()));
   }

@@ -67,8 +67,13 @@ public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<St
         .resolve(ContainerRequest.log(name, container.getMetadata().getAttempt()));
     return new KeptContainer(container.getId(), uid, name,
         container.getState() == ContainerState.CONTAINER_RUNNING,
-        Instant.EPOCH.plusNanos(container.getCreatedAt()),
-        container.getImageId().isEmpty() ? container.getImageRef() : container.getImageId(), log);
+        Instant.EPOCH.plusNanos(container.getCreatedAt()), imageIds(container), log);
+  }
+
+  private static Set<String> imageIds(Container container) {
+    var own = container.getImageId().isEmpty() ? container.getImageRef() : container.getImageId();
+    var mounted = container.getAnnotationsOrDefault(Labels.VOLUME_IMAGES, "").split(",", -1);
+    return Stream.concat(Stream.of(own), Stream.of(mounted)).filter(id -> !id.isEmpty()).collect(Collectors.toSet());
   }
 
   @Override

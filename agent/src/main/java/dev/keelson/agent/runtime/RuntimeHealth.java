@@ -39,6 +39,7 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   private volatile List<String> problems = List.of("container runtime status check may not have completed yet");
   private volatile List<NodeImage> images = List.of();
   private volatile List<NodeRuntimeHandler> handlers = List.of();
+  private volatile Optional<Boolean> groupsPolicy = Optional.empty();
   /** Those that have been logged. */
   private List<String> warnings = List.of();
 
@@ -86,6 +87,7 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
     try {
       var state = new RuntimeState(cri.verboseStatus());
       handlers = state.handlers();
+      groupsPolicy = Optional.of(state.hasGroupsPolicy());
       problems = state.problems();
       state.warnings().stream().filter(warning -> !warnings.contains(warning))
           .forEach(warning -> LOG.warn("The container runtime reports {}", warning));
@@ -123,6 +125,11 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   @Override
   public List<NodeRuntimeHandler> runtimeHandlers() {
     return handlers;
+  }
+
+  @Override
+  public Optional<Boolean> hasGroupsPolicy() {
+    return groupsPolicy;
   }
 
   @Override

@@ -47,20 +47,30 @@ final class ContainerMounts {
 
   /** Adds the next of the container's {@code volumeMounts}. */
   void add(JsonNode mount, JsonNode volume, VolumeKind kind) throws ConfigFailure, IOException {
-    var source = kind.place(directory, volume);
     var part = mount.path("subPath").asText("");
     if (part.isEmpty()) {
       part = Expansion.expandWhole(mount.path("subPathExpr").asText(""), variables);
     }
+    SubPaths.check(Path.of(part));
+    boolean whole = isTop(Path.of(part));
+    if (kind instanceof ImageVolume) {
+      var image = new MountPoint.ImageSource(volume.at("/image/reference").asText(), whole ? "" : part);
+      entries.add(new Entry(point(mount, "", true).from(image), false, whole));
+      return;
+    }
+    var source = kind.place(directory, volume);
     if (!part.isEmpty()) {
       source = show(source, Path.of(part), volume, kind);
     }
     boolean readOnly = kind.isReadOnly(volume) || mount.path("readOnly").asBoolean(false);
+    entries.add(new Entry(point(mount, source.toString(), readOnly), kind.isVersioned(), whole));
+  }
+
+  private static MountPoint point(JsonNode mount, String hostPath, boolean readOnly) {
     boolean recursive = readOnly && mount.path("recursiveReadOnly").asText("").matches("Enabled|IfPossible");
     var path = mount.path("mountPath").asText();
-    var point = new MountPoint(path.startsWith("/") ? path : "/" + path, source.toString(), readOnly, recursive,
+    return new MountPoint(path.startsWith("/") ? path : "/" + path, hostPath, readOnly, recursive,
         Propagation.of(mount.path("mountPropagation").asText("")));
-    entries.add(new Entry(point, kind.isVersioned(), isTop(Path.of(part))));
   }
 
   private static boolean isTop(Path part) {
@@ -68,7 +78,6 @@ final class ContainerMounts {
   }
 
   private Path show(Path place, Path part, JsonNode volume, VolumeKind kind) throws ConfigFailure, IOException {
-    SubPaths.check(part);
     var name = volume.path("name").asText();
     var found = kind.isVersioned() && !isTop(part) ? VersionedFiles.locate(place, part) : Optional.of(part);
     if (found.isEmpty()) {
@@ -97,7 +106,7 @@ final class ContainerMounts {
     var path = outer.get().target().relativize(inner.target());
     var source = Path.of(inner.point().hostPath());
     // The container runtime creates a hostPath that does not exist as a directory.
-    boolean isDirectory = Files.isDirectory(source) || !Files.exists(source);
+    boolean isDirectory = inner.point().image().isPresent() || Files.isDirectory(source) || !Files.exists(source);
     if (outer.get().whole()) {
       VersionedFiles.makeMountPoint(place, path, isDirectory);
     } else if (Files.isDirectory(place) && !Files.exists(place.resolve(path))) {

@@ -1,9 +1,34 @@
 package dev.keelson.agent.volume;
 
+import java.util.Optional;
+
 /**
- * A file or directory of the node that is mounted into a container.
+ * A file or directory of the node, or the content of an image, that is mounted into a container.
  *
+ * @param hostPath empty for an image
  * @param recursiveReadOnly whether what is mounted below it is read-only too
  */
-public record MountPoint(
-    String containerPath, String hostPath, boolean readOnly, boolean recursiveReadOnly, Propagation propagation) {}
+public record MountPoint(String containerPath, String hostPath, boolean readOnly, boolean recursiveReadOnly,
+    Propagation propagation, Optional<ImageSource> image) {
+  /**
+   * The source of an image volume.
+   *
+   * @param image a reference or an id
+   * @param subPath empty for the whole image
+   */
+  public record ImageSource(String image, String subPath) {}
+
+  public MountPoint(
+      String containerPath, String hostPath, boolean readOnly, boolean recursiveReadOnly, Propagation propagation) {
+    this(containerPath, hostPath, readOnly, recursiveReadOnly, propagation, Optional.empty());
+  }
+
+  public MountPoint notRecursive() {
+    return new MountPoint(containerPath, hostPath, readOnly, false, propagation, image);
+  }
+
+  /** The same mount of an image, which is always read-only. */
+  public MountPoint from(ImageSource source) {
+    return new MountPoint(containerPath, "", true, recursiveReadOnly, propagation, Optional.of(source));
+  }
+}

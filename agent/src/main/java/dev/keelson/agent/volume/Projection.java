@@ -102,7 +102,7 @@ final class Projection {
       var name = resource.path("containerName").asText();
       var container = ResourceFields.container(pod, name)
           .orElseThrow(() -> new ConfigFailure("container " + name + " not found"));
-      return ResourceFields.value(container, resource, node.allocatable());
+      return ResourceFields.value(pod, container, resource, node.allocatable());
     }
     return PodFields.value(pod, item.path("fieldRef").path("fieldPath").asText(), Addresses.UNKNOWN);
   }

@@ -30,10 +30,15 @@ final class UsedVolumes {
     return Stream.of(lists).flatMap(list -> pod.path("spec").path(list).valueStream());
   }
 
+  private static Stream<String> names(JsonNode container) {
+    var mounted = Stream.of("volumeMounts", "volumeDevices").flatMap(list -> container.path(list).valueStream())
+        .map(use -> use.path("name"));
+    var read = container.path("env").valueStream().map(item -> item.at("/valueFrom/fileKeyRef/volumeName"));
+    return Stream.concat(mounted, read).filter(JsonNode::isTextual).map(JsonNode::asText);
+  }
+
   private static List<JsonNode> usedBy(JsonNode pod, Stream<JsonNode> containers) {
-    Set<String> names = containers
-        .flatMap(each -> Stream.of("volumeMounts", "volumeDevices").flatMap(list -> each.path(list).valueStream()))
-        .map(use -> use.path("name").asText()).collect(Collectors.toSet());
+    Set<String> names = containers.flatMap(UsedVolumes::names).collect(Collectors.toSet());
     return pod.path("spec").path("volumes").valueStream()
         .filter(volume -> names.contains(volume.path("name").asText())).toList();
   }

@@ -8,6 +8,7 @@ import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.node.readiness.PartHealth;
 import dev.keelson.agent.pod.environment.ConfigFailure;
+import dev.keelson.agent.pod.environment.EnvFile;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
@@ -44,6 +45,7 @@ public final class Volumes implements AutoCloseable {
   private final KeyedLocks<String> busy = new KeyedLocks<>();
   private final Updates updates = new Updates(this::update, this::updateAll);
   private final Reporting reporting = new Reporting();
+  private final Linux linux;
   private final Mounting mounting;
   private final SubPaths parts;
 
@@ -59,6 +61,7 @@ public final class Volumes implements AutoCloseable {
     try (var directories = Files.list(pods)) {
       this.found = directories.map(directory -> directory.getFileName().toString()).toList();
     }
+    this.linux = linux;
     this.mounting = new Mounting(linux);
     this.parts = new SubPaths(linux);
     this.tokens = new Tokens(client, clock);
@@ -75,6 +78,7 @@ public final class Volumes implements AutoCloseable {
     kinds.put("secret", new WrittenFiles("secret", projection, mounting, clock));
     kinds.put("downwardAPI", new WrittenFiles("downward-api", projection, mounting, clock));
     kinds.put("projected", new WrittenFiles("projected", projection, mounting, clock));
+    kinds.put("image", new ImageVolume());
     var claim = new Claim(objects, nodeName, new ClaimGroups(pods, reporting));
     kinds.put("persistentVolumeClaim", claim);
     kinds.put("ephemeral", claim);
@@ -200,6 +204,11 @@ public final class Volumes implements AutoCloseable {
     } finally {
       busy.unlock(Metadata.uid(pod));
     }
+  }
+
+  /** Reads the files that {@code fileKeyRef}s name, from the pod's {@code emptyDir} volumes. */
+  public EnvFile.Reader envFiles(ObjectNode pod) {
+    return new EnvFiles(linux, directory(pod));
   }
 
   /** The pod has changed, or was found: its files are kept up to date from now on. */

@@ -45,6 +45,16 @@ final class VolumesTest {
   }
 
   @Test
+  void an_image_is_left_to_the_runtime_with_its_expanded_sub_path() throws Exception {
+    var pod = pod("{'name': 'v', 'image': {'reference': 'data:1'}}");
+    var mount = pod.withObject("/spec/containers/0/volumeMounts/0").put("subPathExpr", "of/$(NAME)");
+    assertEquals(new MountPoint("/v", "", true, false, Propagation.NONE,
+        Optional.of(new MountPoint.ImageSource("data:1", "of/p-0"))), stage.mounted(pod));
+    mount.put("subPathExpr", "../$(NAME)");
+    assertTrue(stage.refusal(pod).contains("leads out of the volume"));
+  }
+
+  @Test
   void other_users_of_the_node_do_not_get_at_the_files_of_pods() throws IOException {
     var pods = stage.elsewhere.resolve("pods");
     try (var _ = Volumes.open(pods, stage.api, "n1", 1 << 30, () -> stage.now)) {

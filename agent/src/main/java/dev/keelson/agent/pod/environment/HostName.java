@@ -24,15 +24,19 @@ public final class HostName {
     return asked && !name.isEmpty() && !full.isEmpty() ? full : name;
   }
 
-  /** {@code name.subdomain.namespace.svc.domain}; empty for a pod without a subdomain. */
+  /** {@code name.subdomain.namespace.svc.domain}; empty for a pod without a subdomain, or with an override. */
   static String full(ObjectNode pod, String domain) {
     var subdomain = pod.path("spec").path("subdomain").asText("");
-    return subdomain.isEmpty() ? ""
+    return subdomain.isEmpty() || !override(pod).isEmpty() ? ""
         : ofItsOwn(pod) + "." + subdomain + "." + Metadata.namespace(pod) + ".svc." + domain;
   }
 
+  private static String override(ObjectNode pod) {
+    return pod.path("spec").path("hostnameOverride").asText("");
+  }
+
   static String ofItsOwn(ObjectNode pod) {
-    var name = pod.path("spec").path("hostname").asText("");
+    var name = !override(pod).isEmpty() ? override(pod) : pod.path("spec").path("hostname").asText("");
     var whole = name.isEmpty() ? Metadata.name(pod) : name;
     return whole.length() <= CHARS_MAX ? whole : whole.substring(0, CHARS_MAX).replaceAll("[-.]+$", "");
   }

@@ -14,12 +14,12 @@ public final class ResourceFields {
   private ResourceFields() {}
 
   /**
-   * A request or limit in units of the reference's divisor, rounded up. Where a container has no limit, the
-   * node's is it.
+   * A request or limit in units of the reference's divisor, rounded up. Where a container has no limit, its pod's
+   * applies, or else the node's.
    *
    * @param allocatable what the node has for pods, by resource
    */
-  public static String value(JsonNode container, JsonNode reference, Map<String, String> allocatable)
+  public static String value(ObjectNode pod, JsonNode container, JsonNode reference, Map<String, String> allocatable)
       throws ConfigFailure {
     var path = reference.path("resource").asText("");
     int dot = path.indexOf('.');
@@ -27,7 +27,11 @@ public final class ResourceFields {
       throw new ConfigFailure("unsupported container resource: " + path);
     }
     var resource = path.substring(dot + 1);
-    var amount = amount(container, path.substring(0, dot), resource, allocatable);
+    var amount = amount(container, path.substring(0, dot), resource);
+    if (path.startsWith("limits.") && amount.amount().signum() == 0) {
+      var ofPod = amount(pod.path("spec"), "limits", resource);
+      amount = ofPod.amount().signum() == 0 ? Quantity.parse(allocatable.getOrDefault(resource, "0")) : ofPod;
+    }
     var divisor = Quantity.parse(reference.path("divisor").asText("1"));
     var unit = divisor.amount().signum() == 0 ? BigDecimal.ONE : divisor.amount();
     return amount.amount().divide(unit, 0, RoundingMode.UP).toBigInteger().toString();
@@ -45,10 +49,7 @@ public final class ResourceFields {
     return Optional.empty();
   }
 
-  private static Quantity amount(JsonNode container, String bound, String resource, Map<String, String> allocatable) {
-    var own = Quantity.parse(container.path("resources").path(bound).path(resource).asText("0"));
-    return bound.equals("limits") && own.amount().signum() == 0
-        ? Quantity.parse(allocatable.getOrDefault(resource, "0"))
-        : own;
+  private static Quantity amount(JsonNode owner, String bound, String resource) {
+    return Quantity.parse(owner.path("resources").path(bound).path(resource).asText("0"));
   }
 }

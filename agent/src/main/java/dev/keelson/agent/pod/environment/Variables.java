@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** Resolves the environment variables of one container. */
 record Variables(ObjectNode pod, JsonNode container, Addresses addresses, ReferencedObjects objects,
-    Map<String, String> allocatable) {
+    Map<String, String> allocatable, EnvFile.Reader files) {
 
   /** Adds what an item of {@code envFrom} brings. */
   void importInto(Map<String, String> all, JsonNode item, TextBudget budget)
@@ -41,7 +41,10 @@ record Variables(ObjectNode pod, JsonNode container, Addresses addresses, Refere
     if (from.has("resourceFieldRef")) {
       var reference = from.path("resourceFieldRef");
       var named = ResourceFields.container(pod, reference.path("containerName").asText("")).orElse(container);
-      return Optional.of(ResourceFields.value(named, reference, allocatable));
+      return Optional.of(ResourceFields.value(pod, named, reference, allocatable));
+    }
+    if (from.has("fileKeyRef")) {
+      return EnvFile.value(from.path("fileKeyRef"), files);
     }
     for (var source : Source.values()) {
       var reference = from.path(source.field() + "KeyRef");

@@ -43,6 +43,7 @@ final class ContainerStatus {
     if (!run.is(ContainerRole.EPHEMERAL)) {
       status.put("started", run.isStarted());
     }
+    run.instance().flatMap(Instance::user).ifPresent(user -> user.addTo(status));
     mounts(run.spec().json().path("volumeMounts"), run.instance().filter(Instance::recursiveIfPossible).isPresent(),
         status);
     return status;
@@ -71,7 +72,7 @@ final class ContainerStatus {
           wouldBeFinal(run, pod) ? waiting("ContainerCreating", "") : ended(run, pod);
       case FetchFailed failed -> waiting(failed.reason(), failed.message());
       case FetchDelayed delayed -> waiting("ImagePullBackOff",
-          "Back-off pulling image \"" + run.spec().image() + "\": ErrImagePull: " + delayed.message());
+          "Back-off pulling image \"" + delayed.image() + "\": ErrImagePull: " + delayed.message());
       case CreateFailed failed -> waiting(failed.reason(), failed.message());
     };
   }

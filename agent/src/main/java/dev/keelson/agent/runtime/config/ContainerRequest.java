@@ -17,6 +17,7 @@ import dev.keelson.agent.runtime.cri.proto.LinuxContainerSecurityContext;
 import dev.keelson.agent.runtime.cri.proto.Mount;
 import dev.keelson.agent.runtime.cri.proto.MountPropagation;
 import dev.keelson.agent.runtime.cri.proto.Signal;
+import dev.keelson.agent.runtime.cri.proto.UserNamespace;
 import dev.keelson.agent.volume.MountPoint;
 import dev.keelson.orchestrator.object.Metadata;
 import java.util.List;
@@ -68,7 +69,11 @@ public record ContainerRequest(
     }
     environment.forEach((key, value) -> config.addEnvs(
         KeyValue.newBuilder().setKey(key).setValue(ByteString.copyFromUtf8(value))));
-    mounts.forEach(each -> config.addMounts(mount(each)));
+    mounts.forEach(each -> config.addMounts(mount(each, security.getNamespaceOptions().getUsernsOptions())));
+    var images = mounts.stream().flatMap(each -> each.image().stream()).map(MountPoint.ImageSource::image).toList();
+    if (!images.isEmpty()) {
+      config.putAnnotations(Labels.VOLUME_IMAGES, String.join(",", images));
+    }
     return config.build();
   }
 
@@ -105,14 +110,19 @@ public record ContainerRequest(
     return path.startsWith("/") ? path : "/" + path;
   }
 
-  private Mount mount(MountPoint point) {
-    return Mount.newBuilder().setContainerPath(point.containerPath()).setHostPath(point.hostPath())
+  private Mount mount(MountPoint point, UserNamespace users) {
+    var mount = Mount.newBuilder().setContainerPath(point.containerPath()).setHostPath(point.hostPath())
         .setReadonly(point.readOnly()).setRecursiveReadOnly(point.recursiveReadOnly())
         .setSelinuxRelabel(isPrivate(point))
         .setPropagation(switch (point.propagation()) {
           case NONE -> MountPropagation.PROPAGATION_PRIVATE;
           case HOST_TO_CONTAINER -> MountPropagation.PROPAGATION_HOST_TO_CONTAINER;
           case BIDIRECTIONAL -> MountPropagation.PROPAGATION_BIDIRECTIONAL;
-        }).build();
+        });
+    // An image is mounted as an overlay, which the kernel cannot idmap.
+    point.image().ifPresentOrElse(
+        source -> mount.setImage(ImageSpec.newBuilder().setImage(source.image())).setImageSubPath(source.subPath()),
+        () -> mount.addAllUidMappings(users.getUidsList()).addAllGidMappings(users.getGidsList()));
+    return mount.build();
   }
 }

@@ -10,6 +10,9 @@ public final class Labels {
   /** Our own annotation of a container: its image as the pod named it. The runtime knows only the image's id. */
   public static final String IMAGE = "keelson.dev/image";
 
+  /** Our own annotation of a container: the ids of the images that it mounts, separated by commas. */
+  public static final String VOLUME_IMAGES = "keelson.dev/volume-images";
+
   /** Annotations, in JSON: with them a container's hook can run when nothing else is known of its pod. */
   public static final String PRE_STOP = "io.kubernetes.container.preStopHandler";
   public static final String PORTS = "io.kubernetes.container.ports";

@@ -1,8 +1,10 @@
 package dev.keelson.agent.runtime.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.runtime.cri.proto.NamespaceMode;
 import dev.keelson.agent.runtime.cri.proto.NamespaceOption;
+import dev.keelson.agent.runtime.cri.proto.PodSandboxConfig;
 import java.util.Optional;
 
 /** Which of the node's namespaces a pod uses, and which its containers share. */
@@ -17,11 +19,28 @@ public final class Namespaces {
         .build();
   }
 
-  /** Of a container that is to see the processes of another one. */
-  public static NamespaceOption of(JsonNode spec, Optional<String> target) {
-    var namespaces = of(spec);
-    return target.map(id -> namespaces.toBuilder().setPid(NamespaceMode.TARGET).setTargetId(id).build())
-        .orElse(namespaces);
+  /**
+   * Of a container in a sandbox.
+   *
+   * @param target the container whose processes it is to see
+   * @throws ConfigFailure if the sandbox lacks the user namespace that the pod asks for
+   */
+  public static NamespaceOption of(JsonNode spec, PodSandboxConfig sandbox, Optional<String> target)
+      throws ConfigFailure {
+    var namespaces = of(spec).toBuilder();
+    target.ifPresent(id -> namespaces.setPid(NamespaceMode.TARGET).setTargetId(id));
+    var ofSandbox = sandbox.getLinux().getSecurityContext().getNamespaceOptions();
+    if (ofSandbox.hasUsernsOptions()) {
+      namespaces.setUsernsOptions(ofSandbox.getUsernsOptions());
+    } else if (hasOwnUsers(spec)) {
+      throw new ConfigFailure("the pod has `spec.hostUsers: false`, but an earlier agent created its sandbox without a"
+          + " user namespace; delete the pod and create it again");
+    }
+    return namespaces.build();
+  }
+
+  public static boolean hasOwnUsers(JsonNode spec) {
+    return !spec.path("hostUsers").asBoolean(true);
   }
 
   private static NamespaceMode processes(JsonNode spec) {

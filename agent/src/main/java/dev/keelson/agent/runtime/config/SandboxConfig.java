@@ -5,12 +5,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.DnsConfig;
 import dev.keelson.agent.pod.environment.HostName;
 import dev.keelson.agent.runtime.cri.proto.DNSConfig;
+import dev.keelson.agent.runtime.cri.proto.IDMapping;
 import dev.keelson.agent.runtime.cri.proto.LinuxPodSandboxConfig;
 import dev.keelson.agent.runtime.cri.proto.LinuxSandboxSecurityContext;
+import dev.keelson.agent.runtime.cri.proto.NamespaceMode;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxConfig;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxMetadata;
 import dev.keelson.agent.runtime.cri.proto.PortMapping;
 import dev.keelson.agent.runtime.cri.proto.Protocol;
+import dev.keelson.agent.runtime.cri.proto.UserNamespace;
 import dev.keelson.orchestrator.object.Metadata;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,6 +64,15 @@ public final class SandboxConfig {
   public static PodSandboxConfig current(PodSandboxConfig made, ObjectNode pod) {
     var config = made.toBuilder();
     config.getLinuxBuilder().getSecurityContextBuilder().setPrivileged(isPrivileged(pod.path("spec")));
+    return config.build();
+  }
+
+  /** With a user namespace that maps the users and groups from 0 to a range of the node's. */
+  public static PodSandboxConfig withUsers(PodSandboxConfig sandbox, long firstHostId, int length) {
+    var range = IDMapping.newBuilder().setHostId((int) firstHostId).setLength(length).build(); // unsigned in CRI
+    var config = sandbox.toBuilder();
+    config.getLinuxBuilder().getSecurityContextBuilder().getNamespaceOptionsBuilder()
+        .setUsernsOptions(UserNamespace.newBuilder().setMode(NamespaceMode.POD).addUids(range).addGids(range));
     return config.build();
   }
 

@@ -12,6 +12,7 @@ import dev.keelson.agent.runtime.cri.proto.NamespaceOption;
 import dev.keelson.agent.runtime.cri.proto.ProfileType;
 import dev.keelson.agent.runtime.cri.proto.SELinuxOption;
 import dev.keelson.agent.runtime.cri.proto.SecurityProfile;
+import dev.keelson.agent.runtime.cri.proto.SupplementalGroupsPolicy;
 import dev.keelson.orchestrator.object.Metadata;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,8 +25,8 @@ import java.util.Optional;
 public final class SecurityContext {
   /** What a container does not see of the kernel unless its procMount says so. */
   private static final List<String> MASKED = List.of("/proc/asound", "/proc/acpi", "/proc/kcore", "/proc/keys",
-      "/proc/latency_stats", "/proc/timer_list", "/proc/timer_stats", "/proc/sched_debug", "/proc/scsi",
-      "/sys/firmware", "/sys/devices/virtual/powercap");
+      "/proc/interrupts", "/proc/latency_stats", "/proc/timer_list", "/proc/timer_stats", "/proc/sched_debug",
+      "/proc/scsi", "/sys/firmware", "/sys/devices/virtual/powercap");
 
   private static final List<String> READ_ONLY =
       List.of("/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger");
@@ -104,6 +105,9 @@ public final class SecurityContext {
         // The default user is root, and runtimes accept no group without a user.
         security.setRunAsUser(Int64Value.getDefaultInstance());
       }
+    }
+    if (pod.path("supplementalGroupsPolicy").asText("").equals("Strict")) {
+      security.setSupplementalGroupsPolicy(SupplementalGroupsPolicy.Strict);
     }
     pod.path("supplementalGroups").forEach(each -> security.addSupplementalGroups(each.asLong()));
     if (pod.path("fsGroup").isNumber()) {

@@ -2,6 +2,8 @@ package dev.keelson.agent.runtime.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.admission.GroupsPolicy;
+import dev.keelson.agent.pod.ContainerUser;
 import dev.keelson.agent.pod.End;
 import dev.keelson.agent.pod.Instance;
 import dev.keelson.agent.pod.Termination;
@@ -188,13 +190,15 @@ public final class ContainerWork {
     require(Metadata.uid(pod), sandbox.config().getMetadata().getUid());
     try {
       var addresses = new Addresses(sandbox.addresses(), settings.nodeAddresses());
-      var environment = podDependencies.environment().of(pod, container, addresses);
-      var mounts = new ArrayList<>(recursiveMounts.resolve(
-          podDependencies.volumes().mounts(pod, container, environment), container, sandbox.id()));
+      requireGroupsPolicy(pod);
+      var volumes = podDependencies.volumes();
+      var environment = podDependencies.environment().of(pod, container, addresses, volumes.envFiles(pod));
+      var mounts = new ArrayList<>(new ImageMounts(podDependencies.cri()).resolve(
+          recursiveMounts.resolve(volumes.mounts(pod, container, environment), container, sandbox.id())));
       mounts.addAll(files.mounts(pod, container, place.attempt(), sandbox.addresses()));
       var order = new ContainerRequest(pod, container, place.attempt(), image.getId(), environment, mounts);
       var config = order.config(
-          SecurityContext.of(Namespaces.of(pod.path("spec"), place.target()), pod, container, image,
+          SecurityContext.of(Namespaces.of(pod.path("spec"), sandbox.config(), place.target()), pod, container, image,
               settings.seccompDefault()),
           podDependencies.cgroups().resources(pod, container, settings.memoryBytes()));
       return podDependencies.cri().containers()
@@ -208,6 +212,13 @@ public final class ContainerWork {
       throw new StartFailure("CreateContainerError", failed.text());
     } catch (IOException failed) {
       throw new StartFailure("CreateContainerError", failed.toString());
+    }
+  }
+
+  /** Admission checks this too, but not for a pod that ran before the runtime or the agent was replaced. */
+  private void requireGroupsPolicy(ObjectNode pod) throws ConfigFailure, CriFailure {
+    if (GroupsPolicy.isStrict(pod) && !new RuntimeState(podDependencies.cri().status()).hasGroupsPolicy()) {
+      throw new ConfigFailure(GroupsPolicy.UNSUPPORTED);
     }
   }
 
@@ -231,7 +242,20 @@ public final class ContainerWork {
   private Instance instance(String id, JsonNode container, Image image) {
     var digest = image.getRepoDigestsList().stream().findFirst().orElse(image.getId());
     var name = image.getRepoTagsList().stream().findFirst().orElse(container.path("image").asText());
-    return new Instance(settings.runtimeName() + "://" + id, name, digest, recursiveMounts.werePossible(container, id));
+    var status = statusIfKnown(id);
+    var user = Optional.of(status.getUser().getLinux()).filter(_ -> status.getUser().hasLinux())
+        .map(linux -> new ContainerUser(linux.getUid(), linux.getGid(), linux.getSupplementalGroupsList()));
+    return new Instance(
+        settings.runtimeName() + "://" + id, name, digest, RecursiveMounts.werePossible(container, status), user);
+  }
+
+  /** For details that are not worth failing a start. */
+  private ContainerStatus statusIfKnown(String id) {
+    try {
+      return podDependencies.cri().containers().status(id);
+    } catch (CriFailure unknown) {
+      return ContainerStatus.getDefaultInstance();
+    }
   }
 
   /**

@@ -1,9 +1,11 @@
 package dev.keelson.agent.runtime.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.node.NodeRuntimeHandler;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.agent.runtime.cri.proto.ContainerStatus;
 import dev.keelson.agent.runtime.cri.proto.Mount;
 import dev.keelson.agent.volume.MountPoint;
 import java.util.List;
@@ -32,24 +34,18 @@ final class RecursiveMounts {
       throw new ConfigFailure("volume \"" + required.get().path("name").asText() + "\" requested recursive read-only"
           + " mode, but it is not supported by the runtime: use containerd 2.0 or later, or IfPossible");
     }
-    return mounts.stream().map(mount ->
-        new MountPoint(mount.containerPath(), mount.hostPath(), mount.readOnly(), false, mount.propagation())).toList();
+    return mounts.stream().map(MountPoint::notRecursive).toList();
   }
 
   private boolean areSupported(String sandboxId) throws CriFailure {
     var name = cri.sandboxes().status(sandboxId).getRuntimeHandler();
-    return cri.status().getRuntimeHandlersList().stream()
-        .anyMatch(handler -> handler.getName().equals(name) && handler.getFeatures().getRecursiveReadOnlyMounts());
+    return new RuntimeState(cri.status()).handler(name).filter(NodeRuntimeHandler::recursiveReadOnlyMounts).isPresent();
   }
 
-  /** Whether the container's mounts with {@code IfPossible} are recursive; false if that is not known. */
-  boolean werePossible(JsonNode container, String id) {
-    try {
-      return asking(container, "IfPossible").findAny().isPresent()
-          && cri.containers().status(id).getMountsList().stream().anyMatch(Mount::getRecursiveReadOnly);
-    } catch (CriFailure unknown) {
-      return false;
-    }
+  /** Whether the container's mounts with {@code IfPossible} are recursive. */
+  static boolean werePossible(JsonNode container, ContainerStatus status) {
+    return asking(container, "IfPossible").findAny().isPresent()
+        && status.getMountsList().stream().anyMatch(Mount::getRecursiveReadOnly);
   }
 
   private static Stream<JsonNode> asking(JsonNode container, String mode) {

@@ -56,6 +56,15 @@ public record RuntimeState(StatusResponse response) {
     return handlers.sorted(Comparator.comparing(NodeRuntimeHandler::name)).toList();
   }
 
+  Optional<NodeRuntimeHandler> handler(String name) {
+    return handlers().stream().filter(handler -> handler.name().equals(name)).findFirst();
+  }
+
+  /** Whether the runtime honours {@code supplementalGroupsPolicy: Strict}. */
+  public boolean hasGroupsPolicy() {
+    return response.getFeatures().getSupplementalGroupsPolicy();
+  }
+
   private Stream<String> configuredHandlers() {
     try {
       var runtimes = JSON.readTree(response.getInfoOrDefault("config", "{}")).path("containerd").path("runtimes");

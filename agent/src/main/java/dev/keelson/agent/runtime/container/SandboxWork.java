@@ -1,9 +1,11 @@
 package dev.keelson.agent.runtime.container;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.node.NodeRuntimeHandler;
 import dev.keelson.agent.pod.environment.DnsConfig;
 import dev.keelson.agent.pod.environment.PodDns;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
+import dev.keelson.agent.runtime.config.Namespaces;
 import dev.keelson.agent.runtime.config.SandboxConfig;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.PodIP;
@@ -20,6 +22,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,11 +35,13 @@ public final class SandboxWork {
   private final PodDependencies podDependencies;
   private final RuntimeSettings settings;
   private final Retries retries;
+  private final IdRanges idRanges;
 
   public SandboxWork(PodDependencies podDependencies, RuntimeSettings settings, InstantSource clock) {
     this.podDependencies = podDependencies;
     this.settings = settings;
     this.retries = new Retries(clock);
+    this.idRanges = new IdRanges(settings.pods(), Path.of("/etc"));
   }
 
   /** The sandbox could not be created. It is safe to try again. */
@@ -77,9 +82,11 @@ public final class SandboxWork {
       if (attempt > 0) {
         removeFormer(Metadata.uid(pod));
       }
+      var handler = handler(pod);
+      allocateUsers(pod, handler);
       var config = config(pod, attempt, podDependencies.cgroups().prepare(pod));
       Files.createDirectories(Path.of(config.getLogDirectory()));
-      return made(pod, config, podDependencies.cri().sandboxes().run(config, handler(pod)));
+      return made(pod, config, podDependencies.cri().sandboxes().run(config, handler));
     } catch (VolumeFailure failed) {
       throw new SandboxFailure(failed.reason(), failed.text());
     } catch (CriFailure failed) {
@@ -124,6 +131,24 @@ public final class SandboxWork {
             "Failed to create pod sandbox: RuntimeClass \"" + name + "\" not found"));
   }
 
+  /** A runtime without user namespaces would ignore the request, and run the pod with the node's root. */
+  private void allocateUsers(ObjectNode pod, String handler) throws SandboxFailure, CriFailure {
+    if (!Namespaces.hasOwnUsers(pod.path("spec"))) {
+      return;
+    }
+    var state = new RuntimeState(podDependencies.cri().status());
+    if (state.handler(handler).filter(NodeRuntimeHandler::userNamespaces).isEmpty()) {
+      throw new SandboxFailure("FailedCreatePodSandBox", "Failed to create pod sandbox: can't set `spec.hostUsers:"
+          + " false`, " + (handler.isEmpty() ? "runtime" : "RuntimeClass handler \"" + handler + "\"")
+          + " does not support user namespaces; use containerd 2.0 with runc 1.2 or crun 1.9, or later versions");
+    }
+    try {
+      idRanges.allocate(Metadata.uid(pod));
+    } catch (IOException failed) {
+      throw new SandboxFailure("FailedCreatePodSandBox", "Failed to create pod sandbox: " + failed.getMessage());
+    }
+  }
+
   /** Without an address the pod could not be reached, and nothing would report that later. */
   private Sandbox made(ObjectNode pod, PodSandboxConfig config, String id) throws CriFailure, InterruptedException {
     try {
@@ -154,7 +179,9 @@ public final class SandboxWork {
 
   private PodSandboxConfig config(ObjectNode pod, int attempt, String cgroupParent)
       throws IOException {
-    return SandboxConfig.of(pod, attempt, dns(pod), settings.domain(), cgroupParent, settings.logsOf(pod));
+    var config = SandboxConfig.of(pod, attempt, dns(pod), settings.domain(), cgroupParent, settings.logsOf(pod));
+    var first = Namespaces.hasOwnUsers(pod.path("spec")) ? idRanges.find(Metadata.uid(pod)) : OptionalLong.empty();
+    return first.isEmpty() ? config : SandboxConfig.withUsers(config, first.getAsLong(), IdRanges.LENGTH);
   }
 
   private DnsConfig dns(ObjectNode pod) throws IOException {

@@ -93,7 +93,7 @@ final class GarbageCollection {
   private void rotateLogs() throws IOException {
     var now = clock.instant();
     var running = runtimeContents.containers().stream().filter(KeptContainer::running).toList();
-    ages.noteUse(running.stream().map(KeptContainer::imageId).collect(Collectors.toSet()), now);
+    ages.noteUse(imagesOf(running), now);
     Cleanup.each(running, "rotate a log",
         container -> settings.rotation().rotate(container, runtimeContents, now));
   }
@@ -119,7 +119,7 @@ final class GarbageCollection {
   private void removeImages(long bytesToFree) throws IOException {
     var now = clock.instant();
     var images = runtimeContents.images();
-    var used = runtimeContents.containers().stream().map(KeptContainer::imageId).collect(Collectors.toSet());
+    var used = imagesOf(runtimeContents.containers());
     if (!looked) { // images from before the agent started do not count as new
       ages.note(images, used, now.minus(settings.imageLifetime().min()));
       looked = true;
@@ -138,6 +138,10 @@ final class GarbageCollection {
     if (!unneeded.isEmpty()) {
       LOG.atInfo().addKeyValue("images", unneeded.size()).log("Removed unused images to free disk space");
     }
+  }
+
+  private static Set<String> imagesOf(List<KeptContainer> containers) {
+    return containers.stream().flatMap(container -> container.imageIds().stream()).collect(Collectors.toSet());
   }
 
   private Capacity disk() throws IOException {

@@ -1,5 +1,6 @@
 package dev.keelson.agent.runtime.image;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.ImageName;
 import dev.keelson.agent.pod.Signal;
@@ -12,9 +13,10 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Pulls the images of containers. Blocks. */
+/** Pulls the images of containers and of the image volumes that they mount. Blocks. */
 public final class ImageWork {
   private final Cri cri;
   private final PullCredentials credentials;
@@ -26,39 +28,86 @@ public final class ImageWork {
     this.clock = clock;
   }
 
-  public void fetch(ObjectNode pod, ContainerSpec container, Consumer<Signal> signals) throws InterruptedException {
-    var name = container.name();
-    var objection = ImageName.objection(container.image());
-    if (objection.isPresent()) {
-      signals.accept(new Signal.PullFailed(name, "InvalidImageName", objection.get()));
-      return;
+  /** An image is not available; {@code reason} is for the container's status. */
+  private static final class PullFailure extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final String reason;
+
+    PullFailure(String reason, String message) {
+      super(message);
+      this.reason = reason;
     }
-    try {
-      boolean here = cri.images().find(container.image()).isPresent();
-      if (here && !container.pullPolicy().equals("Always")) {
-        signals.accept(new Signal.ImagePulled(name, Optional.empty()));
-      } else if (container.pullPolicy().equals("Never")) {
-        signals.accept(new Signal.PullFailed(name, "ErrImageNeverPull",
-            "Container image \"" + container.image() + "\" is not present with pull policy of Never"));
-      } else {
-        pull(pod, container, signals);
-      }
-    } catch (CriFailure failed) {
-      signals.accept(new Signal.PullFailed(name, "ImageInspectError",
-          "Failed to inspect image \"" + container.image() + "\": " + failed.textWithCode()));
+
+    Signal signal(ContainerSpec container, Optional<String> volumeImage) {
+      return new Signal.PullFailed(container.name(), reason, String.valueOf(getMessage()), volumeImage);
     }
   }
 
-  private void pull(ObjectNode pod, ContainerSpec container, Consumer<Signal> signals) throws InterruptedException {
-    signals.accept(new Signal.PullStarted(container.name()));
+  /**
+   * Makes all of them available, and signals the result.
+   *
+   * @param events gets the reason and message of the pod's events about the images of volumes
+   */
+  public void fetch(ObjectNode pod, ContainerSpec container, Consumer<Signal> signals,
+      BiConsumer<String, String> events) throws InterruptedException {
+    for (var source : volumes(pod, container)) {
+      var image = source.path("reference").asText();
+      try {
+        var pull = ensure(pod, image, source.path("pullPolicy").asText("IfNotPresent"),
+            () -> events.accept("Pulling", "Pulling image \"" + image + "\""));
+        events.accept("Pulled", Signal.Pull.describe(image, pull));
+      } catch (PullFailure failed) {
+        signals.accept(failed.signal(container, Optional.of(image)));
+        return;
+      }
+    }
+    try {
+      signals.accept(new Signal.ImagePulled(container.name(), ensure(pod, container.image(), container.pullPolicy(),
+          () -> signals.accept(new Signal.PullStarted(container.name())))));
+    } catch (PullFailure failed) {
+      signals.accept(failed.signal(container, Optional.empty()));
+    }
+  }
+
+  /** The sources of the image volumes that the container mounts. */
+  private static List<JsonNode> volumes(ObjectNode pod, ContainerSpec container) {
+    var mounted = container.json().path("volumeMounts").findValuesAsText("name");
+    return pod.path("spec").path("volumes").valueStream()
+        .filter(volume -> volume.hasNonNull("image") && mounted.contains(volume.path("name").asText()))
+        .map(volume -> volume.path("image")).distinct().toList();
+  }
+
+  /** Empty if no pull was needed. */
+  private Optional<Signal.Pull> ensure(ObjectNode pod, String image, String policy, Runnable pulling)
+      throws PullFailure, InterruptedException {
+    var objection = ImageName.objection(image);
+    if (objection.isPresent()) {
+      throw new PullFailure("InvalidImageName", objection.get());
+    }
+    if (isPresent(image) && !policy.equals("Always")) {
+      return Optional.empty();
+    }
+    if (policy.equals("Never")) {
+      throw new PullFailure(
+          "ErrImageNeverPull", "Container image \"" + image + "\" is not present with pull policy of Never");
+    }
+    pulling.run();
     var began = clock.instant();
     try {
-      pull(container.image(), credentials.of(pod, container.image()));
+      pull(image, credentials.of(pod, image));
       var time = Duration.between(began, clock.instant());
-      long bytes = cri.images().find(container.image()).map(Image::getSize).orElse(0L);
-      signals.accept(new Signal.ImagePulled(container.name(), Optional.of(new Signal.Pull(time, bytes))));
+      return Optional.of(new Signal.Pull(time, cri.images().find(image).map(Image::getSize).orElse(0L)));
     } catch (CriFailure failed) {
-      signals.accept(new Signal.PullFailed(container.name(), "ErrImagePull", failed.textWithCode()));
+      throw new PullFailure("ErrImagePull", failed.textWithCode());
+    }
+  }
+
+  private boolean isPresent(String image) throws PullFailure {
+    try {
+      return cri.images().find(image).isPresent();
+    } catch (CriFailure failed) {
+      throw new PullFailure("ImageInspectError", "Failed to inspect image \"" + image + "\": " + failed.textWithCode());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.keelson.agent.pod.environment;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -10,8 +11,10 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.status.Reason;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -32,6 +35,8 @@ final class EnvironmentTest {
           + " 'data': {'colour': 'blue', 'size': '3'}}")
       .with(ResourceTypes.SECRETS, "{'metadata': {'name': 's', 'namespace': 'ns'}, 'data': {'word': 'b3Blbg=='}}");
 
+  private final Map<String, String> files = new HashMap<>();
+
   private Map<String, String> variables(String container) throws ConfigFailure, InterruptedException {
     var pod = FakeApi.json(POD.formatted(container));
     return variables(pod);
@@ -40,12 +45,62 @@ final class EnvironmentTest {
   private Map<String, String> variables(ObjectNode pod) throws ConfigFailure, InterruptedException {
     var environment = new Environment(new ReferencedObjects(api), Map.of("cpu", "2", "memory", "1Gi"));
     return environment.of(pod, pod.path("spec").path("containers").path(0),
-        new Addresses(List.of("10.1.0.2", "fd01::2"), List.of("192.168.0.1")));
+        new Addresses(List.of("10.1.0.2", "fd01::2"), List.of("192.168.0.1")),
+        (volume, path) -> Optional.ofNullable(files.get(volume + "/" + path)).map(text -> text.getBytes(UTF_8)));
   }
 
   private String value(String source) throws ConfigFailure, InterruptedException {
     return variables("{'name': 'c', 'resources': {'limits': {'cpu': '1500m'}, 'requests': {'memory': '64Mi'}},"
         + " 'env': [{'name': 'X', 'valueFrom': " + source + "}]}").getOrDefault("X", "(none)");
+  }
+
+  private String fromFile(String content) throws ConfigFailure, InterruptedException {
+    files.put("v/a.env", content);
+    return value("{'fileKeyRef': {'volumeName': 'v', 'path': 'a.env', 'key': 'K'}}");
+  }
+
+  @Test
+  void a_value_from_an_env_file_is_literal() throws ConfigFailure, InterruptedException {
+    assertEquals("$(A) \\n #\"é", fromFile("# K='no'\n\nA='1'\n  K='$(A) \\n #\"é' # why\nK='second'"));
+    assertEquals("a\n\n#b\r", fromFile("\uFEFFK='a\r\n\r\n#b\r'\r\n"));
+    assertEquals("yes", fromFile("A='x\nK=no\n'\nKK='no'\nK='yes'\nbroken"));
+    assertEquals("", fromFile("K=''"));
+    assertEquals("", fromFile("K= 'a'"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
+      "K=secret | value must be enclosed in single quotes",
+      "K=\"secret\" | value must be enclosed in single quotes",
+      "K ='secret' | expected NAME='value'",
+      "secret | expected NAME='value'",
+      "='secret' | expected NAME='value'",
+      "K='secret | unclosed single quote",
+      "K='secret''b' | unexpected content after closing quote"})
+  void an_error_names_the_line_of_an_env_file_and_not_its_content(String line, String cause) {
+    assertEquals("couldn't parse env file \"a.env\" of volume \"v\": invalid environment variable format at line 2: "
+        + cause, assertThrows(ConfigFailure.class, () -> fromFile("A='1'\n" + line + "\n")).text());
+  }
+
+  @Test
+  void only_an_optional_env_file_or_key_may_be_missing() throws ConfigFailure, InterruptedException {
+    var optional = "{'fileKeyRef': {'volumeName': 'v', 'path': 'a.env', 'key': 'K', 'optional': true}}";
+    assertEquals("(none)", value(optional));
+    assertEquals("environment variable key \"K\" not found in file \"a.env\" of volume \"v\"",
+        assertThrows(ConfigFailure.class, () -> fromFile("A='1'")).text());
+    assertEquals("(none)", value(optional));
+    assertEquals("couldn't parse env file \"a.env\" of volume \"v\": it is larger than 1 MiB",
+        assertThrows(ConfigFailure.class, () -> fromFile("K='1'" + "\n".repeat(1 << 20))).text());
+  }
+
+  @Test
+  void a_container_without_a_limit_learns_that_of_its_pod() throws ConfigFailure, InterruptedException {
+    var pod = FakeApi.json(POD.formatted("{'name': 'c', 'env': [{'name': 'X', 'valueFrom':"
+        + " {'resourceFieldRef': {'resource': 'limits.memory', 'divisor': '1Mi'}}}]}"));
+    pod.withObject("/spec/resources/limits").put("memory", "200Mi");
+    assertEquals("200", variables(pod).get("X"));
+    pod.withObject("/spec/containers/0/resources/limits").put("memory", "50Mi");
+    assertEquals("50", variables(pod).get("X"));
   }
 
   @ParameterizedTest

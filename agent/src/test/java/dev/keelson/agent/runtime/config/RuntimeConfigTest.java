@@ -49,7 +49,7 @@ final class RuntimeConfigTest {
       throws JsonProcessingException, ConfigFailure {
     var pod = pod(spec);
     var tree = pod.path("spec");
-    return SecurityContext.of(Namespaces.of(tree, Optional.empty()), pod, tree.path("containers").path(0), image,
+    return SecurityContext.of(Namespaces.of(tree), pod, tree.path("containers").path(0), image,
         false);
   }
 
@@ -126,6 +126,27 @@ final class RuntimeConfigTest {
   void an_invalid_apparmor_annotation_starts_no_container() {
     assertTrue(assertThrows(ConfigFailure.class, () -> annotated("web", "")).text()
         .startsWith("invalid AppArmor profile name: \"web\""));
+  }
+
+  @Test
+  void a_container_and_its_mounts_get_the_user_namespace_of_the_sandbox() throws Exception {
+    var spec = "{'hostUsers': false, 'containers': [{'name': 'c'}]}";
+    var pod = pod(spec);
+    var container = pod.at("/spec/containers/0");
+    var namespaces =
+        Namespaces.of(pod.path("spec"), SandboxConfig.withUsers(sandbox(spec), 1L << 31, 65_536), Optional.empty());
+    var directory = new MountPoint("/v", "/pods/u1/x", false, false, Propagation.NONE);
+    var config = new ContainerRequest(pod, container, 0, "sha256:1", Map.of(),
+        List.of(directory, directory.from(new MountPoint.ImageSource("sha256:2", "etc")))).config(
+            SecurityContext.of(namespaces, pod, container, ROOTS, false), ContainerResources.of(pod, container, 1));
+    var users = config.getLinux().getSecurityContext().getNamespaceOptions().getUsernsOptions();
+    assertEquals(1L << 31, Integer.toUnsignedLong(users.getUids(0).getHostId()));
+    assertEquals(users.getUidsList(), config.getMounts(0).getGidMappingsList());
+    var image = config.getMounts(1);
+    assertEquals(List.of("sha256:2", "etc", "", true, 0), List.of(image.getImage().getImage(),
+        image.getImageSubPath(), image.getHostPath(), image.getReadonly(), image.getUidMappingsCount()));
+    assertEquals("sha256:2", config.getAnnotationsOrThrow(Labels.VOLUME_IMAGES));
+    assertThrows(ConfigFailure.class, () -> Namespaces.of(pod.path("spec"), sandbox(spec), Optional.empty()));
   }
 
   @Test

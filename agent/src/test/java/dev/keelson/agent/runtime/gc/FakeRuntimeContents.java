@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A runtime that writes down what it is asked to do, and makes new logs. */
 public final class FakeRuntimeContents implements RuntimeContents {
@@ -73,6 +74,6 @@ public final class FakeRuntimeContents implements RuntimeContents {
   }
 
   public static KeptContainer container(String id, boolean running, long createdSecond, Path log) {
-    return new KeptContainer(id, "pod", "c", running, Instant.ofEpochSecond(createdSecond), "image", log);
+    return new KeptContainer(id, "pod", "c", running, Instant.ofEpochSecond(createdSecond), Set.of("image"), log);
   }
 }
