@@ -18,9 +18,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** An API server on loopback: with a member of the store in its process, or on a store that runs elsewhere. */
-final class ApiProcess implements AutoCloseable {
+public final class ApiProcess implements AutoCloseable {
   /** A user that may do everything, and one that may do nothing yet. */
-  static final String TOKENS = "master,admin,1,system:masters\nguest,guest,2\n";
+  public static final String TOKENS = "master,admin,1,system:masters\nguest,guest,2\n";
 
   private static final Duration READY_LIMIT = Duration.ofMinutes(5);
   private static final Duration STOP_LIMIT = Duration.ofMinutes(3);
@@ -51,7 +51,7 @@ final class ApiProcess implements AutoCloseable {
   }
 
   /** With a store of its own in the same process, and nobody who changes objects by himself. */
-  static ApiProcess start(String... flags) {
+  public static ApiProcess start(String... flags) {
     return open(alone("-*", false, flags), Map.of());
   }
 
@@ -155,7 +155,7 @@ final class ApiProcess implements AutoCloseable {
     return port;
   }
 
-  String url() {
+  public String url() {
     return "https://127.0.0.1:" + port;
   }
 
@@ -165,7 +165,7 @@ final class ApiProcess implements AutoCloseable {
     return flag.orElseThrow().replaceFirst("[^=]*=", "");
   }
 
-  Path authority() {
+  public Path authority() {
     return keys.resolve("ca.crt");
   }
 

@@ -3,6 +3,7 @@ package dev.keelson.acceptance.kube;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
@@ -11,17 +12,24 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Bytes over TLS to an API server: for what no tool would send. */
-final class TlsClient {
+public final class TlsClient {
   private static final int PATIENCE_MILLIS = 90_000;
 
   private TlsClient() {}
 
   /** Trusts the server's authority, and shows no certificate. */
   static SSLContext trusting(ApiProcess server) throws IOException, GeneralSecurityException {
+    return trusting(server.authority());
+  }
+
+  /** Trusts the certificates in a file, and shows no certificate. */
+  public static SSLContext trusting(Path authority) throws IOException, GeneralSecurityException {
     var store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
-    try (var in = Files.newInputStream(server.authority())) {
-      store.setCertificateEntry("ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
+    try (var in = Files.newInputStream(authority)) {
+      for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+        store.setCertificateEntry("ca" + store.size(), certificate);
+      }
     }
     var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     factory.init(store);

@@ -1,0 +1,22 @@
+package dev.keelson.acceptance.differential.kube;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+
+/** What is compared of a response. A body that is not JSON is a text node. */
+@JsonIgnoreProperties("success")
+record Answer(int code, List<String> warnings, JsonNode body) {
+  boolean isSuccess() {
+    return code / 100 == 2;
+  }
+
+  Answer with(JsonNode other) {
+    return new Answer(code, warnings, other);
+  }
+
+  /** The field errors of a 422. */
+  JsonNode causes() {
+    return body.at("/details/causes");
+  }
+}

@@ -1,0 +1,154 @@
+package dev.keelson.acceptance.differential.kube;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.keelson.acceptance.kube.ApiProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Random requests must have the same answers as on the real kube-apiserver 1.34.3. docs/testing.md has the options.
+ */
+@Timeout(value = 2, unit = TimeUnit.HOURS)
+final class ApiDifferentialIT {
+  private static final Path RECORDED =
+      Path.of(System.getProperty("keelson.sources", ".."), "acceptance/src/test/resources/differential/answers");
+  private static final Path REPORT = Path.of("target/api-differences.txt");
+  private static final int REQUESTS_IN_CI = 3_000;
+  private static final int REQUESTS_IN_SOAK = Integer.getInteger("requests", 20_000);
+  private static final long SEED = Long.getLong("seed", 0);
+
+  /** Kinds or episodes, such as {@code Service,Pod/17}; empty for all. */
+  private static final List<String> ONLY =
+      Stream.of(System.getProperty("only", "").split(",")).filter(word -> !word.isEmpty()).toList();
+
+  /** A directory that keeps the real server's answers from one run to the next. */
+  private static final Optional<Path> KEPT = Optional.ofNullable(System.getProperty("answers")).map(Path::of);
+
+  private final List<Subject> subjects = Subject.all();
+  private final Report report = new Report();
+  private ApiProcess server;
+  private Player keelson;
+
+  @BeforeEach
+  void start() throws IOException, GeneralSecurityException {
+    server = ApiProcess.start(Stream.concat(KubeApiServer.FLAGS.stream(),
+        Stream.of("--emulated-version=1.34", "--enable-client-pacing=false")).toArray(String[]::new));
+    keelson = new Player(server.url(), server.authority());
+  }
+
+  @AfterEach
+  void stop() {
+    keelson.close();
+    server.close();
+  }
+
+  @Test
+  void recorded_answers_are_also_ours() throws IOException, GeneralSecurityException {
+    if (Boolean.getBoolean("rewrite")) {
+      record();
+      return;
+    }
+    for (var subject : subjects) {
+      var recording = new Recording(KEPT.orElse(RECORDED), subject);
+      assertFalse(KEPT.isEmpty() && recording.numbers().isEmpty(), subject.id() + " has no recorded episode");
+      var numbers = recording.numbers().stream().filter(number -> number < episodeCount(subject, REQUESTS_IN_SOAK));
+      for (var episode : episodes(subject, numbers, KEPT.isPresent() ? SEED : 0)) {
+        var real = recording.answers(episode).orElseThrow(() -> new AssertionError(
+            "the requests of " + episode.id() + " have changed: record the answers again with -Drewrite=true"));
+        compare(episode, real);
+      }
+    }
+    expectNoDifference();
+  }
+
+  @Tag("soak")
+  @Test
+  void twenty_thousand_requests_have_the_answers_of_kube_apiserver() throws IOException, GeneralSecurityException {
+    assumeTrue(KubeApiServer.program().isPresent(), "needs kube-apiserver, which ./dev test installs with micromamba");
+    try (var real = new KubeApiServer()) {
+      for (var subject : subjects) {
+        var recording = new Recording(KEPT.orElse(Path.of("target/no-answers")), subject);
+        var numbers = IntStream.range(0, episodeCount(subject, REQUESTS_IN_SOAK)).boxed();
+        for (var episode : episodes(subject, numbers, SEED)) {
+          var answers = recording.answers(episode).orElseGet(() -> real.play(episode));
+          recording.put(episode, answers);
+          compare(episode, answers);
+        }
+        if (KEPT.isPresent()) {
+          recording.save();
+        }
+      }
+    }
+    expectNoDifference();
+  }
+
+  /** The recording guards what agrees. An episode that differs is reported, and the kind's next one takes its place. */
+  private void record() throws IOException, GeneralSecurityException {
+    assertFalse(KubeApiServer.program().isEmpty(), "needs kube-apiserver, which ./dev test installs with micromamba");
+    try (var real = new KubeApiServer()) {
+      for (var subject : subjects) {
+        var kept = new Recording(KEPT.orElse(Path.of("target/no-answers")), subject);
+        var recording = new Recording(RECORDED, subject);
+        recording.clear();
+        int wanted = episodeCount(subject, REQUESTS_IN_CI);
+        for (int number = 0; recording.numbers().size() < wanted && number < 10 * wanted; number++) {
+          var episode = EpisodeGenerator.generate(subject, number, 0);
+          var answers = kept.answers(episode).orElseGet(() -> real.play(episode));
+          if (compare(episode, answers)) {
+            recording.put(episode, answers);
+          }
+        }
+        recording.save();
+      }
+    }
+    writeReport();
+  }
+
+  private int episodeCount(Subject subject, int requests) {
+    int weights = subjects.stream().mapToInt(Subject::weight).sum();
+    return Math.ceilDiv(requests * subject.weight(), weights * EpisodeGenerator.REQUESTS);
+  }
+
+  private static List<Episode> episodes(Subject subject, Stream<Integer> numbers, long seed) {
+    return numbers
+        .filter(number -> ONLY.isEmpty() || ONLY.contains(subject.id()) || ONLY.contains(subject.id() + "/" + number))
+        .map(number -> EpisodeGenerator.generate(subject, number, seed)).toList();
+  }
+
+  private boolean compare(Episode episode, List<Answer> real) {
+    var ours = keelson.play(episode);
+    for (int i = 0; ONLY.contains(episode.id()) && i < real.size(); i++) {
+      var request = episode.requests().get(i);
+      System.out.printf("%s #%d %s%n%s%n- %s%n+ %s%n", episode.id(), i, request.line(), request.body(), real.get(i),
+          ours.get(i));
+    }
+    return report.add(episode, real, ours);
+  }
+
+  private void writeReport() throws IOException {
+    Files.writeString(REPORT, report.text());
+    System.out.println(report.summary() + "\nDetails: " + REPORT.toAbsolutePath());
+  }
+
+  private void expectNoDifference() throws IOException {
+    writeReport();
+    assertEquals(0, report.differing(),
+        () -> report.text().lines().skip(3).limit(15).collect(Collectors.joining("\n")));
+  }
+}

@@ -1,0 +1,21 @@
+package dev.keelson.acceptance.differential.kube;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * The requests about one object, from its creation to its deletion.
+ *
+ * @param id such as {@code Pod/17}
+ * @param path of the object
+ */
+record Episode(String id, Subject subject, String path, List<Request> requests) {
+  /** Identifies the requests, so that answers to other requests are never taken for theirs. */
+  String digest() {
+    var text = requests.stream().map(request -> request.line() + request.body()).collect(Collectors.joining("\n"));
+    return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString().substring(0, 8);
+  }
+}
