@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.rules.check.Metadata;
 import dev.keelson.orchestrator.rules.pod.PodChanges;
 import dev.keelson.orchestrator.status.FieldError;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 
 /**
@@ -71,7 +72,17 @@ public final class Rules {
     }
   }
 
+  /** An earlier version of Keelson may have stored what is invalid now. Its errors do not block other changes. */
   private List<FieldError> changed(ObjectNode object, ObjectNode old, Change change) {
+    var errors = errors(object, old, change);
+    // A full list may hide new errors behind the old ones.
+    if (!errors.isEmpty() && errors.size() < FieldError.REPORTED_MAX) {
+      errors.removeAll(new HashSet<>(errors(old, old, change)));
+    }
+    return errors;
+  }
+
+  private List<FieldError> errors(ObjectNode object, ObjectNode old, Change change) {
     var errors = new ArrayList<FieldError>();
     var value = FieldValue.of(object, errors, release);
     var before = FieldValue.of(old, new ArrayList<>(), release);
