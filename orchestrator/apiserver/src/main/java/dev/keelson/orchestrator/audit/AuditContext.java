@@ -38,8 +38,8 @@ public class AuditContext {
    */
   public void authenticated(User user) {}
 
-  /** The authenticated user was allowed to act as this one. */
-  public void impersonated(User user) {}
+  /** The constraint is the verb that allowed a constrained impersonation, and otherwise empty. */
+  public void impersonated(User user, String constraint) {}
 
   /** The authorizers' decision about the request itself. */
   public final void authorized(boolean allowed, String reason) {

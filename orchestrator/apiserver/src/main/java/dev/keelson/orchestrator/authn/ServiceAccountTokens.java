@@ -20,7 +20,7 @@ import java.util.Optional;
 public final class ServiceAccountTokens implements TokenAuthenticator {
   private static final String POD_NAME = "authentication.kubernetes.io/pod-name";
   private static final String POD_UID = "authentication.kubernetes.io/pod-uid";
-  private static final String NODE_NAME = "authentication.kubernetes.io/node-name";
+  public static final String NODE_NAME = "authentication.kubernetes.io/node-name";
   private static final String NODE_UID = "authentication.kubernetes.io/node-uid";
 
   private final SignedTokens signed;

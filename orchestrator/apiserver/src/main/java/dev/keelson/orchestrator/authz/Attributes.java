@@ -85,6 +85,10 @@ public record Attributes(
     return new Attributes(user, "create", group, version, resource, subresource, namespace, name, path, Map.of());
   }
 
+  Attributes withVerb(String other) {
+    return new Attributes(user, other, group, version, resource, subresource, namespace, name, path, selected);
+  }
+
   /** A path that is no resource. */
   public static Attributes ofPath(User user, String verb, String path) {
     return new Attributes(user, verb, "", "", "", "", "", "", path, Map.of());

@@ -6,6 +6,10 @@ import dev.keelson.orchestrator.authn.Authentication;
 import dev.keelson.orchestrator.authn.Impersonation;
 import dev.keelson.orchestrator.authz.Access;
 import dev.keelson.orchestrator.authz.Attributes;
+import dev.keelson.orchestrator.authz.ConstrainedImpersonation;
+import dev.keelson.orchestrator.authz.ConstrainedImpersonation.Granted;
+import dev.keelson.orchestrator.release.Feature;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.request.Query;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.server.page.ProgramRoutes;
@@ -20,21 +24,37 @@ final class AccessGate implements Gate {
   private final Optional<ConsoleLogin> console;
   private final Access access;
   private final ProgramRoutes routes;
+  private final Release release;
 
-  AccessGate(Authentication authentication, Optional<ConsoleLogin> console, Access access, ProgramRoutes routes) {
+  AccessGate(Authentication authentication, Optional<ConsoleLogin> console, Access access, ProgramRoutes routes,
+      Release release) {
     this.authentication = authentication;
     this.console = console;
     this.access = access;
     this.routes = routes;
+    this.release = release;
   }
 
   @Override
   public User authenticate(HttpCall call, RequestInfo info) {
     var actor = console.isPresent() ? console.get().authenticate(call, info) : authentication.authenticate(call);
     AuditContext.current().authenticated(actor);
-    var impersonated = Impersonation.of(call).map(wanted -> access.impersonate(actor, wanted));
-    impersonated.ifPresent(AuditContext.current()::impersonated);
-    return impersonated.orElse(actor);
+    return Impersonation.of(call).map(wanted -> impersonate(attributes(actor, call, info), info, wanted)).orElse(actor);
+  }
+
+  private User impersonate(Attributes request, RequestInfo info, Impersonation wanted) {
+    // The program's routes read and write many kinds of objects, which one permission on a path cannot limit.
+    boolean mayConstrain =
+        release.has(Feature.CONSTRAINED_IMPERSONATION) && !info.path().startsWith(ProgramRoutes.PREFIX);
+    var granted =
+        mayConstrain ? new ConstrainedImpersonation(access).grant(request, wanted) : Optional.<Granted>empty();
+    var user = granted.map(Granted::user).orElseGet(() -> access.impersonate(request.user(), wanted));
+    AuditContext.current().impersonated(user, granted.map(Granted::constraint).orElse(""));
+    return user;
+  }
+
+  private static Attributes attributes(User user, HttpCall call, RequestInfo info) {
+    return Attributes.of(user, info, Query.of(call).text("fieldSelector"));
   }
 
   @Override
@@ -48,7 +68,7 @@ final class AccessGate implements Gate {
       AuditContext.current().authorized(true, "the route checks permissions itself");
       return;
     }
-    access.require(Attributes.of(user, info, Query.of(call).text("fieldSelector")),
+    access.require(attributes(user, call, info),
         decision -> AuditContext.current().authorized(decision.isAllowed(), decision.reason()));
   }
 

@@ -137,7 +137,7 @@ final class AccessWiring implements AutoCloseable {
   }
 
   Gate gate(ProgramRoutes routes, Optional<ConsoleLogin> console) {
-    return new AccessGate(authentication(), console, new Access(authorizer), routes);
+    return new AccessGate(authentication(), console, new Access(authorizer), routes, catalog.registry().release());
   }
 
   private Authentication authentication() {

@@ -46,6 +46,7 @@ public enum Feature {
   CEL_SEMVER(V1_34),
 
   // Access and the server itself
+  CONSTRAINED_IMPERSONATION(V1_36),
   COMPONENT_STATUSZ(V1_36);
 
   private final Release since;

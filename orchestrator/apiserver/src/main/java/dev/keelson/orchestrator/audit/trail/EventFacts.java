@@ -38,6 +38,7 @@ final class EventFacts {
   private final Map<String, String> annotations = new TreeMap<>();
   private @Nullable Attributes attributes;
   private @Nullable User impersonated;
+  private String constraint = "";
   private String name = "";
   private String uid = "";
   private String resourceVersion = "";
@@ -64,8 +65,9 @@ final class EventFacts {
     return attributes;
   }
 
-  synchronized void impersonate(User user) {
+  synchronized void impersonate(User user, String verb) {
     impersonated = user;
+    constraint = verb;
   }
 
   synchronized void annotate(String key, String value) {
@@ -113,6 +115,9 @@ final class EventFacts {
     }
     if (impersonated != null && !isFirst) {
       write(event.putObject("impersonatedUser"), impersonated);
+      if (!constraint.isEmpty()) {
+        event.putObject("authenticationMetadata").put("impersonationConstraint", constraint);
+      }
     }
     SourceAddresses.of(http).forEach(event.putArray("sourceIPs")::add);
     var agent = http.header("user-agent").orElse("");

@@ -77,8 +77,8 @@ final class Trail extends AuditContext {
   }
 
   @Override
-  public void impersonated(User user) {
-    facts.impersonate(user);
+  public void impersonated(User user, String constraint) {
+    facts.impersonate(user, constraint);
   }
 
   @Override
