@@ -26,6 +26,10 @@ final class FrontProxyFlags {
       description = "Request headers that contain the user name (default: ${DEFAULT-VALUE}).")
   List<String> users = ProxyHeaders.USUAL.users();
 
+  @Option(names = "--requestheader-uid-headers", paramLabel = "NAME", split = ",",
+      description = "Request headers that contain the user's UID; must include X-Remote-Uid (default: none).")
+  List<String> uids = List.of();
+
   @Option(names = "--requestheader-group-headers", paramLabel = "NAME", split = ",", defaultValue = "X-Remote-Group",
       description = "Request headers that contain the user's groups (default: ${DEFAULT-VALUE}).")
   List<String> groups = ProxyHeaders.USUAL.groups();
@@ -55,6 +59,10 @@ final class FrontProxyFlags {
       throw new IOException("--requestheader-client-ca-file contains a CA that also signs users' certificates, so any"
           + " user could impersonate any other: use a separate CA for proxies, or set --requestheader-allowed-names");
     }
+    if (!headers().uids().isEmpty() && headers().uids().stream().noneMatch(ProxyHeaders.UID::equalsIgnoreCase)) {
+      throw new IOException("--requestheader-uid-headers lacks X-Remote-Uid, in which aggregated API servers get the"
+          + " UID: add it");
+    }
   }
 
   FrontProxyFiles files() {
@@ -66,7 +74,8 @@ final class FrontProxyFlags {
   ProxyHeaders headers() {
     var usual = ProxyHeaders.USUAL;
     return new ProxyHeaders(given(proxies, callerAuthorities == null ? usual.proxies() : List.of()),
-        given(users, usual.users()), given(groups, usual.groups()), given(extraPrefixes, usual.extraPrefixes()));
+        given(users, usual.users()), given(uids, usual.uids()), given(groups, usual.groups()),
+        given(extraPrefixes, usual.extraPrefixes()));
   }
 
   /** Kubernetes' manual has --requestheader-allowed-names="" for any, and every header begins with "". */

@@ -17,7 +17,7 @@ final class FrontProxyFlagsTest {
     assertEquals(ProxyHeaders.USUAL, headers());
     var headers = headers("--requestheader-client-ca-file=ca.crt", "--requestheader-allowed-names=",
         "--requestheader-extra-headers-prefix=", "--requestheader-group-headers=X-Team, X-Remote-Group");
-    assertEquals(new ProxyHeaders(List.of(), List.of("X-Remote-User"), List.of("X-Team", "X-Remote-Group"),
+    assertEquals(new ProxyHeaders(List.of(), List.of("X-Remote-User"), List.of(), List.of("X-Team", "X-Remote-Group"),
         List.of("X-Remote-Extra-")), headers);
   }
 }

@@ -121,6 +121,9 @@ public final class Aggregator {
   private List<Header> introduction(User user) {
     var headers = new ArrayList<Header>();
     headers.add(header(names.users().getFirst(), user.name()));
+    if (!user.uid().isEmpty()) {
+      headers.add(header(ProxyHeaders.UID, user.uid()));
+    }
     user.groups().forEach(group -> headers.add(header(names.groups().getFirst(), group)));
     user.extra().forEach((name, values) -> values.forEach(value -> headers.add(header(
         names.extraPrefixes().getFirst() + URLEncoder.encode(name.toLowerCase(Locale.ROOT), StandardCharsets.UTF_8),

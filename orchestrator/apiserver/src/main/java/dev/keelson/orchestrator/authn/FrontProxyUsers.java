@@ -24,9 +24,13 @@ public final class FrontProxyUsers {
   /** Empty if no such proxy has sent the request, or if it names nobody. */
   Optional<User> authenticate(HttpCall call) {
     // Most requests have no such header. Their certificates would be verified in vain, each time anew.
-    return headers.users().stream().flatMap(header -> Impersonation.texts(call, header).stream().limit(1))
-        .filter(name -> !name.isBlank()).findFirst().filter(_ -> isOfProxy(call))
-        .map(name -> new User(name, "", groups(call), extra(call)));
+    return first(call, headers.users()).filter(_ -> isOfProxy(call))
+        .map(name -> new User(name, first(call, headers.uids()).orElse(""), groups(call), extra(call)));
+  }
+
+  private static Optional<String> first(HttpCall call, List<String> names) {
+    return names.stream().flatMap(header -> Impersonation.texts(call, header).stream().limit(1))
+        .filter(value -> !value.isBlank()).findFirst();
   }
 
   private boolean isOfProxy(HttpCall call) {

@@ -10,17 +10,22 @@ import java.util.stream.Stream;
  *
  * @param proxies common names of their certificates; empty for any
  * @param users the first of these headers that is there has the name
+ * @param uids the same for the UID; empty if proxies pass none
  * @param groups headers with a group each
  * @param extraPrefixes begin the names of all other headers about the user
  */
 public record ProxyHeaders(
-    List<String> proxies, List<String> users, List<String> groups, List<String> extraPrefixes) {
+    List<String> proxies, List<String> users, List<String> uids, List<String> groups, List<String> extraPrefixes) {
+  /** The header in which aggregated servers get the UID. */
+  public static final String UID = "X-Remote-Uid";
+
   public static final ProxyHeaders USUAL = new ProxyHeaders(List.of(FrontProxy.NAME), List.of("X-Remote-User"),
-      List.of("X-Remote-Group"), List.of("X-Remote-Extra-"));
+      List.of(), List.of("X-Remote-Group"), List.of("X-Remote-Extra-"));
 
   public ProxyHeaders {
     proxies = List.copyOf(proxies);
     users = List.copyOf(users);
+    uids = List.copyOf(uids);
     groups = List.copyOf(groups);
     extraPrefixes = List.copyOf(extraPrefixes);
   }
@@ -28,14 +33,15 @@ public record ProxyHeaders(
   /** These, and one more proxy. */
   public ProxyHeaders and(String proxy) {
     return proxies.isEmpty() || proxies.contains(proxy) ? this
-        : new ProxyHeaders(Stream.concat(proxies.stream(), Stream.of(proxy)).toList(), users, groups, extraPrefixes);
+        : new ProxyHeaders(Stream.concat(proxies.stream(), Stream.of(proxy)).toList(), users, uids, groups,
+            extraPrefixes);
   }
 
   /** Whether a header says who the user is, in these words or in the usual ones: clients must not say that. */
   public boolean include(String header) {
     var name = header.toLowerCase(Locale.ROOT);
     return name.startsWith("x-remote-")
-        || Stream.concat(users.stream(), groups.stream()).anyMatch(name::equalsIgnoreCase)
+        || Stream.of(users, uids, groups).flatMap(List::stream).anyMatch(name::equalsIgnoreCase)
         || extraPrefixes.stream().anyMatch(prefix -> name.startsWith(prefix.toLowerCase(Locale.ROOT)));
   }
 }

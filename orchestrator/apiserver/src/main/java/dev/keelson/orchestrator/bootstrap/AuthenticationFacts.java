@@ -68,6 +68,9 @@ public final class AuthenticationFacts {
         .put("requestheader-extra-headers-prefix", list(headers.extraPrefixes()))
         .put("requestheader-group-headers", list(headers.groups()))
         .put("requestheader-username-headers", list(headers.users()));
+    if (!headers.uids().isEmpty()) {
+      data.put("requestheader-uid-headers", list(headers.uids()));
+    }
   }
 
   private static String list(List<String> names) {

@@ -158,6 +158,12 @@ class AuthenticationTest {
     var proxy = client(theirs, "front-proxy-client", List.of(), Duration.ofHours(1)).certificate();
     assertEquals(new User("jane", "", List.of("dev", "ops", "system:authenticated"),
         Map.of("acme.com/project", List.of("x"))), authentication.authenticate(FakeCall.with(headers).showing(proxy)));
+    var usual = ProxyHeaders.USUAL;
+    var withUid = new FrontProxyUsers(proxies, new ProxyHeaders(usual.proxies(), usual.users(),
+        List.of(ProxyHeaders.UID), usual.groups(), usual.extraPrefixes()));
+    var identified = FakeCall.with("X-Remote-User", "jane", "X-Remote-Uid", "7").showing(proxy);
+    assertEquals("7", withUid.authenticate(identified).orElseThrow().uid());
+    assertEquals("", authentication.authenticate(identified).uid());
     var octets = "J\u00c3\u00bcrgen"; // in UTF-8, as it comes from a connection
     assertEquals("J\u00fcrgen",
         authentication.authenticate(FakeCall.with("X-Remote-User", octets).showing(proxy)).name());

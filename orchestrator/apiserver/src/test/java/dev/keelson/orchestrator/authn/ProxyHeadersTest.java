@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 
 final class ProxyHeadersTest {
   private static final ProxyHeaders OTHERS =
-      new ProxyHeaders(List.of("gate"), List.of("X-Person"), List.of("X-Team"), List.of("X-About-"));
+      new ProxyHeaders(List.of("gate"), List.of("X-Person"), List.of("X-Id"), List.of("X-Team"),
+          List.of("X-About-"));
 
   @Test
   void clients_cannot_say_who_they_are_whatever_the_headers_are_called() {
@@ -17,6 +18,7 @@ final class ProxyHeadersTest {
       assertTrue(OTHERS.include(name), name);
     }
     assertFalse(OTHERS.include("x-personal"));
+    assertTrue(OTHERS.include("x-id"));
     assertFalse(ProxyHeaders.USUAL.include("x-person"));
   }
 
@@ -24,7 +26,7 @@ final class ProxyHeadersTest {
   void one_more_proxy_is_believed_unless_all_are() {
     assertEquals(List.of("gate", "front-proxy-client"), OTHERS.and("front-proxy-client").proxies());
     assertEquals(OTHERS, OTHERS.and("gate"));
-    var any = new ProxyHeaders(List.of(), OTHERS.users(), OTHERS.groups(), OTHERS.extraPrefixes());
+    var any = new ProxyHeaders(List.of(), OTHERS.users(), OTHERS.uids(), OTHERS.groups(), OTHERS.extraPrefixes());
     assertEquals(any, any.and("gate"));
   }
 }

@@ -50,6 +50,14 @@ final class SubresourcesLiveTest {
     api.close();
   }
 
+  @Test
+  void a_token_is_not_issued_for_another_account_of_the_same_name() {
+    var key = ObjectKey.of(admin.create(ResourceTypes.SERVICE_ACCOUNTS, "default", Yaml.object("metadata: {name: t}")));
+    var request = Yaml.object("{metadata: {uid: earlier}, spec: {}}");
+    assertEquals(Reason.CONFLICT,
+        assertThrows(Refusal.class, () -> admin.post(ResourceTypes.SERVICE_ACCOUNTS, key, "token", request)).reason());
+  }
+
   private static ObjectKey create(ResourceType type, String namespace, String spec) {
     var object = Yaml.object("{metadata: {generateName: t}, spec: " + spec + "}");
     return ObjectKey.of(admin.create(type, namespace, object));

@@ -148,6 +148,7 @@ final class AuditTest {
     assertEquals(List.of("RequestReceived", "ResponseComplete 403"), stages("as"));
     assertEquals("alice", last("as").at("/user/username").asText());
     assertEquals(Yaml.node("{username: carol, groups: ['system:authenticated']}"), last("as").path("impersonatedUser"));
+    assertEquals("impersonate:user-info", last("as").at("/authenticationMetadata/impersonationConstraint").asText());
 
     api.send(api.request("not-as", "bob", "GET " + MAPS, "").header("Impersonate-User", "carol"));
     assertEquals(List.of("RequestReceived", "ResponseComplete 403"), stages("not-as"));

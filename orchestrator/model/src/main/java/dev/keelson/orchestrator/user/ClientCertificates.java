@@ -125,7 +125,8 @@ public final class ClientCertificates {
     var subject = Subject.of(certificate.getSubjectX500Principal());
     var id = "X509SHA256=" + HexFormat.of().formatHex(VerifiedCache.sha256(der));
     return subject.commonName().isEmpty() ? Optional.empty() : Optional.of(new User(
-        subject.commonName(), "", subject.organizations(), Map.of(Names.CREDENTIAL_ID, List.of(id))));
+        subject.commonName(), Subject.uid(certificate.getSubjectX500Principal()), subject.organizations(),
+        Map.of(Names.CREDENTIAL_ID, List.of(id))));
   }
 
   private static byte[] der(X509Certificate certificate) {
