@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.program;
 
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ClientProgram;
+import dev.keelson.orchestrator.client.MeteredTransport;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.client.https.ServerRing;
@@ -84,12 +85,12 @@ public final class ControllersCommand implements Callable<Integer> {
       var metrics = new WorkMetrics();
       var settings = flags.settings(ControllerKeys.none(Kubeconfig.authorities(kubeconfigs.getFirst())), serviceRange);
       var transport = parts.add(ServerRing.read(kubeconfigs, servers, "kube-controller-manager"));
-      var client = new RestClient(transport);
+      var client = new RestClient(new MeteredTransport(transport, metrics.client(), SystemTime.CLOCK));
       var pages = new MonitorPages(metrics, ControllersConfiguration.of(settings, leaderElect, ownAccounts),
           new ZPages("kube-controller-manager", Release.LATEST, () -> FlagValues.of(this), SystemTime.CLOCK));
       monitor.open(PORT, pages, client, SystemTime.CLOCK, SystemRandom.seeded(), parts);
-      Controllers.Accounts accounts =
-          ownAccounts ? parts.add(new OwnAccounts(kubeconfigs, servers, transport)) : everyone(client);
+      Controllers.Accounts accounts = ownAccounts
+          ? parts.add(new OwnAccounts(kubeconfigs, servers, transport, metrics.client())) : everyone(client);
       var informers = new InformerPool(client, SystemRandom.seeded());
       var controllers = new Controllers(accounts, informers, new ControllerRoster(settings), SystemTime.CLOCK,
           SystemRandom.seeded(), metrics);

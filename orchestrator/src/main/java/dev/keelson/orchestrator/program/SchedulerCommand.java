@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.program;
 
 import dev.keelson.orchestrator.client.ClientProgram;
+import dev.keelson.orchestrator.client.MeteredTransport;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.client.informer.InformerPool;
@@ -74,7 +75,7 @@ public final class SchedulerCommand implements Callable<Integer> {
       var file = source == null ? SchedulerConfiguration.USUAL : source.plainObject();
       var configuration = source == null ? SchedulerConfiguration.usual() : configuration(source);
       var transport = parts.add(ServerRing.read(kubeconfigs(configuration), servers, "kube-scheduler"));
-      var client = new RestClient(transport);
+      var client = new RestClient(new MeteredTransport(transport, metrics.client(), SystemTime.CLOCK));
       var informers = new InformerPool(client, SystemRandom.seeded());
       var scheduling = new Scheduling(client, informers, configuration, SystemTime.CLOCK, SystemRandom.seeded(),
           metrics.scheduler());

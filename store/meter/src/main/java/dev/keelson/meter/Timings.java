@@ -2,7 +2,7 @@ package dev.keelson.meter;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.atomic.DoubleAdder;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -12,7 +12,8 @@ public final class Timings {
 
   private final List<Double> boundsSeconds;
   private final AtomicLongArray counts;
-  private final LongAdder sumNanos = new LongAdder();
+  /** A long would overflow after 292 years, which the lifetimes of certificates add up to quickly. */
+  private final DoubleAdder sumNanos = new DoubleAdder();
 
   public Timings(List<Double> boundsSeconds) {
     this.boundsSeconds = List.copyOf(boundsSeconds);
@@ -35,7 +36,7 @@ public final class Timings {
       bucket++;
     }
     counts.incrementAndGet(bucket);
-    sumNanos.add(nanos);
+    sumNanos.add((double) nanos);
   }
 
   public Histogram histogram() {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.discovery.AggregatedVersion;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.openapi.AggregatedDocument;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.status.Refusal;
@@ -13,6 +14,7 @@ import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.value.Times;
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import dev.keelson.orchestrator.webhook.ServiceAddress;
+import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -28,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +66,7 @@ public final class Availability implements AutoCloseable {
   private final Map<GroupVersion, AggregatedDocument> described = new ConcurrentSkipListMap<>(
       Comparator.comparing(GroupVersion::toString));
 
+  private final AvailabilityMetrics metrics = new AvailabilityMetrics();
   private final Thread thread;
 
   /**
@@ -153,6 +157,10 @@ public final class Availability implements AutoCloseable {
     return List.copyOf(described.values());
   }
 
+  public List<Family> families() {
+    return metrics.families(() -> lookup.list(GROUP, PLURAL, "").stream().map(Metadata::name).toList());
+  }
+
   private void run() {
     try {
       while (true) {
@@ -173,6 +181,7 @@ public final class Availability implements AutoCloseable {
   private boolean check() {
     aggregator.renew();
     described.keySet().removeIf(version -> !aggregator.has(version));
+    metrics.retain(aggregator.registrations().stream().map(Registration::name).collect(Collectors.toSet()));
     var well = new AtomicBoolean(true);
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       aggregator.registrations().forEach(registration -> threads.execute(() -> {
@@ -200,6 +209,7 @@ public final class Availability implements AutoCloseable {
     if (!record(registration, number, resources)) {
       return false;
     }
+    metrics.checked(registration.name(), condition.available(), condition.reason());
     say(registration.name(), condition);
     boolean available = isAvailable(registration.version());
     if (available) {

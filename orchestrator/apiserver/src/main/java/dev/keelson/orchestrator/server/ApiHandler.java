@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.server;
 import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.audit.trail.Auditor;
 import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.call.Waits;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.request.RequestReader;
 import dev.keelson.orchestrator.status.Refusal;
@@ -83,6 +84,7 @@ final class ApiHandler implements HttpHandler {
   }
 
   private void serve(HttpCall http) {
+    traffic.arrived(http);
     serve(http, info -> authenticate(http, info));
   }
 
@@ -100,23 +102,24 @@ final class ApiHandler implements HttpHandler {
 
   private void serve(ApiCall anonymousCall, Function<RequestInfo, User> authentication) {
     var begun = clock.instant();
+    var waits = new Waits(clock);
     guarded(anonymousCall, () -> {
       var user = authentication.apply(anonymousCall.info());
       var flow = flows.classify(user, anonymousCall.info());
       var call = new ApiCall(anonymousCall.http(), anonymousCall.info(), user, anonymousCall.auditId(), flow);
       // Forbidden requests wait like others, because a client may repeat them in a tight loop too.
-      guarded(call, () -> traffic.run(call, flow, () -> {
+      waits.bind(() -> guarded(call, () -> traffic.run(call, flow, () -> {
         gate.authorize(user, call.http(), call.info());
         // A webhook may have taken longer than the request's timeout.
         if (call.status() != 0 || Thread.currentThread().isInterrupted()) {
           throw Refusals.unavailable("the request was canceled before it was executed");
         }
         router.answer(call);
-      }));
-      traffic.ended(call, Duration.between(begun, clock.instant()));
+      })));
+      traffic.ended(call, Duration.between(begun, clock.instant()), waits.total());
     });
     if (anonymousCall.status() != 0) {
-      traffic.ended(anonymousCall, Duration.between(begun, clock.instant()));
+      traffic.ended(anonymousCall, Duration.between(begun, clock.instant()), waits.total());
     }
   }
 

@@ -126,7 +126,7 @@ public final class ApiServer implements AutoCloseable {
 
   /** A client within this process with the permissions of a user. */
   public ApiClient client(User user) {
-    return new RestClient(new LocalTransport(localPlaces, handler, user));
+    return new RestClient(wiring.metered(new LocalTransport(localPlaces, handler, user)));
   }
 
   /**

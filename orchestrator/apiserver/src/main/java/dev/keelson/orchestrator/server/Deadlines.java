@@ -23,8 +23,12 @@ final class Deadlines implements AutoCloseable {
     timer.setRemoveOnCancelPolicy(true);
   }
 
-  /** Runs the request on this thread. After the timeout, the client gets an error, and the thread is interrupted. */
-  void run(ApiCall call, Runnable request) {
+  /**
+   * Runs the request on this thread. After the timeout, the client gets an error, and the thread is interrupted.
+   *
+   * @return whether it has timed out
+   */
+  boolean run(ApiCall call, Runnable request) {
     var alarm = new Alarm(call, Thread.currentThread());
     long nanos = limit(call).toNanos();
     var ending = timer.scheduleWithFixedDelay(alarm::ring, nanos, nanos, TimeUnit.NANOSECONDS);
@@ -38,6 +42,7 @@ final class Deadlines implements AutoCloseable {
       var _ = alarm.stop();
       ending.cancel(false);
     }
+    return alarm.stop();
   }
 
   static Duration limit(ApiCall call) {

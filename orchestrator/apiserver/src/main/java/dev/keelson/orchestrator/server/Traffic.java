@@ -1,14 +1,20 @@
 package dev.keelson.orchestrator.server;
 
 import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.call.Waits;
 import dev.keelson.orchestrator.flow.Flow;
 import dev.keelson.orchestrator.request.RequestInfo;
+import dev.keelson.orchestrator.server.metrics.CertificateExpiry;
 import dev.keelson.orchestrator.server.metrics.RequestMetrics;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.metrics.Family;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /** Limits and counts requests. */
@@ -19,21 +25,49 @@ final class Traffic implements AutoCloseable {
   private final FlowControl flowControl;
   private final Deadlines deadlines = new Deadlines();
   private final RequestMetrics metrics;
+  private final CertificateExpiry certificates;
 
   /** @param known whether a request is for something that is served */
-  Traffic(Predicate<RequestInfo> known, FlowControl flowControl) {
+  Traffic(Predicate<RequestInfo> known, FlowControl flowControl, InstantSource clock) {
+    this.certificates = new CertificateExpiry(clock);
     this.metrics = new RequestMetrics(known);
     this.flowControl = flowControl;
   }
 
   /** Watches and streams last as long as their clients like. Streams never wait for seats. */
   void run(ApiCall call, Flow flow, Runnable request) {
-    if (call.info().target().filter(target -> STREAMS.contains(target.subresource())).isPresent()) {
+    if (isStream(call)) {
       runLong(call, request);
     } else if (call.info().verb().equals("watch")) {
-      flowControl.run(call, flow, () -> runLong(call, request));
+      queue(call, flow, () -> runLong(call, request));
     } else {
-      flowControl.run(call, flow, () -> deadlines.run(call, request));
+      queue(call, flow, () -> {
+        if (deadlines.run(call, request)) {
+          metrics.terminated(call.info(), 504);
+        }
+      });
+    }
+  }
+
+  private static boolean isStream(ApiCall call) {
+    return call.info().target().filter(target -> STREAMS.contains(target.subresource())).isPresent();
+  }
+
+  private void queue(ApiCall call, Flow flow, Runnable request) {
+    var started = new AtomicBoolean();
+    Waits.begin();
+    try {
+      flowControl.run(call, flow, () -> {
+        Waits.end();
+        started.set(true);
+        request.run();
+      });
+    } catch (Refusal refused) {
+      Waits.end();
+      if (!started.get() && refused.code() == 429) {
+        metrics.terminated(call.info(), refused.code());
+      }
+      throw refused;
     }
   }
 
@@ -46,12 +80,22 @@ final class Traffic implements AutoCloseable {
     }
   }
 
-  void ended(ApiCall call, Duration took) {
-    metrics.ended(call.info(), call.contentType().equals(APPLY), call.status(), took);
+  /** A request has arrived, before it is authenticated. */
+  void arrived(HttpCall call) {
+    certificates.observe(call.clientCertificates());
+  }
+
+  void ended(ApiCall call, Duration took, Duration waited) {
+    boolean applies = call.contentType().equals(APPLY);
+    metrics.ended(call.info(), applies, call.status(), took);
+    if (!isStream(call) && !call.info().verb().equals("watch")) {
+      metrics.served(call.info(), applies, took.minus(waited));
+    }
   }
 
   List<Family> families() {
     var families = new ArrayList<>(metrics.families());
+    families.add(certificates.family());
     families.addAll(flowControl.families());
     return families;
   }

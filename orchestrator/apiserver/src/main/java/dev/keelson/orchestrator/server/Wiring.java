@@ -18,6 +18,8 @@ import dev.keelson.orchestrator.bootstrap.AuthenticationFacts;
 import dev.keelson.orchestrator.bootstrap.FirstObjects;
 import dev.keelson.orchestrator.bootstrap.NamespaceNeeds;
 import dev.keelson.orchestrator.bootstrap.ServerEndpoints;
+import dev.keelson.orchestrator.client.MeteredTransport;
+import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.custom.AllKinds;
 import dev.keelson.orchestrator.custom.CustomKinds;
 import dev.keelson.orchestrator.custom.Definition;
@@ -162,6 +164,10 @@ final class Wiring {
     return work;
   }
 
+  Transport metered(Transport transport) {
+    return new MeteredTransport(transport, work.client(), clock);
+  }
+
   Announcer announcer() {
     return announcer;
   }
@@ -194,7 +200,7 @@ final class Wiring {
     var discovery = new DiscoveryPages(catalog::registry, availability::served, settings.advertised());
     var flows = new FlowControl(settings.flow(), catalog, parts);
     FlowKeeper.start(catalog, lookup, clock, parts);
-    var traffic = parts.add(new Traffic(this::isServed, flows));
+    var traffic = parts.add(new Traffic(this::isServed, flows, clock));
     var figures = new NodeFigures(pipelines::summary, clock);
     routes.addSelfAuthorizing("GET", NodeUsagePage.PATH,
         new NodeUsagePage(pipelines::usageHistory, figures, access())::answer);
@@ -204,7 +210,7 @@ final class Wiring {
     var router = new Router(aggregator, availability,
         new ResourceMetrics(lookup, figures),
         pipelines.endpoints(catalog, components()), discovery, routes, console,
-        flows.addDebugPages(pages(discovery, availability)).add("/metrics", metrics(traffic)));
+        flows.addDebugPages(pages(discovery, availability)).add("/metrics", metrics(traffic, availability)));
     return new ApiHandler(access.gate(routes, console), router, traffic, flows, threads, clock, auditor);
   }
 
@@ -338,8 +344,9 @@ final class Wiring {
         .orElse(true);
   }
 
-  private Page metrics(Traffic traffic) {
+  private Page metrics(Traffic traffic, Availability availability) {
     var families = new ArrayList<>(traffic.families());
+    families.addAll(availability.families());
     families.addAll(new ProcessMetrics().families());
     families.addAll(work.families());
     families.addAll(access.families());

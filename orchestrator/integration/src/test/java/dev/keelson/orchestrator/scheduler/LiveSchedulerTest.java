@@ -45,6 +45,9 @@ final class LiveSchedulerTest {
       assertEquals("True : ", cluster.condition("p"));
       cluster.await("counted", () -> cluster.figures().contains(
           "scheduler_schedule_attempts_total{profile=\"default-scheduler\",result=\"scheduled\"} 1"));
+      cluster.await("timed", () -> cluster.figures().contains(
+          "scheduler_pod_scheduling_sli_duration_seconds_count{attempts=\"1\"} 1"));
+      assertTrue(cluster.figures().contains("scheduler_scheduling_algorithm_duration_seconds_count 1"));
       cluster.await("nobody waits", () -> cluster.figures().contains("scheduler_pending_pods{queue=\"active\"} 0"));
     }
   }

@@ -12,6 +12,12 @@ final class Buckets {
   /** kube-scheduler's: from a millisecond to sixteen seconds. */
   static final List<Double> OF_SCHEDULING = exponential(0.001, 2, 15);
 
+  /** kube-scheduler's for a pod's whole wait: from ten milliseconds to 87 minutes. */
+  static final List<Double> OF_PODS = exponential(0.01, 2, 20);
+
+  /** client-go's. */
+  static final List<Double> OF_CLIENTS = List.of(0.005, 0.025, 0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 8.0, 15.0, 30.0, 60.0);
+
   private Buckets() {}
 
   static double seconds(Duration duration) {

@@ -13,9 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Metrics of the scheduler. The scheduler's thread writes, any thread reads. */
 public final class SchedulerMetrics {
   private static final List<String> QUEUES = List.of("active", "backoff", "unschedulable");
+  private static final int ATTEMPTS_MAX = 15;
 
   private final Map<Attempt, Durations> attempts = new ConcurrentHashMap<>();
   private final Map<Attempt, Long> counts = new ConcurrentHashMap<>();
+  private final Map<Map<String, String>, Durations> decisions = new ConcurrentHashMap<>();
+  private final Map<Map<String, String>, Durations> pods = new ConcurrentHashMap<>();
   private volatile List<Integer> pending = List.of();
 
   private record Attempt(String profile, Result result) {
@@ -47,7 +50,26 @@ public final class SchedulerMetrics {
     attempts.computeIfAbsent(attempt, _ -> new Durations(Buckets.OF_SCHEDULING)).add(took);
   }
 
-  Family pending() {
+  /** Filters and scores have run for a pod. */
+  public void decided(Duration took) {
+    decisions.computeIfAbsent(Map.of(), _ -> new Durations(Buckets.OF_SCHEDULING)).add(took);
+  }
+
+  /** A pod has a node, so long after it entered the queue. */
+  public void bound(int tries, Duration took) {
+    var label = tries < ATTEMPTS_MAX ? String.valueOf(tries) : ATTEMPTS_MAX + "+";
+    pods.computeIfAbsent(Map.of("attempts", label), _ -> new Durations(Buckets.OF_PODS)).add(took);
+  }
+
+  List<Family> families() {
+    return List.of(pending(), attempts(), durations(),
+        Family.durations("scheduler_scheduling_algorithm_duration_seconds",
+            "Time that filters and scores take for a pod.", () -> decisions),
+        Family.durations("scheduler_pod_scheduling_sli_duration_seconds",
+            "Time from a pod's entry into the queue to its binding, by number of attempts.", () -> pods));
+  }
+
+  private Family pending() {
     return Family.labelled("scheduler_pending_pods", Kind.GAUGE,
         "Number of pending pods, by queue: active, backoff or unschedulable.", () -> {
           var now = pending;
@@ -59,7 +81,7 @@ public final class SchedulerMetrics {
         });
   }
 
-  Family attempts() {
+  private Family attempts() {
     return Family.labelled("scheduler_schedule_attempts_total", Kind.COUNTER,
         "Number of attempts to schedule pods, by result.", () -> {
           var totals = new HashMap<Map<String, String>, Double>();
@@ -68,7 +90,7 @@ public final class SchedulerMetrics {
         });
   }
 
-  Family durations() {
+  private Family durations() {
     return Family.durations("scheduler_scheduling_attempt_duration_seconds",
         "Duration of a scheduling attempt in seconds, excluding the binding.", () -> {
           var now = new HashMap<Map<String, String>, Durations>();

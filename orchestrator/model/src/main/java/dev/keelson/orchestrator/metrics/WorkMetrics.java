@@ -10,11 +10,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Metrics of the controllers and scheduler of one process. Any thread. */
 public final class WorkMetrics {
   private final Map<String, QueueMetrics> queues = new ConcurrentSkipListMap<>();
   private final SchedulerMetrics scheduler = new SchedulerMetrics();
+  private final ClientMetrics client = new ClientMetrics();
   private final List<Family> added = new CopyOnWriteArrayList<>();
 
   /** For other work of the process, which starts after the API is served. */
@@ -35,8 +37,17 @@ public final class WorkMetrics {
     return scheduler;
   }
 
+  public ClientMetrics client() {
+    return client;
+  }
+
   /** Under the names of client-go and kube-scheduler. */
   public List<Family> families() {
+    return Stream.of(ofQueues(), scheduler.families(), client.families(), List.of(BuildInfo.family()))
+        .flatMap(List::stream).toList();
+  }
+
+  private List<Family> ofQueues() {
     return List.of(
         each("workqueue_depth", Kind.GAUGE, "Current depth of the work queue.", QueueMetrics::depth),
         each("workqueue_adds_total", Kind.COUNTER, "Total number of keys added to the"
@@ -49,8 +60,7 @@ public final class WorkMetrics {
         each("workqueue_longest_running_processor_seconds", Kind.GAUGE,
             "Seconds that the longest-running worker has spent on its current key.", QueueMetrics::longestSeconds),
         durations("workqueue_queue_duration_seconds", "Seconds that a key waits in the queue.", queue -> queue.waiting),
-        durations("workqueue_work_duration_seconds", "Seconds that processing a key takes.", queue -> queue.working),
-        scheduler.pending(), scheduler.attempts(), scheduler.durations());
+        durations("workqueue_work_duration_seconds", "Seconds that processing a key takes.", queue -> queue.working));
   }
 
   private Family each(String name, Kind kind, String help, ToDoubleFunction<QueueMetrics> value) {

@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.scheduler.plugin.Profile;
 import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeChoice;
 import dev.keelson.orchestrator.scheduler.preempt.Preemption;
 import dev.keelson.orchestrator.scheduler.preempt.PreemptionPlan;
+import dev.keelson.orchestrator.scheduler.queue.QueuedPod;
 import dev.keelson.orchestrator.scheduler.queue.SchedulingQueue;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterState;
@@ -75,7 +76,10 @@ final class Cycle implements AutoCloseable {
     }
     var snapshot = state.snapshot(clusterObjects);
     var randomChoice = new RandomChoice(start, dependencies.random());
-    switch (Scheduler.place(pod, snapshot, profile, randomChoice)) {
+    var began = dependencies.clock().instant();
+    var placement = Scheduler.place(pod, snapshot, profile, randomChoice);
+    dependencies.metrics().decided(Duration.between(began, dependencies.clock().instant()));
+    switch (placement) {
       case Placement.On(var node, var _, var looked) -> {
         start = (start + looked) % snapshot.size();
         go(pod, object, node);
@@ -131,11 +135,13 @@ final class Cycle implements AutoCloseable {
 
   private void bind(PodInfo pod, ObjectNode object, String node) throws InterruptedException {
     // The watch may report the binding before the response arrives, and then the queue no longer has the pod.
-    var began = queue.tried(pod.uid());
+    var queued = queue.handedOut(pod.uid());
     asyncRequests.send(() -> {
       var bound = binder.bind(object, node);
       inbox.put(new Inbox.Item.Returned(() -> {
-        ended(began, object, bound ? Result.SCHEDULED : Result.ERROR);
+        ended(queued.map(QueuedPod::tried), object, bound ? Result.SCHEDULED : Result.ERROR);
+        queued.filter(_ -> bound).ifPresent(done -> dependencies.metrics()
+            .bound(done.attempts(), Duration.between(done.added(), dependencies.clock().instant())));
         settle(pod, node, bound);
       }));
     });

@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.admission.match.MatchConditions;
 import dev.keelson.orchestrator.admission.match.MatchScope;
 import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.authz.Authorizer;
+import dev.keelson.orchestrator.call.Waits;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Reason;
@@ -81,6 +82,7 @@ record Webhook(
       throw Refusals.badRequest("admission webhook \"" + name() + "\" does not support dry run");
     }
     var question = question(review);
+    Waits.begin();
     try {
       var limit = Duration.ofSeconds(definition.path("timeoutSeconds").asLong(SECONDS));
       var response = caller.call(definition.path("clientConfig"), question, limit).path("response");
@@ -100,6 +102,8 @@ record Webhook(
         throw Refusals.internal("failed calling webhook \"" + name() + "\": " + failed.getMessage());
       }
       return Optional.empty();
+    } finally {
+      Waits.end();
     }
   }
 

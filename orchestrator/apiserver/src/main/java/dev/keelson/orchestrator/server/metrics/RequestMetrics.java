@@ -24,6 +24,8 @@ public final class RequestMetrics {
   private final Predicate<RequestInfo> known;
   private final Map<Answered, LongAdder> answered = new ConcurrentHashMap<>();
   private final Map<Series, Durations> durations = new ConcurrentHashMap<>();
+  private final Map<Series, Durations> ownDurations = new ConcurrentHashMap<>();
+  private final Map<Answered, LongAdder> terminated = new ConcurrentHashMap<>();
   private final Map<Series, LongAdder> longRunning = new ConcurrentHashMap<>();
 
   /**
@@ -45,6 +47,20 @@ public final class RequestMetrics {
     durations.computeIfAbsent(series, _ -> new Durations(BOUNDS_SECONDS)).add(took);
   }
 
+  /** A request that is no watch or stream has taken so long, without its waits in queues and for webhooks. */
+  public void served(RequestInfo info, boolean applies, Duration took) {
+    if (known.test(info)) {
+      ownDurations.computeIfAbsent(Series.of(info, applies), _ -> new Durations(BOUNDS_SECONDS)).add(took);
+    }
+  }
+
+  /** The server has ended a request to protect itself. */
+  public void terminated(RequestInfo info, int code) {
+    if (known.test(info)) {
+      terminated.computeIfAbsent(new Answered(Series.of(info, false), code), _ -> new LongAdder()).increment();
+    }
+  }
+
   /** A watch or a stream begins; what is returned ends it. */
   public Runnable lasts(RequestInfo info) {
     if (!known.test(info)) {
@@ -59,25 +75,29 @@ public final class RequestMetrics {
     return List.of(
         Family.labelled("apiserver_request_total", Kind.COUNTER,
             "[STABLE] Counter of apiserver requests broken out for each verb, dry run value, group, version,"
-                + " resource, scope, component, and HTTP response code.", this::totals),
+                + " resource, scope, component, and HTTP response code.", () -> totals(answered)),
+        Family.labelled("apiserver_request_terminations_total", Kind.COUNTER,
+            "Requests that were rejected because of overload, or that timed out.", () -> totals(terminated)),
         Family.durations("apiserver_request_duration_seconds",
             "[STABLE] Response latency distribution in seconds for each verb, dry run value, group, version,"
-                + " resource, subresource, scope and component.", this::durations),
+                + " resource, subresource, scope and component.", () -> durations(durations)),
+        Family.durations("apiserver_request_sli_duration_seconds",
+            "Response latency without the time in queues and in admission webhooks.", () -> durations(ownDurations)),
         Family.labelled("apiserver_longrunning_requests", Kind.GAUGE,
             "[STABLE] Gauge of all active long-running apiserver requests broken out by verb, group, version,"
                 + " resource, scope and component.", this::longRunning));
   }
 
-  private Map<Map<String, String>, Double> totals() {
+  private static Map<Map<String, String>, Double> totals(Map<Answered, LongAdder> counts) {
     var totals = new HashMap<Map<String, String>, Double>();
-    answered.forEach((key, count) ->
+    counts.forEach((key, count) ->
         totals.put(key.series().labels(Optional.of(key.code())), count.doubleValue()));
     return totals;
   }
 
-  private Map<Map<String, String>, Durations> durations() {
+  private static Map<Map<String, String>, Durations> durations(Map<Series, Durations> all) {
     var now = new HashMap<Map<String, String>, Durations>();
-    durations.forEach((series, measured) -> now.put(series.labels(Optional.empty()), measured));
+    all.forEach((series, measured) -> now.put(series.labels(Optional.empty()), measured));
     return now;
   }
 

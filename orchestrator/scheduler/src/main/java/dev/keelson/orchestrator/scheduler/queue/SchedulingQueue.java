@@ -140,6 +140,11 @@ public final class SchedulingQueue {
     return Optional.ofNullable(handedOut.get(uid)).map(QueuedPod::tried);
   }
 
+  /** Empty when it is not handed out. */
+  public Optional<QueuedPod> handedOut(String uid) {
+    return Optional.ofNullable(handedOut.get(uid));
+  }
+
   /** When there may be something to poll that is not there now; empty if only a change can bring that. */
   public Optional<Instant> nextWake() {
     var ends = Stream.concat(backingOff.stream().limit(1).map(QueuedPod::notBefore),

@@ -1,0 +1,52 @@
+package dev.keelson.orchestrator.call;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time that a request has spent in a queue or waiting for webhooks, which does not count against the server's
+ * service level. Owned by the request's thread.
+ */
+public final class Waits {
+  private static final ScopedValue<Waits> CURRENT = ScopedValue.newInstance();
+
+  private final InstantSource clock;
+  private Duration total = Duration.ZERO;
+  private @Nullable Instant since;
+
+  public Waits(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  /** Serves the request on this thread. */
+  public void bind(Runnable request) {
+    ScopedValue.where(CURRENT, this).run(request);
+  }
+
+  /** The request that this thread serves, if there is one, starts to wait. */
+  public static void begin() {
+    if (CURRENT.isBound()) {
+      CURRENT.get().since = CURRENT.get().clock.instant();
+    }
+  }
+
+  /** It continues. Has no effect if it was not waiting. */
+  public static void end() {
+    if (CURRENT.isBound()) {
+      CURRENT.get().stop();
+    }
+  }
+
+  private void stop() {
+    if (since != null) {
+      total = total.plus(Duration.between(since, clock.instant()));
+      since = null;
+    }
+  }
+
+  public Duration total() {
+    return total;
+  }
+}

@@ -1,0 +1,21 @@
+package dev.keelson.orchestrator.metrics;
+
+import dev.keelson.gotext.Product;
+import dev.keelson.orchestrator.release.Release;
+import dev.keelson.serving.metrics.Family;
+import dev.keelson.serving.metrics.Family.Kind;
+import java.util.Map;
+
+/** The metric from which alerts learn that components have different versions. */
+public final class BuildInfo {
+  private BuildInfo() {}
+
+  /** As in Kubernetes, it has the program's own version, whichever one is emulated. */
+  public static Family family() {
+    return Family.labelled("kubernetes_build_info", Kind.GAUGE, "Always 1; the labels have the version.", () -> Map.of(
+        Map.of("major", "1", "minor", String.valueOf(Release.LATEST.minor()),
+            "git_version", Release.LATEST.gitVersion(), "compiler", "javac",
+            "go_version", "java" + Runtime.version().feature(), "platform", "linux/" + Product.architecture()),
+        1.0));
+  }
+}
