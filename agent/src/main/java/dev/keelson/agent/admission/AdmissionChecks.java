@@ -62,9 +62,8 @@ public final class AdmissionChecks {
   }
 
   private static Optional<Refusal> shortage(ObjectNode node, Collection<ObjectNode> running, ObjectNode pod) {
-    return Demand.shortages(node, running, pod).stream().findFirst().map(first -> new Refusal(
-        "OutOf" + first.resource(), "Node didn't have enough resource: " + first.resource() + ", requested: "
-            + first.requested() + ", used: " + first.used() + ", capacity: " + first.capacity()));
+    return Demand.shortages(node, running, pod).stream().findFirst()
+        .map(first -> new Refusal("OutOf" + first.resource(), first.message()));
   }
 
   /** A critical pod for which {@link Preemption} cannot make room. */

@@ -19,7 +19,12 @@ final class Demand {
   private Demand() {}
 
   /** A resource of which a pod requests more than is left. */
-  record Shortage(String resource, long requested, long used, long capacity, long missing) {}
+  record Shortage(String resource, long requested, long used, long capacity, long missing) {
+    String message() {
+      return "Node didn't have enough resource: " + resource + ", requested: " + requested + ", used: " + used
+          + ", capacity: " + capacity;
+    }
+  }
 
   /** The requests of a pod, including 1 of the resource "pods". */
   static Map<String, Long> of(ObjectNode pod) {

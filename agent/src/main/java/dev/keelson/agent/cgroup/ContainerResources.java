@@ -2,6 +2,7 @@ package dev.keelson.agent.cgroup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.pod.QosClass;
 import java.util.Map;
@@ -29,12 +30,20 @@ public record ContainerResources(long cpuShares, long cpuQuota, long cpuPeriod, 
    * @param machineMemoryBytes the machine's total memory
    */
   public static ContainerResources of(ObjectNode pod, JsonNode container, long machineMemoryBytes) {
-    var limits = PodAmounts.limitsOf(container);
+    var limits = limits(pod, container);
     var requests = PodAmounts.requestsOf(container).over(limits); // a missing request defaults to the limit
     return new ContainerResources(CpuShare.shares(requests.get("cpu").milliValue()),
         limits.isPositive("cpu") ? CpuShare.quota(limits.get("cpu").milliValue()) : 0, CpuShare.PERIOD,
-        limits.get("memory").value(), oomScoreAdj(pod, requests.get("memory").value(), machineMemoryBytes), Map.of(),
-        Map.of());
+        limits.get("memory").value(), oomScoreAdj(pod, container, machineMemoryBytes), Map.of(), Map.of());
+  }
+
+  /** A container without a limit of its own has the pod-level limit. */
+  static Amounts limits(ObjectNode pod, JsonNode container) {
+    return PodAmounts.limitsOf(container).positive().over(PodAmounts.limitsOf(pod.path("spec")));
+  }
+
+  ContainerResources withLimits(long cpuQuota, long memoryLimitBytes) {
+    return new ContainerResources(cpuShares, cpuQuota, cpuPeriod, memoryLimitBytes, oomScoreAdj, files, hugePages);
   }
 
   /** Adds the settings that depend on the machine's kernel. */
@@ -42,7 +51,7 @@ public record ContainerResources(long cpuShares, long cpuQuota, long cpuPeriod, 
     return new ContainerResources(cpuShares, cpuQuota, cpuPeriod, memoryLimitBytes, oomScoreAdj, files, hugePages);
   }
 
-  private static int oomScoreAdj(ObjectNode pod, long memoryRequest, long machineMemory) {
+  private static int oomScoreAdj(ObjectNode pod, JsonNode container, long machineMemory) {
     if (pod.path("spec").path("priorityClassName").asText().equals(NODE_CRITICAL)) {
       return OOM_GUARANTEED;
     }
@@ -50,8 +59,20 @@ public record ContainerResources(long cpuShares, long cpuQuota, long cpuPeriod, 
       case GUARANTEED -> OOM_GUARANTEED;
       case BEST_EFFORT -> OOM_BEST_EFFORT;
       // The more memory a container requests, the later it is killed.
-      case BURSTABLE -> Math.clamp(
-          1_000 - memoryRequest / Math.max(1, machineMemory / 1_000), OOM_BURSTABLE_MIN, OOM_BURSTABLE_MAX);
+      case BURSTABLE -> Math.clamp(1_000 - memoryRequest(pod, container) / Math.max(1, machineMemory / 1_000),
+          OOM_BURSTABLE_MIN, OOM_BURSTABLE_MAX);
     };
+  }
+
+  /** Its own request, and an equal share of what the pod-level request has beyond those of all containers. */
+  private static long memoryRequest(ObjectNode pod, JsonNode container) {
+    long own = PodAmounts.requestsOf(container).over(PodAmounts.limitsOf(container)).get("memory").value();
+    var spec = pod.path("spec");
+    long ofPod = PodAmounts.requestsOf(spec).get("memory").value();
+    if (ofPod == 0) {
+      return own;
+    }
+    long spare = Math.max(0, ofPod - PodAmounts.containerRequests(spec).get("memory").value());
+    return own + spare / (spec.path("containers").size() + spec.path("initContainers").size());
   }
 }

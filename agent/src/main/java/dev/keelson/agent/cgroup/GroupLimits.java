@@ -16,4 +16,14 @@ record GroupLimits(long cpuShares, long cpuQuota, long memoryBytes, long pidsMax
   static GroupLimits ofShares(long cpuShares) {
     return new GroupLimits(cpuShares, NONE, NONE, NONE, Map.of());
   }
+
+  /** These limits, but not below a group's present ones. */
+  GroupLimits atLeast(Ceilings present) {
+    return new GroupLimits(cpuShares, higher(cpuQuota, present.cpuQuota()),
+        higher(memoryBytes, present.memoryBytes()), pidsMax, hugePages);
+  }
+
+  private static long higher(long one, long other) {
+    return one == NONE || other == NONE ? NONE : Math.max(one, other);
+  }
 }

@@ -28,6 +28,8 @@ sealed interface GroupTree extends GroupWriter permits SplitTree, UnifiedTree {
   /** Empty when there is no such group. */
   Optional<Usage> usage(String path) throws IOException;
 
+  Ceilings ceilings(String path) throws IOException;
+
   Transfers transfers(String path) throws IOException;
 
   /** The ids of the processes in a group and below it. */

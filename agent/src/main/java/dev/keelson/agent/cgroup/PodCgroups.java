@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.Mount;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.pod.QosClass;
 import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;
@@ -80,34 +79,68 @@ public final class PodCgroups {
   }
 
   /**
-   * Creates a pod's cgroup if it does not exist, and sets its limits.
+   * Creates a pod's cgroup if it does not exist, and sets its limits. A cgroup with containers keeps CPU and memory
+   * limits that are higher, because only {@link #resize} may lower them.
    *
    * @return the cgroup parent for the container runtime
    */
   public String prepare(ObjectNode pod) throws IOException {
-    var quality = QosClass.of(pod.path("spec"));
-    var uid = Metadata.uid(pod);
-    var path = driver.path(quality, uid);
-    writer.prepare(path, PodLimits.of(pod, quality, podPidsMax, hugePages));
+    var path = path(pod);
+    widen(pod);
     if (losesOomKills()) {
-      oomKills.follow(uid, tree.usage(path).map(Usage::oomKills).orElse(0L));
+      oomKills.follow(Metadata.uid(pod), tree.usage(path).map(Usage::oomKills).orElse(0L));
     }
-    if (quality == QosClass.BURSTABLE) {
+    return "/" + path;
+  }
+
+  /** Raises the limits of a pod's cgroup to the pod's size. If it has containers, none is lowered. */
+  public void widen(ObjectNode pod) throws IOException {
+    var path = path(pod);
+    write(pod, tree.children(path).isEmpty() ? limits(pod) : limits(pod).atLeast(tree.ceilings(path)));
+  }
+
+  /** Sets the limits of a pod's cgroup to the pod's size. Those of its containers must not be higher. */
+  public void resize(ObjectNode pod) throws IOException {
+    write(pod, limits(pod));
+  }
+
+  private GroupLimits limits(ObjectNode pod) {
+    return PodLimits.of(pod, QosClass.of(pod.path("spec")), podPidsMax, hugePages);
+  }
+
+  private void write(ObjectNode pod, GroupLimits limits) throws IOException {
+    writer.prepare(path(pod), limits);
+    if (QosClass.of(pod.path("spec")) == QosClass.BURSTABLE) {
       lock.lock();
       try {
-        burstableMillis.put(uid, PodLimits.cpuMillis(pod));
+        burstableMillis.put(Metadata.uid(pod), PodLimits.cpuMillis(pod));
         shareBurstable();
       } finally {
         lock.unlock();
       }
     }
-    return "/" + path;
+  }
+
+  /** Whether a container's cgroup has other CPU or memory limits. False without a cgroup, as in a VM. */
+  public boolean differs(ObjectNode pod, String containerId, ContainerResources resources) throws IOException {
+    return ceilings(pod, containerId).filter(present -> !present.match(resources)).isPresent();
+  }
+
+  /** The new resources of a container without the limits that they raise; empty if they lower none. */
+  public Optional<ContainerResources> decreases(ObjectNode pod, String containerId, ContainerResources resources)
+      throws IOException {
+    return ceilings(pod, containerId).flatMap(present -> present.decreases(resources));
+  }
+
+  private Optional<Ceilings> ceilings(ObjectNode pod, String containerId) throws IOException {
+    var group = containerGroups(pod).get(containerId);
+    return group == null ? Optional.empty() : Optional.of(tree.ceilings(group.substring(1)));
   }
 
   /** The limits of one of a pod's containers on this machine. */
   public ContainerResources resources(ObjectNode pod, JsonNode container, long machineMemoryBytes) {
     return ContainerResources.of(pod, container, machineMemoryBytes)
-        .with(tree.containerFiles(driver.top()), hugePages.limits(PodAmounts.limitsOf(container)));
+        .with(tree.containerFiles(driver.top()), hugePages.limits(ContainerResources.limits(pod, container)));
   }
 
   /** With version 1, a group's count does not include its children. */

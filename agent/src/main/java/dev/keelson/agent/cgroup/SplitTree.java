@@ -119,6 +119,19 @@ record SplitTree(Map<String, Path> places) implements GroupTree {
   }
 
   @Override
+  public Ceilings ceilings(String path) throws IOException {
+    var cpu = group("cpu", path);
+    return Ceilings.of(ControlFiles.number(cpu, "cpu.cfs_quota_us"), ControlFiles.number(cpu, "cpu.cfs_period_us"),
+        memoryLimit(group("memory", path)));
+  }
+
+  /** 0 without a limit. */
+  private static long memoryLimit(Path group) throws IOException {
+    long limit = ControlFiles.number(group, "memory.limit_in_bytes");
+    return limit >= NO_MEMORY_LIMIT ? 0 : limit;
+  }
+
+  @Override
   public Transfers transfers(String path) throws IOException {
     if (!places.containsKey("blkio")) {
       return new Transfers(0, 0, 0, 0);
@@ -141,10 +154,9 @@ record SplitTree(Map<String, Path> places) implements GroupTree {
 
   private static Memory memory(Path group) throws IOException {
     var figures = ControlFiles.table(group, "memory.stat");
-    long limit = ControlFiles.number(group, "memory.limit_in_bytes");
     return new Memory(ControlFiles.number(group, "memory.usage_in_bytes"),
         figures.getOrDefault("total_inactive_file", 0L), figures.getOrDefault("total_rss", 0L),
         figures.getOrDefault("total_cache", 0L), figures.getOrDefault("total_pgfault", 0L),
-        figures.getOrDefault("total_pgmajfault", 0L), limit >= NO_MEMORY_LIMIT ? 0 : limit);
+        figures.getOrDefault("total_pgmajfault", 0L), memoryLimit(group));
   }
 }

@@ -147,6 +147,15 @@ record UnifiedTree(Path root) implements GroupTree {
   }
 
   @Override
+  public Ceilings ceilings(String path) throws IOException {
+    var group = root.resolve(path);
+    var cpu = ControlFiles.text(group, "cpu.max").split(" ", -1);
+    long memory = ControlFiles.number(group, "memory.max");
+    return cpu.length < 2 || cpu[0].equals("max") ? Ceilings.of(0, 0, memory)
+        : Ceilings.of(Long.parseLong(cpu[0]), Long.parseLong(cpu[1]), memory);
+  }
+
+  @Override
   public Transfers transfers(String path) throws IOException {
     var lines = ControlFiles.text(root.resolve(path), "io.stat");
     return new Transfers(sum(lines, "rbytes="), sum(lines, "wbytes="), sum(lines, "rios="), sum(lines, "wios="));

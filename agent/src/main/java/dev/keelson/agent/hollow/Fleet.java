@@ -36,6 +36,11 @@ final class Fleet {
         .ifPresent(ours -> ours.network(node.path("spec").path("podCIDR").asText(""))));
   }
 
+  /** The informer has delivered all pods. */
+  void complete() {
+    pods.complete();
+  }
+
   void flush() {
     pods.flush();
   }

@@ -53,6 +53,7 @@ public final class HollowCluster implements AutoCloseable {
     nodes.synced().join();
     var pods = cluster.add(Informer.start(client, ResourceTypes.PODS, ASSIGNED, random));
     pods.listen((before, after) -> fleet.loop().post(() -> fleet.fleet().podChanged(before, after)));
+    var _ = pods.synced().thenRun(() -> fleet.loop().post(fleet.fleet()::complete));
     return cluster;
   }
 

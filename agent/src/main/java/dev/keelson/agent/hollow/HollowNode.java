@@ -1,16 +1,25 @@
 package dev.keelson.agent.hollow;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.admission.ResizeChecks;
 import dev.keelson.agent.node.NodeInfo;
+import dev.keelson.agent.pod.resize.PendingResize;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** The state of a simulated node: pod addresses and images. Owned by the loop. */
+/** The state of a simulated node: its pods, their addresses, and images. Owned by the loop. */
 final class HollowNode {
   private final NodeInfo info;
   private final EventRecorder events;
   private final Set<String> images = new HashSet<>();
+  private final Set<HollowPod> pods = new HashSet<>();
+
+  /** As much of the Node object as admission reads. */
+  private final ObjectNode object = JsonNodeFactory.instance.objectNode();
+
   private String network;
   private AddressPool addresses;
 
@@ -23,6 +32,7 @@ final class HollowNode {
   HollowNode(NodeInfo info, String ownNetwork, EventRecorder events) {
     this.info = info;
     this.events = events;
+    info.capacity().forEach(object.withObject("/status/allocatable")::put);
     this.network = ownNetwork;
     this.addresses = AddressPool.of(ownNetwork).orElseThrow();
   }
@@ -47,6 +57,19 @@ final class HollowNode {
         addresses = pool;
       });
     }
+  }
+
+  void add(HollowPod pod) {
+    pods.add(pod);
+  }
+
+  void remove(HollowPod pod) {
+    pods.remove(pod);
+  }
+
+  Optional<PendingResize> admitResize(HollowPod pod, ObjectNode resized) {
+    var others = pods.stream().filter(other -> !other.equals(pod) && !other.run().hasEnded()).map(HollowPod::pod);
+    return ResizeChecks.refusal(object, others.toList(), pod.pod(), resized);
   }
 
   Optional<String> takeAddress() {

@@ -11,6 +11,9 @@ import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.Termination;
 import dev.keelson.agent.pod.lifecycle.PodRuntime;
 import dev.keelson.agent.pod.lifecycle.Timers;
+import dev.keelson.agent.pod.resize.PendingResize;
+import dev.keelson.agent.pod.resize.ResizePlan;
+import dev.keelson.agent.pod.resize.ResizeResult;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.orchestrator.client.event.EventType;
 import java.time.Duration;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** Simulates containers: each action is answered by signals after a delay. Owned by the loop. */
@@ -55,8 +59,10 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
 
   @Override
   public Optional<HollowPod> track(ObjectNode pod, PodRun run) {
-    return Optional.ofNullable(nodes.get(pod.path("spec").path("nodeName").asText()))
+    var tracked = Optional.ofNullable(nodes.get(pod.path("spec").path("nodeName").asText()))
         .map(node -> new HollowPod(node, pod, run));
+    tracked.ifPresent(added -> added.node.add(added));
+    return tracked;
   }
 
   @Override
@@ -91,7 +97,18 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
   }
 
   @Override
+  public Optional<PendingResize> admitResize(HollowPod pod, ObjectNode resized) {
+    return pod.node.admitResize(pod, resized);
+  }
+
+  @Override
+  public void resize(HollowPod pod, ResizePlan plan, Consumer<ResizeResult> done) {
+    timers.after(Duration.ZERO, () -> done.accept(new ResizeResult(plan.containers().keySet(), Optional.empty())));
+  }
+
+  @Override
   public void gone(HollowPod pod) {
+    pod.node.remove(pod);
     pod.isGone = true;
     clear(pod);
   }

@@ -74,6 +74,7 @@ public final class PodMachine {
         SpecUpdate.catchUp(mutableRun, failed.container());
       }
       case Signal.ImageFound found -> SpecUpdate.imageFound(mutableRun, found);
+      case Signal.ResizeNeedsRestart(var container) -> SpecUpdate.restartForResize(mutableRun, container);
       case Signal.Exited exited -> Ending.exited(mutableRun, exited);
       case Signal.Probed probed -> Starting.probed(mutableRun, probed);
       case Signal.StartupProbePassed(var container) -> Starting.started(mutableRun, container);

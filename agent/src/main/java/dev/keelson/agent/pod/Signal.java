@@ -83,6 +83,9 @@ public sealed interface Signal {
   /** A container that ran before the agent did was created from this image, as the pod named it then. */
   record ImageFound(String container, String image) implements Signal {}
 
+  /** The pod has another size, which the container's {@code resizePolicy} applies by a restart. */
+  record ResizeNeedsRestart(String container) implements Signal {}
+
   /** It ended, by itself or because it was stopped. Also the answer for a container that no longer exists. */
   record Exited(String container, End end) implements Signal {}
 

@@ -70,14 +70,10 @@ final class SpecUpdate {
         .ifPresent(run -> mutableRun.put(otherImage(mutableRun, run)));
   }
 
-  /** An image is all of a container that may change; one that runs is replaced, one that was delayed tries at once. */
+  /** A container that runs is replaced, one that was delayed tries at once. */
   private static ContainerRun otherImage(MutableRun mutableRun, ContainerRun run) {
     return switch (run.state()) {
-      case Live live -> {
-        mutableRun.event(run, "Killing", "Container " + run.name() + " definition changed, will be restarted");
-        mutableRun.actions.add(new Action.StopContainer(run.spec(), mutableRun.spec.grace()));
-        yield run.in(new Halting(live, mutableRun.now.plus(mutableRun.spec.grace()), Afterwards.REPLACEMENT));
-      }
+      case Live live -> replace(mutableRun, run, live, "definition changed, will be restarted");
       case FetchFailed _, FetchDelayed _, CreateFailed _, Crashed _ ->
           run.delayed(RetryDelay.NONE, RetryDelay.NONE).in(new Idle());
       case Fetching _ -> {
@@ -86,6 +82,20 @@ final class SpecUpdate {
       }
       case Idle _, Creating _, Halting _, Done _ -> run;
     };
+  }
+
+  static void restartForResize(MutableRun mutableRun, String container) {
+    mutableRun.container(container).ifPresent(run -> {
+      if (run.state() instanceof Live live) {
+        mutableRun.put(replace(mutableRun, run, live, "resize requires restart"));
+      }
+    });
+  }
+
+  private static ContainerRun replace(MutableRun mutableRun, ContainerRun run, Live live, String why) {
+    mutableRun.event(run, "Killing", "Container " + run.name() + " " + why);
+    mutableRun.actions.add(new Action.StopContainer(run.spec(), mutableRun.spec.grace()));
+    return run.in(new Halting(live, mutableRun.now.plus(mutableRun.spec.grace()), Afterwards.REPLACEMENT));
   }
 
   private static void delete(MutableRun mutableRun) {

@@ -1,12 +1,16 @@
 package dev.keelson.agent.runtime;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Signal;
+import dev.keelson.agent.pod.resize.PendingResize;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The pods that the node has accepted. Owned by the loop. */
@@ -67,6 +71,16 @@ final class AdmittedPods {
     taken.add(pod);
     waiting.add(pod);
     return true;
+  }
+
+  /** Admits a new size, or says why not. A critical pod preempts others for it. */
+  Optional<PendingResize> resize(RuntimePod pod, ObjectNode resized) {
+    taken.removeIf(AdmittedPods::isOver);
+    var others = taken.stream().filter(other -> !other.equals(pod)).map(RuntimePod::pod).toList();
+    var refused = podAdmission.resizeRefusal(others, pod.pod(), resized);
+    var chosen = refused.isPresent() ? podAdmission.victims(others, resized) : List.<ObjectNode>of();
+    taken.stream().filter(other -> chosen.contains(other.pod())).toList().forEach(this::preempt);
+    return chosen.isEmpty() ? refused : Optional.empty();
   }
 
   private void preempt(RuntimePod victim) {

@@ -5,12 +5,16 @@ import dev.keelson.agent.pod.Action;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.lifecycle.PodRuntime;
+import dev.keelson.agent.pod.resize.PendingResize;
+import dev.keelson.agent.pod.resize.ResizePlan;
+import dev.keelson.agent.pod.resize.ResizeResult;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.runtime.SandboxState.Absent;
 import dev.keelson.agent.runtime.SandboxState.Present;
 import dev.keelson.agent.runtime.container.ContainerWork;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.container.PodDependencies;
+import dev.keelson.agent.runtime.container.ResizeWork;
 import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.agent.runtime.image.ImageWork;
@@ -24,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Runs pods in a container runtime. Owned by the loop; everything that blocks runs on other threads. */
 final class CriRuntime implements PodRuntime<RuntimePod> {
@@ -33,6 +38,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   private final SignalSender signalSender;
   private final SandboxActions sandboxes;
   private final ContainerActions containers;
+  private final ResizeActions resizes;
   private final ImageWork images;
   private final KeptReferences references;
   private final AdmittedPods admittedPods;
@@ -60,6 +66,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
     this.references = new KeptReferences(podDependencies.objects(), signalSender, threads);
     this.containers = new ContainerActions(
         new ContainerWork(podDependencies, settings, clock), podDependencies.prober(), before, signalSender, threads);
+    this.resizes = new ResizeActions(new ResizeWork(podDependencies, settings), signalSender);
     this.images = new ImageWork(podDependencies.cri(), new PullCredentials(podDependencies.objects()), clock);
   }
 
@@ -102,6 +109,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
       return;
     }
     sandboxes.find(pod);
+    resizes.verify(pod);
     changed(pod);
   }
 
@@ -113,6 +121,16 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   }
 
   @Override
+  public Optional<PendingResize> admitResize(RuntimePod pod, ObjectNode resized) {
+    return admittedPods.resize(pod, resized);
+  }
+
+  @Override
+  public void resize(RuntimePod pod, ResizePlan plan, Consumer<ResizeResult> done) {
+    resizes.resize(pod, plan, done);
+  }
+
+  @Override
   public void act(RuntimePod pod, Action action) {
     switch (action) {
       case Action.CreateSandbox _ -> {
@@ -120,7 +138,10 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
         references.keep(pod, KeptReferences.AFTER_START);
       }
       case Action.PullImage(var container) -> fetch(pod, container);
-      case Action.StartContainer(var container, int attempt) -> containers.begin(pod, container, attempt);
+      case Action.StartContainer(var container, int attempt) -> {
+        resizes.beforeStart(pod);
+        containers.begin(pod, container, attempt);
+      }
       case Action.StopContainer(var container, var grace) -> containers.halt(pod, container, grace);
       case Action.KillContainer(var container) -> containers.kill(pod, container);
       case Action.RemoveSandbox _ -> {

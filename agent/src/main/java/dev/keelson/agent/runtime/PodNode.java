@@ -88,9 +88,10 @@ public final class PodNode implements AutoCloseable {
     loop.post(() -> lifecycle.podChanged(before, after));
   }
 
-  /** The informer has delivered all pods: removes what is left of others. */
+  /** The informer has delivered all pods: removes what is left of others, and begins to admit resizes. */
   public void complete() {
     loop.post(() -> {
+      lifecycle.complete();
       var known = lifecycle.pods().stream().map(RuntimePod::uid).toList();
       threads.start(() -> leftovers.remove(known));
     });

@@ -1,7 +1,7 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.pod.resize.PodSize;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -57,8 +57,9 @@ final class Updates implements AutoCloseable {
   }
 
   /** What may change; most changes of a pod are reports of its own node. */
-  private static List<JsonNode> content(ObjectNode pod) {
-    return List.of(pod.path("metadata").path("labels"), pod.path("metadata").path("annotations"));
+  private static List<Object> content(ObjectNode pod) {
+    return List.of(pod.path("metadata").path("labels"), pod.path("metadata").path("annotations"),
+        PodSize.of(pod));
   }
 
   void forget(String uid) {

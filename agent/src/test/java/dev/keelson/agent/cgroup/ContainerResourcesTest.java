@@ -3,6 +3,7 @@ package dev.keelson.agent.cgroup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,6 +30,17 @@ final class ContainerResourcesTest {
     var pod = Pods.of("p", resources);
     assertEquals(new ContainerResources(shares, quota, 100_000, memory, oom, Map.of(), Map.of()),
         ContainerResources.of(pod, pod.at("/spec/containers/0"), MACHINE));
+  }
+
+  @Test
+  void a_container_without_limits_has_those_of_its_pod_and_a_share_of_its_request() {
+    var pod = Pods.of("p", "{}", "{'requests': {'memory': '2Gi'}, 'limits': {'cpu': '500m'}}");
+    pod.withObject("/spec/resources/limits").put("cpu", "1").put("memory", "8Gi");
+    pod.withObject("/spec/resources/requests").put("memory", "6Gi");
+    assertEquals(new ContainerResources(1024, 100_000, 100_000, 8L << 30, 916, Map.of(), Map.of()),
+        ContainerResources.of(pod, pod.at("/spec/containers/0"), MACHINE));
+    assertEquals(new ContainerResources(512, 50_000, 100_000, 8L << 30, 831, Map.of(), Map.of()),
+        ContainerResources.of(pod, pod.at("/spec/containers/1"), MACHINE));
   }
 
   @ParameterizedTest(name = "{0}")

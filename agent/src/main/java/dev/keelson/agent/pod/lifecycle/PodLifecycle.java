@@ -1,12 +1,15 @@
 package dev.keelson.agent.pod.lifecycle;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.pod.Action;
 import dev.keelson.agent.pod.PodMachine;
 import dev.keelson.agent.pod.PodMemory;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.Step;
+import dev.keelson.agent.pod.resize.SizeMemory;
 import dev.keelson.agent.pod.spec.PodSpec;
 import dev.keelson.agent.pod.status.PodStatus;
+import dev.keelson.agent.pod.status.ResizeStatus;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.object.Metadata;
 import java.time.Instant;
@@ -14,6 +17,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +38,7 @@ public final class PodLifecycle<S extends TrackedPod> {
   private final Set<S> touched = new LinkedHashSet<>();
   private final Timers timers;
   private final PodRuntime<S> runtime;
+  private final Resizes<S> resizes;
   private final BiConsumer<ObjectKey, Report> outbox;
 
   /**
@@ -45,6 +50,7 @@ public final class PodLifecycle<S extends TrackedPod> {
       BiConsumer<ObjectKey, Report> outbox) {
     this.timers = timers;
     this.runtime = runtime.apply(this::handle);
+    this.resizes = new Resizes<>(timers, this.runtime, this::handle);
     this.outbox = outbox;
   }
 
@@ -53,6 +59,12 @@ public final class PodLifecycle<S extends TrackedPod> {
     var uid = after.map(Metadata::uid).orElse("");
     before.filter(old -> !Metadata.uid(old).equals(uid)).ifPresent(old -> guarded(old, () -> gone(Metadata.uid(old))));
     after.ifPresent(pod -> guarded(pod, () -> pod(pod)));
+  }
+
+  /** The informer has delivered all pods, so resizes may begin. */
+  public void complete() {
+    resizes.complete();
+    podByUid.values().stream().filter(tracked -> tracked.resize.progress().isPresent()).forEach(touched::add);
   }
 
   /** Runs work for one pod, so that its failure affects no other. */
@@ -70,16 +82,18 @@ public final class PodLifecycle<S extends TrackedPod> {
     if (tracked != null) {
       // After a restore of the store, the API has an older status than the one that was reported.
       tracked.overruled |= Report.isOverruled(pod) || version(pod) < version(tracked.pod) || isUndone(tracked, pod);
-      tracked.pod = pod;
+      tracked.pod = resizes.desire(tracked, pod);
       runtime.changed(tracked);
-      handle(tracked, new Signal.SpecChanged(PodSpec.of(pod)));
+      handle(tracked, new Signal.SpecChanged(PodSpec.of(tracked.pod)));
       return;
     }
-    var known = PodMemory.of(pod);
+    var allocated = SizeMemory.allocated(pod);
+    var known = PodMemory.of(allocated);
     var first = known.map(run -> PodMachine.resume(run, timers.now()))
-        .orElseGet(() -> PodMachine.begin(PodSpec.of(pod), timers.now()));
-    runtime.track(pod, known.orElseGet(first::run)).ifPresent(place -> {
+        .orElseGet(() -> PodMachine.begin(PodSpec.of(allocated), timers.now()));
+    runtime.track(allocated, known.orElseGet(first::run)).ifPresent(place -> {
       podByUid.put(Metadata.uid(pod), place);
+      place.pod = resizes.desire(place, pod);
       known.ifPresent(_ -> runtime.adopt(place));
       take(place, first);
     });
@@ -96,14 +110,26 @@ public final class PodLifecycle<S extends TrackedPod> {
 
   /** Called on the loop. If the API has removed the pod since, the signal is ignored. */
   public void handle(S tracked, Signal signal) {
-    if (tracked.equals(podByUid.get(tracked.uid()))) {
+    if (exists(tracked)) {
       guarded(tracked.pod, () -> take(tracked, PodMachine.on(tracked.run, signal, timers.now())));
     }
   }
 
+  private boolean exists(S tracked) {
+    return tracked.equals(podByUid.get(tracked.uid()));
+  }
+
   private void take(S tracked, Step step) {
+    if (step.run().hasEnded() && !tracked.run.hasEnded()) {
+      resizes.release(tracked);
+    }
     tracked.run = step.run();
-    step.actions().forEach(action -> guarded(tracked.pod, () -> runtime.act(tracked, action)));
+    for (var action : step.actions()) {
+      if (action instanceof Action.StartContainer(var container, _)) {
+        tracked.resize.created(container.name());
+      }
+      guarded(tracked.pod, () -> runtime.act(tracked, action));
+    }
     touched.add(tracked);
     tracked.run.wakeAt().filter(tracked.wakeAt::isAfter).ifPresent(time -> wake(tracked, time));
   }
@@ -123,24 +149,33 @@ public final class PodLifecycle<S extends TrackedPod> {
   private void gone(String uid) {
     var tracked = podByUid.remove(uid);
     if (tracked != null) {
+      resizes.release(tracked);
       runtime.gone(tracked);
     }
   }
 
-  /** Reports the newest status of each pod that has changed since the last call. */
+  /** Advances resizes, and reports the newest status of each pod that has changed since the last call. */
   public void flush() {
+    for (var queue = resizes.queue(); !queue.isEmpty(); queue = resizes.queue()) {
+      queue.forEach(tracked -> guarded(tracked.pod, () -> resizes.admit(tracked)));
+    }
+    List.copyOf(touched).stream().filter(this::exists)
+        .forEach(tracked -> guarded(tracked.pod, () -> resizes.actuate(tracked)));
     touched.forEach(tracked -> guarded(tracked.pod, () -> report(tracked)));
     touched.clear();
   }
 
   private void report(S tracked) {
     var status = PodStatus.of(tracked.run, tracked.pod, tracked.reported, runtime.hostAddresses(tracked), timers.now());
+    ResizeStatus.addTo(status, tracked.resize, tracked.run, tracked.pod, tracked.reported, timers.now());
     boolean remove = tracked.run.isRemovable() && !tracked.removed;
     if (remove || tracked.overruled || !Coverage.covers(tracked.reported, status)) {
+      tracked.wasResized |= !Coverage.resizeConditions(tracked.reported).isEmpty();
       tracked.reported = status;
       tracked.overruled = false;
       tracked.removed = remove;
-      outbox.accept(ObjectKey.of(tracked.pod), new Report(tracked.uid(), status, tracked.run.isRemovable()));
+      var patch = tracked.wasResized ? StatusPatch.removingResizeConditions(status) : status;
+      outbox.accept(ObjectKey.of(tracked.pod), new Report(tracked.uid(), patch, tracked.run.isRemovable()));
     }
   }
 

@@ -3,8 +3,12 @@ package dev.keelson.agent.pod.lifecycle;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Action;
 import dev.keelson.agent.pod.PodRun;
+import dev.keelson.agent.pod.resize.PendingResize;
+import dev.keelson.agent.pod.resize.ResizePlan;
+import dev.keelson.agent.pod.resize.ResizeResult;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Executes the actions for pods, and answers with signals. Called by the loop; must not block.
@@ -22,6 +26,16 @@ public interface PodRuntime<S extends TrackedPod> {
 
   /** The API has another version of the pod now. */
   void changed(S tracked);
+
+  /**
+   * Admits a new size, or says why not.
+   *
+   * @param resized the pod with its desired size
+   */
+  Optional<PendingResize> admitResize(S tracked, ObjectNode resized);
+
+  /** Actuates a size, and passes the result to {@code done} later, on the loop. */
+  void resize(S tracked, ResizePlan plan, Consumer<ResizeResult> done);
 
   /** The API has the pod no more. */
   void gone(S tracked);

@@ -3,17 +3,23 @@ package dev.keelson.agent.pod.lifecycle;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.PodRun;
+import dev.keelson.agent.pod.resize.PodResize;
 import dev.keelson.orchestrator.object.Metadata;
 import java.time.Instant;
 
 /** A pod that is managed here. A runtime extends it with its own data. Owned by the loop. */
 public abstract class TrackedPod {
-  /** As the API has it. */
+  final PodResize resize;
+
+  /** As the API has it, but with the allocated size. */
   ObjectNode pod;
   PodRun run;
 
   /** The status that was reported last, or was there when the pod was first seen. */
   JsonNode reported;
+
+  /** Whether the API may have a condition of a resize, which each report must then remove or renew. */
+  boolean wasResized;
 
   /** Whether the status has been changed by others since. */
   boolean overruled;
@@ -27,10 +33,11 @@ public abstract class TrackedPod {
   protected TrackedPod(ObjectNode pod, PodRun run) {
     this.pod = pod;
     this.run = run;
+    this.resize = new PodResize(pod);
     this.reported = pod.path("status");
   }
 
-  /** As the API has it; never changed in place. */
+  /** As the API has it, but with the size that the node has allocated; never changed in place. */
   public final ObjectNode pod() {
     return pod;
   }
@@ -44,6 +51,14 @@ public abstract class TrackedPod {
 
   public final PodRun run() {
     return run;
+  }
+
+  public final PodResize resize() {
+    return resize;
+  }
+
+  public final long generation() {
+    return pod.path("metadata").path("generation").asLong();
   }
 
   public final String uid() {

@@ -3,7 +3,6 @@ package dev.keelson.agent.pod.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.ContainerRun;
 import dev.keelson.agent.pod.Phase;
 import dev.keelson.agent.pod.PodRun;
@@ -14,7 +13,6 @@ import dev.keelson.agent.pod.Stage.Ended;
 import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.spec.ContainerRole;
-import dev.keelson.orchestrator.value.Times;
 import java.time.Instant;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -24,9 +22,7 @@ import java.util.stream.Stream;
 final class PodConditions {
   private final PodRun run;
   private final JsonNode pod;
-  private final JsonNode before;
-  private final Instant now;
-  private final ArrayNode conditions = JsonNodeFactory.instance.arrayNode();
+  private final ConditionList list;
 
   /**
    * Of a run.
@@ -37,8 +33,7 @@ final class PodConditions {
   PodConditions(PodRun run, JsonNode pod, JsonNode before, Instant now) {
     this.run = run;
     this.pod = pod;
-    this.before = before;
-    this.now = now;
+    this.list = new ConditionList(JsonNodeFactory.instance.arrayNode(), before, now);
   }
 
   ArrayNode all() {
@@ -57,7 +52,7 @@ final class PodConditions {
       add("DisruptionTarget", true, "TerminationByKubelet",
           "Pod was preempted by Kubelet to accommodate a critical pod.");
     }
-    return conditions;
+    return list.conditions();
   }
 
   private void restartingAll() {
@@ -92,9 +87,9 @@ final class PodConditions {
     }
     var missing = pod.path("spec").path("readinessGates").valueStream()
         .map(gate -> gate.path("conditionType").asText())
-        .filter(type -> !condition(pod.path("status"), type).path("status").asText().equals("True"))
+        .filter(type -> !ConditionList.find(pod.path("status"), type).path("status").asText().equals("True"))
         .map(type -> "corresponding condition of pod readiness gate \"" + type + "\" "
-            + (condition(pod.path("status"), type).isMissingNode() ? "does not exist." : "is not true."))
+            + (ConditionList.find(pod.path("status"), type).isMissingNode() ? "does not exist." : "is not true."))
         .collect(Collectors.joining(", "));
     if (unready().isEmpty() && !missing.isEmpty() && !(run.stage() instanceof Ended)) {
       add("Ready", false, "ReadinessGatesNotReady", missing);
@@ -126,27 +121,7 @@ final class PodConditions {
     return containers.filter(which).map(ContainerRun::name).collect(Collectors.joining(" "));
   }
 
-  private static JsonNode condition(JsonNode status, String type) {
-    return status.path("conditions").valueStream().filter(each -> each.path("type").asText().equals(type)).findFirst()
-        .orElseGet(JsonNodeFactory.instance::missingNode);
-  }
-
   private void add(String type, boolean holds, String reason, String message) {
-    var status = holds ? "True" : "False";
-    var old = condition(before, type);
-    var since = old.path("status").asText().equals(status) ? old.path("lastTransitionTime").asText() : "";
-    var condition = conditions.addObject().put("type", type).put("status", status).putNull("lastProbeTime")
-        .put("lastTransitionTime", since.isEmpty() ? Times.seconds(now) : since);
-    text(condition, "reason", reason, old);
-    text(condition, "message", message, old);
-  }
-
-  /** What is left out of a patch stays as it was, so what held before is taken back. */
-  private static void text(ObjectNode condition, String field, String text, JsonNode old) {
-    if (!text.isEmpty()) {
-      condition.put(field, text);
-    } else if (old.has(field)) {
-      condition.putNull(field);
-    }
+    list.add(type, holds, reason, message, pod.path("metadata").path("generation").asLong());
   }
 }

@@ -22,13 +22,17 @@ public final class PodStatus {
   /**
    * Of a run.
    *
-   * @param pod as the API has it, for its readiness gates
+   * @param pod as the API has it, for its generation and its readiness gates
    * @param before what was reported before: conditions keep their times where nothing has changed
    * @param hostAddresses the node's
    */
   public static ObjectNode of(PodRun run, JsonNode pod, JsonNode before, List<String> hostAddresses, Instant now) {
     var status = JsonNodeFactory.instance.objectNode();
     status.put("phase", run.phase().text());
+    long generation = pod.path("metadata").path("generation").asLong();
+    if (generation > 0) {
+      status.put("observedGeneration", generation);
+    }
     if (run.stage() instanceof Ended(Verdict(var reason, var message), _)) {
       status.put("reason", reason).put("message", message);
     }

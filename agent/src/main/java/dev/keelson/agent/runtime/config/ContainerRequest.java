@@ -84,7 +84,7 @@ public record ContainerRequest(
     return known == null ? Signal.SIGNAL_RUNTIME_DEFAULT : Signal.valueOf(known);
   }
 
-  private static LinuxContainerResources limits(ContainerResources resources) {
+  public static LinuxContainerResources limits(ContainerResources resources) {
     var limits = LinuxContainerResources.newBuilder()
         .setCpuShares(resources.cpuShares()).setCpuQuota(resources.cpuQuota()).setCpuPeriod(resources.cpuPeriod())
         .setMemoryLimitInBytes(resources.memoryLimitBytes()).setOomScoreAdj(resources.oomScoreAdj())

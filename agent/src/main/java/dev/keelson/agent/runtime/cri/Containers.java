@@ -11,6 +11,7 @@ import dev.keelson.agent.runtime.cri.proto.CreateContainerRequest;
 import dev.keelson.agent.runtime.cri.proto.ExecRequest;
 import dev.keelson.agent.runtime.cri.proto.ExecSyncRequest;
 import dev.keelson.agent.runtime.cri.proto.ExecSyncResponse;
+import dev.keelson.agent.runtime.cri.proto.LinuxContainerResources;
 import dev.keelson.agent.runtime.cri.proto.ListContainerStatsRequest;
 import dev.keelson.agent.runtime.cri.proto.ListContainersRequest;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxConfig;
@@ -19,6 +20,7 @@ import dev.keelson.agent.runtime.cri.proto.ReopenContainerLogRequest;
 import dev.keelson.agent.runtime.cri.proto.RuntimeServiceGrpc;
 import dev.keelson.agent.runtime.cri.proto.StartContainerRequest;
 import dev.keelson.agent.runtime.cri.proto.StopContainerRequest;
+import dev.keelson.agent.runtime.cri.proto.UpdateContainerResourcesRequest;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +49,12 @@ public final class Containers {
   public void start(String id) throws CriFailure {
     var request = StartContainerRequest.newBuilder().setContainerId(id).build();
     cri.callThrottled(RuntimeServiceGrpc.getStartContainerMethod(), request, Cri.USUAL);
+  }
+
+  /** Changes its limits while it runs. May be called again. */
+  public void update(String id, LinuxContainerResources resources) throws CriFailure {
+    var request = UpdateContainerResourcesRequest.newBuilder().setContainerId(id).setLinux(resources).build();
+    cri.callThrottled(RuntimeServiceGrpc.getUpdateContainerResourcesMethod(), request, Cri.USUAL);
   }
 
   /** Asks it to stop, kills it after {@code grace}, and returns when it has ended. May be called again. */

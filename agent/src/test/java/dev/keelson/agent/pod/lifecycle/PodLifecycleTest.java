@@ -6,11 +6,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Action;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.environment.FakeApi;
+import dev.keelson.agent.pod.resize.PendingResize;
+import dev.keelson.agent.pod.resize.ResizePlan;
+import dev.keelson.agent.pod.resize.ResizeResult;
 import dev.keelson.orchestrator.client.ObjectKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 final class PodLifecycleTest {
@@ -49,6 +53,14 @@ final class PodLifecycleTest {
 
     @Override
     public void changed(Pod tracked) {}
+
+    @Override
+    public Optional<PendingResize> admitResize(Pod tracked, ObjectNode resized) {
+      return Optional.empty();
+    }
+
+    @Override
+    public void resize(Pod tracked, ResizePlan plan, Consumer<ResizeResult> done) {}
 
     @Override
     public void gone(Pod tracked) {}

@@ -1,0 +1,29 @@
+package dev.keelson.agent.admission;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.pod.resize.PendingResize;
+import java.util.Collection;
+import java.util.Optional;
+
+/** Checks whether a node has room for the new size of one of its pods. Only requests that grow are checked. */
+public final class ResizeChecks {
+  private ResizeChecks() {}
+
+  /**
+   * Why the size cannot be allocated; empty if it can.
+   *
+   * @param others the node's other pods that have not terminated, with their allocated sizes
+   * @param pod with its allocated size
+   * @param resized the same pod with its desired size
+   */
+  public static Optional<PendingResize> refusal(
+      ObjectNode node, Collection<ObjectNode> others, ObjectNode pod, ObjectNode resized) {
+    var allocated = Demand.of(pod);
+    var shortages = Demand.shortages(node, others, resized).stream()
+        .filter(each -> each.requested() > allocated.getOrDefault(each.resource(), 0L)).toList();
+    return shortages.stream().filter(each -> each.requested() > each.capacity()).findFirst()
+        .map(first -> PendingResize.infeasible("Node didn't have enough capacity: " + first.resource()
+            + ", requested: " + first.requested() + ", capacity: " + first.capacity()))
+        .or(() -> shortages.stream().findFirst().map(first -> PendingResize.deferred(first.message())));
+  }
+}

@@ -1,0 +1,148 @@
+package dev.keelson.agent.pod.lifecycle;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.pod.Signal;
+import dev.keelson.agent.pod.resize.PendingResize;
+import dev.keelson.agent.pod.resize.PodSize;
+import dev.keelson.agent.pod.resize.ResizeEvents;
+import dev.keelson.agent.pod.resize.ResizePlan;
+import dev.keelson.agent.pod.resize.ResizeResult;
+import dev.keelson.agent.pod.spec.PodSpec;
+import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.pod.QosClass;
+import dev.keelson.orchestrator.value.Backoff;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/** Takes pods from their desired size to the allocated one, and on to the actuated one. Owned by the loop. */
+final class Resizes<S extends TrackedPod> {
+  /** Deferred resizes are tried when a pod ends or is resized. This period covers a node that has grown. */
+  private static final Duration DEFERRED_RETRY = Duration.ofSeconds(30);
+
+  private static final Backoff FAILED = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+
+  private final Timers timers;
+  private final PodRuntime<S> runtime;
+  private final BiConsumer<S, Signal> signals;
+
+  /** The pods whose desired size is to be admitted, those first that have waited longest. */
+  private final Set<S> waiting = new LinkedHashSet<>();
+
+  /** Until all pods of the node are known, it seems to have more room than it has. */
+  private boolean complete;
+
+  /** Whether something has happened since the last round of admission that may change its result. */
+  private boolean due;
+
+  private boolean timerSet;
+
+  Resizes(Timers timers, PodRuntime<S> runtime, BiConsumer<S, Signal> signals) {
+    this.timers = timers;
+    this.runtime = runtime;
+    this.signals = signals;
+  }
+
+  void complete() {
+    complete = true;
+  }
+
+  /** Notes the size in a new version of the pod, and returns that version with the allocated size. */
+  ObjectNode desire(S tracked, ObjectNode pod) {
+    boolean changed = tracked.resize.desire(PodSize.of(pod));
+    if (tracked.resize.isAllocated()) {
+      waiting.remove(tracked);
+      return pod;
+    }
+    if (changed) {
+      waiting.add(tracked);
+      due = true;
+    }
+    return tracked.resize.allocated().applyTo(pod);
+  }
+
+  /** The pod has ended, or is gone. */
+  void release(S tracked) {
+    waiting.remove(tracked);
+    due = true;
+  }
+
+  /** The pods to {@link #admit} now, in kubelet's order. One that does not fit holds up no other. */
+  List<S> queue() {
+    if (!complete || !due) {
+      return List.of();
+    }
+    due = false;
+    return waiting.stream().sorted(Comparator.<S, Boolean>comparing(Resizes::grows)
+        .thenComparingLong(each -> -each.pod.path("spec").path("priority").asLong())
+        .thenComparing(each -> QosClass.of(each.pod.path("spec")) != QosClass.GUARANTEED)).toList();
+  }
+
+  private static boolean grows(TrackedPod tracked) {
+    return !PodAmounts.requests(tracked.resize.desired().applyTo(tracked.pod).path("spec"))
+        .excess(PodAmounts.requests(tracked.pod.path("spec"))).positive().isEmpty();
+  }
+
+  void admit(S tracked) {
+    if (tracked.run.cause().isPresent()) {
+      waiting.remove(tracked);
+      return;
+    }
+    var resized = tracked.resize.desired().applyTo(tracked.pod);
+    var refusal = runtime.admitResize(tracked, resized);
+    if (refusal.isPresent()) {
+      refuse(tracked, resized, refusal.get());
+      return;
+    }
+    release(tracked); // It may have grown in one resource and freed another.
+    tracked.resize.allocate(tracked.generation());
+    tracked.pod = resized;
+    runtime.act(tracked, ResizeEvents.started(resized, tracked.generation()));
+    runtime.changed(tracked);
+    signals.accept(tracked, new Signal.SpecChanged(PodSpec.of(resized)));
+  }
+
+  private void refuse(S tracked, ObjectNode resized, PendingResize why) {
+    if (tracked.resize.refuse(why, tracked.generation())) {
+      runtime.act(tracked, ResizeEvents.pending(resized, tracked.generation(), why));
+    }
+    if (!why.isDeferred()) {
+      waiting.remove(tracked);
+    } else if (!timerSet) {
+      timerSet = true;
+      timers.after(DEFERRED_RETRY, () -> {
+        timerSet = false;
+        due = true;
+      });
+    }
+    signals.accept(tracked, new Signal.Tick());
+  }
+
+  /** Takes the next step towards the allocated size, if there is one. Called after each change of the pod. */
+  void actuate(S tracked) {
+    if (!complete || tracked.resize.progress().isEmpty() || !tracked.run.isSandboxed()
+        || tracked.run.killAt().isPresent()) {
+      return;
+    }
+    tracked.resize.toRestart(tracked.run).forEach(name -> signals.accept(tracked, new Signal.ResizeNeedsRestart(name)));
+    tracked.resize.plan(tracked.run, timers.now())
+        .ifPresent(plan -> runtime.resize(tracked, plan, result -> finish(tracked, plan, result)));
+  }
+
+  private void finish(S tracked, ResizePlan plan, ResizeResult result) {
+    var before = tracked.resize.progress().orElseThrow();
+    var retry = timers.now().plus(FAILED.after(before.failures() + 1));
+    tracked.resize.finish(plan, result, tracked.run, retry);
+    var after = tracked.resize.progress();
+    if (after.isEmpty()) {
+      runtime.act(tracked, ResizeEvents.completed(tracked.pod, before.generation()));
+    } else if (after.get().failures() > before.failures()) {
+      runtime.act(tracked, ResizeEvents.failed(tracked.pod, before.generation(), result.error().orElseThrow()));
+      timers.at(retry, () -> signals.accept(tracked, new Signal.Tick()));
+    }
+    signals.accept(tracked, new Signal.Tick());
+  }
+}

@@ -1,0 +1,225 @@
+package dev.keelson.agent.pod.resize;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.pod.ContainerRun;
+import dev.keelson.agent.pod.ContainerState.Creating;
+import dev.keelson.agent.pod.ContainerState.Live;
+import dev.keelson.agent.pod.PodRun;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The desired, allocated and actuated sizes of one pod, and the progress from one to the next. Owned by the loop. */
+public final class PodResize {
+  /** The type of the condition while the desired size is not allocated. */
+  public static final String PENDING = "PodResizePending";
+
+  /** The type of the condition while the allocated size is not actuated. */
+  public static final String IN_PROGRESS = "PodResizeInProgress";
+
+  /**
+   * The desired size was not admitted.
+   *
+   * @param generation of the pod at the last attempt
+   */
+  public record Pending(PendingResize why, long generation) {}
+
+  /**
+   * The allocated size is being actuated.
+   *
+   * @param generation of the pod when it was allocated
+   * @param error of the last attempt
+   * @param failures how many attempts have failed
+   */
+  public record Progress(long generation, Optional<String> error, int failures) {}
+
+  private PodSize desired;
+  private PodSize allocated;
+
+  /** Of the pod's cgroup. */
+  private PodSize actuated;
+
+  /** The size that each container was given last. */
+  private final Map<String, PodSize> containers = new HashMap<>();
+
+  /** Containers whose cgroups may not have that size. */
+  private final Set<String> uncertain = new HashSet<>();
+
+  private Optional<Pending> pending;
+  private Optional<Progress> progress = Optional.empty();
+
+  /** Whether the runtime is carrying out a plan. */
+  private boolean busy;
+
+  /** When a failed plan is tried again. */
+  private Instant retryAt = Instant.MIN;
+
+  /** Of a pod with its allocated size, and with the status that an earlier agent may have written. */
+  public PodResize(ObjectNode pod) {
+    allocated = PodSize.of(pod);
+    desired = allocated;
+    actuated = pod.path("status").hasNonNull("startTime") ? SizeMemory.actuated(pod) : allocated;
+    pending = SizeMemory.condition(pod, PENDING).map(found -> new Pending(
+        new PendingResize(found.path("reason").asText(), found.path("message").asText()), generation(found)));
+    SizeMemory.condition(pod, IN_PROGRESS).ifPresent(found -> begin(generation(found)));
+    if (progress.isEmpty() && !actuated.equals(allocated)) {
+      begin(pod.at("/metadata/generation").asLong());
+    }
+    allocated.containers().keySet().forEach(name -> containers.put(name, actuated));
+  }
+
+  private static long generation(JsonNode condition) {
+    return condition.path("observedGeneration").asLong();
+  }
+
+  private void begin(long generation) {
+    progress = Optional.of(new Progress(generation, Optional.empty(), 0));
+    retryAt = Instant.MIN;
+  }
+
+  public PodSize desired() {
+    return desired;
+  }
+
+  public PodSize allocated() {
+    return allocated;
+  }
+
+  public PodSize actuated() {
+    return actuated;
+  }
+
+  /** A container that does not run will get the allocated size. */
+  public PodSize actuated(ContainerRun container) {
+    return container.isAlive() || container.state() instanceof Creating
+        ? containers.getOrDefault(container.name(), actuated) : allocated;
+  }
+
+  public Optional<Pending> pending() {
+    return pending;
+  }
+
+  public Optional<Progress> progress() {
+    return progress;
+  }
+
+  public boolean isAllocated() {
+    return desired.equals(allocated);
+  }
+
+  /** Returns whether it is another size than was desired before. */
+  public boolean desire(PodSize size) {
+    boolean changed = !size.equals(desired);
+    if (changed) {
+      desired = size;
+    }
+    if (isAllocated()) {
+      pending = Optional.empty();
+    }
+    return changed;
+  }
+
+  /** The node has not admitted the desired size. Returns whether that is news, which a changed message is not. */
+  public boolean refuse(PendingResize why, long generation) {
+    boolean known = pending.filter(last -> last.generation() == generation && last.why().reason().equals(why.reason()))
+        .isPresent();
+    pending = Optional.of(new Pending(why, generation));
+    return !known;
+  }
+
+  /** The node has admitted the desired size. */
+  public void allocate(long generation) {
+    allocated = desired;
+    pending = Optional.empty();
+    begin(generation);
+  }
+
+  /** The container is being created, with the allocated size. */
+  public void created(String container) {
+    containers.put(container, allocated);
+    uncertain.remove(container);
+  }
+
+  /** The cgroup of a container that an earlier agent ran does not have the size that its status shows. */
+  public void drifted(String container, long generation) {
+    uncertain.add(container);
+    if (progress.isEmpty()) {
+      begin(generation);
+    }
+  }
+
+  /** The containers whose {@code resizePolicy} asks for a restart to get the allocated size. */
+  public List<String> toRestart(PodRun run) {
+    return run.containers().stream().filter(each -> each.state() instanceof Live && needsRestart(each))
+        .map(ContainerRun::name).toList();
+  }
+
+  private boolean needsRestart(ContainerRun container) {
+    var changes = changes(container);
+    return container.spec().json().path("resizePolicy").valueStream().anyMatch(policy ->
+        policy.path("restartPolicy").asText().equals("RestartContainer")
+            && changes.contains(policy.path("resourceName").asText()));
+  }
+
+  private List<String> changes(ContainerRun container) {
+    return actuated(container).changes(allocated, container.name());
+  }
+
+  private List<ContainerRun> outdated(PodRun run) {
+    return run.containers().stream().filter(each -> !changes(each).isEmpty()
+        || (each.state() instanceof Live && uncertain.contains(each.name()))).toList();
+  }
+
+  /**
+   * Begins the next attempt, unless one is under way or not due. It also waits for containers that are starting or
+   * stopping with another size, because the pod's cgroup cannot shrink below theirs.
+   */
+  public Optional<ResizePlan> plan(PodRun run, Instant now) {
+    if (progress.isEmpty() || busy || now.isBefore(retryAt)) {
+      return Optional.empty();
+    }
+    var outdated = outdated(run);
+    if (!outdated.stream().allMatch(each -> each.state() instanceof Live)) {
+      return Optional.empty();
+    }
+    busy = true;
+    return Optional.of(
+        new ResizePlan(allocated, outdated.stream().collect(Collectors.toMap(ContainerRun::name, this::actuated))));
+  }
+
+  /**
+   * Takes the result of a plan. The resize has completed if it is no longer in {@link #progress}.
+   *
+   * @param retry when to try again after an error
+   */
+  public void finish(ResizePlan plan, ResizeResult result, PodRun run, Instant retry) {
+    busy = false;
+    plan.containers().forEach((name, before) -> {
+      if (result.updated().contains(name)) {
+        uncertain.remove(name);
+        // A container that has restarted meanwhile has a newer size.
+        containers.merge(name, plan.target(), (now, target) -> now.equals(before) ? target : now);
+      } else {
+        uncertain.add(name); // It may have got the decreases without the increases.
+      }
+    });
+    if (result.error().isEmpty()) {
+      actuated = plan.target();
+    }
+    if (!plan.target().equals(allocated)) {
+      return;
+    }
+    if (result.error().isPresent()) {
+      progress = progress.map(last -> new Progress(last.generation(), result.error(), last.failures() + 1));
+      retryAt = retry;
+    } else if (outdated(run).isEmpty()) {
+      progress = Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package dev.keelson.agent.runtime;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.pod.Signal;
+import dev.keelson.agent.pod.resize.ResizePlan;
+import dev.keelson.agent.pod.resize.ResizeResult;
+import dev.keelson.agent.runtime.RuntimeContainer.Running;
+import dev.keelson.agent.runtime.container.ResizeWork;
+import dev.keelson.orchestrator.object.Metadata;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Resizes pods in the container runtime. Owned by the loop; what blocks runs among the pod's tasks, so that it is in
+ * order with the starts of containers and with the removal of the pod's cgroup.
+ */
+final class ResizeActions {
+  private static final Logger LOG = LoggerFactory.getLogger(ResizeActions.class);
+
+  private final ResizeWork work;
+  private final SignalSender signalSender;
+
+  ResizeActions(ResizeWork work, SignalSender signalSender) {
+    this.work = work;
+    this.signalSender = signalSender;
+  }
+
+  void resize(RuntimePod pod, ResizePlan plan, Consumer<ResizeResult> done) {
+    var object = pod.pod();
+    var ids = pod.running().stream().filter(running -> plan.containers().containsKey(running.spec().name()))
+        .collect(Collectors.toMap(running -> running.spec().name(), Running::id));
+    pod.tasks.then(() -> {
+      var result = pod.taskState.sandbox.isPresent() ? attempt(object, ids)
+          : new ResizeResult(Set.of(), Optional.of("the pod's sandbox is not ready"));
+      signalSender.then(() -> done.accept(result));
+    });
+  }
+
+  private ResizeResult attempt(ObjectNode pod, Map<String, String> ids) {
+    try {
+      return work.resize(pod, ids);
+    } catch (RuntimeException broken) {
+      // Without a result, the pod would never be resized again.
+      return new ResizeResult(Set.of(), Optional.of(broken.toString()));
+    }
+  }
+
+  /** A container starts with the allocated size, which the pod's cgroup may not have yet. */
+  void beforeStart(RuntimePod pod) {
+    if (pod.resize().progress().isEmpty()) {
+      return;
+    }
+    var object = pod.pod();
+    pod.tasks.then(() -> {
+      try {
+        if (pod.taskState.sandbox.isPresent()) {
+          work.widen(object);
+        }
+      } catch (IOException failed) {
+        LOG.atWarn().addKeyValue("pod", Metadata.uid(object))
+            .log("Failed to raise the limits of the pod's cgroup; will retry: {}", failed.toString());
+      }
+    });
+  }
+
+  /**
+   * Compares the cgroups of an adopted pod's containers with its status. That is wrong if the last agent exited during
+   * a resize, or was of a release that ignored resizes, or if the store was restored.
+   */
+  void verify(RuntimePod pod) {
+    for (var container : pod.run().containers()) {
+      pod.running(container.name()).ifPresent(running -> {
+        var believed = pod.resize().actuated(container).applyTo(pod.pod());
+        pod.tasks.then(() -> verify(pod, believed, container.name(), running.id()));
+      });
+    }
+  }
+
+  private void verify(RuntimePod pod, ObjectNode believed, String name, String id) {
+    try {
+      if (work.differs(believed, name, id)) {
+        signalSender.then(() -> {
+          pod.resize().drifted(name, pod.generation());
+          signalSender.handle(pod, new Signal.Tick());
+        });
+      }
+    } catch (IOException _) {
+      // The container has exited, and its cgroup is being removed.
+    }
+  }
+}
