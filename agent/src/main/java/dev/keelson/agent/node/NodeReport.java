@@ -10,7 +10,8 @@ import java.util.TreeMap;
 /** Writes a Node object as kubelet does. */
 final class NodeReport {
   /** Sorted. The scheduler and the API server let a pod use such a feature only on nodes that declare it. */
-  private static final List<String> DECLARED_FEATURES = List.of();
+  private static final List<String> DECLARED_FEATURES = List.of("InPlacePodLevelResourcesVerticalScaling",
+      "InPlacePodVerticalScalingInitContainers", "RestartAllContainersOnContainerExits");
 
   private NodeReport() {}
 
