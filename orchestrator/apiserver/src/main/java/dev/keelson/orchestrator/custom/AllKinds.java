@@ -1,11 +1,13 @@
 package dev.keelson.orchestrator.custom;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.verb.Kinds;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Finds a kind among the built-in and the custom ones: a custom kind may have the name of a built-in one. */
@@ -48,5 +50,10 @@ public record AllKinds(Kinds builtIn, Kinds custom) implements Kinds {
   @Override
   public List<FieldError> checkUpdate(Resource resource, String subresource, ObjectNode object, ObjectNode old) {
     return of(resource).checkUpdate(resource, subresource, object, old);
+  }
+
+  @Override
+  public void warn(Resource resource, ObjectNode object, JsonNode old, Consumer<String> warnings) {
+    of(resource).warn(resource, object, old, warnings);
   }
 }

@@ -1,14 +1,17 @@
 package dev.keelson.orchestrator.kind;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.rules.Rules;
+import dev.keelson.orchestrator.rules.pod.Ratchets;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.verb.Kinds;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -44,8 +47,10 @@ public final class BuiltInKinds implements Kinds {
       case "CertificateSigningRequest/approval" -> StatusUpdates.approval(object, old, now.get());
       case "CertificateSigningRequest/status" -> StatusUpdates.signingRequest(object, old, now.get());
       case "PersistentVolume/status" -> StatusUpdates.persistentVolume(object, old, now.get());
-      case "Pod/status" -> StatusUpdates.pod(object, old);
       case "ResourceClaim/status" -> DeviceKinds.claimStatus(object, old, release);
+      case "Pod/status" -> PodStrategy.status(object, old, release);
+      case "Pod/binding" -> PodStrategy.binding(object, old, release);
+      case "Pod/resize" -> PodStrategy.resize(object, old, release);
       default -> { }
     }
   }
@@ -54,7 +59,7 @@ public final class BuiltInKinds implements Kinds {
   public List<FieldError> checkCreate(Resource resource, ObjectNode object) {
     var kind = BuiltInKind.of(resource);
     return and(rules.create(kind.rules(), resource.namespaced(), object),
-        kind.strategy().languages().errors(object, MissingNode.getInstance(), release));
+        beyondRules(resource, object, MissingNode.getInstance()));
   }
 
   /** New events say more of themselves than those of the core group, which they are stored as. */
@@ -70,14 +75,24 @@ public final class BuiltInKinds implements Kinds {
   public List<FieldError> checkUpdate(Resource resource, String subresource, ObjectNode object, ObjectNode old) {
     var kind = BuiltInKind.of(resource);
     return switch (subresource) {
-      case "" ->
-          and(rules.update(kind.rules(), object, old), kind.strategy().languages().errors(object, old, release));
+      case "" -> and(rules.update(kind.rules(), object, old), beyondRules(resource, object, old));
       case "status" -> rules.status(kind.rules(), object, old);
       case "approval" -> rules.approval(object, old);
       case "ephemeralcontainers" -> rules.ephemeralContainers(object, old);
       case "resize" -> rules.resize(object, old);
       default -> List.of();
     };
+  }
+
+  @Override
+  public void warn(Resource resource, ObjectNode object, JsonNode old, Consumer<String> warnings) {
+    Warnings.of(resource, object, old, release, warnings);
+  }
+
+  private List<FieldError> beyondRules(Resource resource, ObjectNode object, JsonNode old) {
+    var ofPods = PodTemplates.of(resource)
+        .map(template -> Ratchets.errors(object, old, value -> template.apply(value).at("spec"), release));
+    return and(BuiltInKind.of(resource).strategy().languages().errors(object, old, release), ofPods.orElse(List.of()));
   }
 
   private static List<FieldError> and(List<FieldError> errors, List<FieldError> more) {

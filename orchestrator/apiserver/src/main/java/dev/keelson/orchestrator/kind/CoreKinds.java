@@ -81,7 +81,7 @@ final class CoreKinds {
               "spec.hostNetwork=false", "status.phase", "status.podIP", "status.podIPs", "status.nominatedNodeName",
               "spec.host:spec.nodeName"),
           PodColumns.POD,
-          Strategy.create(FirstStatus::pod).and(AffinityLabelKeys::merge).without(OffFeatures::dropOfPod)),
+          PodStrategy.STRATEGY),
       kind(CORE, "PodTemplate",
           PodDefaults::podTemplate, PodRules.POD_TEMPLATE,
           NAMES, PodColumns.POD_TEMPLATE, Strategy.PLAIN.without(OffFeatures.ofPods("template", "spec"))),

@@ -42,11 +42,6 @@ final class OffFeatures {
     return (object, old, release) -> OffPodFeatures.dropOfSpec(at(object, path), at(old, path), release);
   }
 
-  static void dropOfPod(ObjectNode pod, JsonNode old, Release release) {
-    OffPodFeatures.dropOfSpec(pod.path("spec"), old.path("spec"), release);
-    OffPodFeatures.dropOfStatus(pod.path("status"), old.path("status"), release);
-  }
-
   private static JsonNode at(JsonNode object, String... path) {
     var there = object;
     for (var step : path) {

@@ -89,10 +89,21 @@ final class OffPodFeatures {
     if (!release.has(IMAGE_VOLUME)) {
       dropImageVolumes(spec, old);
     }
+    // Earlier releases refuse these policies, and later ones have the feature.
+    if (release == Release.V1_34 && withOwnPolicy(old).findAny().isEmpty()) {
+      withOwnPolicy(spec).forEach(container -> container.remove("restartPolicy"));
+    }
   }
 
   static void dropOfStatus(JsonNode status, JsonNode old, Release release) {
     OF_STATUS.forEach(gated -> gated.drop(status, old, release));
+  }
+
+  /** Containers whose {@code restartPolicy} does not make them sidecars. */
+  private static Stream<ObjectNode> withOwnPolicy(JsonNode spec) {
+    var others = Containers.initial(spec).stream()
+        .filter(each -> !each.path("restartPolicy").asText().equals("Always"));
+    return Stream.concat(others, Containers.regular(spec).stream()).filter(each -> each.has("restartPolicy"));
   }
 
   /** Such volumes go as a whole, and their mounts too. */

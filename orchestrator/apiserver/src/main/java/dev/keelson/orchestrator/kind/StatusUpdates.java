@@ -14,14 +14,6 @@ final class StatusUpdates {
 
   private StatusUpdates() {}
 
-  /** The QoS class is immutable, but clients may leave it out. */
-  static void pod(ObjectNode pod, ObjectNode old) {
-    var before = old.path("status").path("qosClass");
-    if (before.isTextual() && pod.path("status").path("qosClass").asText("").isEmpty()) {
-      pod.withObjectProperty("status").set("qosClass", before);
-    }
-  }
-
   /** Records when the phase changed, unless the client has set that time. */
   static void persistentVolume(ObjectNode volume, ObjectNode old, String now) {
     var status = volume.withObjectProperty("status");

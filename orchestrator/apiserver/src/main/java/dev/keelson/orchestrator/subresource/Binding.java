@@ -35,9 +35,10 @@ public final class Binding {
     }
     var assigned = pod.deepCopy();
     assigned.withObjectProperty("spec").put("nodeName", node);
-    var annotations = binding.path("metadata").path("annotations");
-    if (!annotations.isEmpty()) {
-      assigned.withObjectProperty("metadata").withObjectProperty("annotations").setAll((ObjectNode) annotations);
+    for (var field : List.of("annotations", "labels")) {
+      if (binding.path("metadata").path(field) instanceof ObjectNode entries && !entries.isEmpty()) {
+        assigned.withObjectProperty("metadata").withObjectProperty(field).setAll(entries);
+      }
     }
     scheduled(assigned.withObjectProperty("status"), now);
     named(assigned, binding);

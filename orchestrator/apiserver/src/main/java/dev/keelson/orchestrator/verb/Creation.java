@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.verb;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Admission;
 import dev.keelson.orchestrator.admission.Operation;
@@ -94,6 +95,7 @@ public final class Creation {
     }
     write.refuse(kinds.checkAsked(write.subject().requested(), resource, object), object);
     write.refuse(kinds.checkCreate(resource, object), object);
+    kinds.warn(resource, object, MissingNode.getInstance(), write.warnings());
     admission.check(review);
     return object;
   }

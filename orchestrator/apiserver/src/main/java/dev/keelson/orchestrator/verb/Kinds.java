@@ -1,10 +1,12 @@
 package dev.keelson.orchestrator.verb;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.user.User;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** What the write steps need to know about kinds, for the stored version of their objects. */
@@ -31,4 +33,7 @@ public interface Kinds {
 
   /** What may change, and how, depends on the subresource through which it is written; "" is the resource itself. */
   List<FieldError> checkUpdate(Resource resource, String subresource, ObjectNode object, ObjectNode old);
+
+  /** Reports what is valid but probably a mistake. The old object is missing when the object is created. */
+  default void warn(Resource resource, ObjectNode object, JsonNode old, Consumer<String> warnings) {}
 }

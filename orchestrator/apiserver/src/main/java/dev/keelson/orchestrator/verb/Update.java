@@ -144,6 +144,9 @@ public final class Update {
     }
     write.refuse(UpdateChecks.finalizers(object, old), object);
     write.refuse(kinds.checkUpdate(resource, subresource, object, old), object);
+    if (subresource.isEmpty()) {
+      kinds.warn(resource, object, old, write.warnings());
+    }
     admission.check(review);
     return object;
   }

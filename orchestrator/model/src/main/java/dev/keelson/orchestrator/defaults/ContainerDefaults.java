@@ -28,6 +28,7 @@ final class ContainerDefaults {
   static void reference(ObjectNode source) {
     Fill.in(source, "fieldRef", field -> Fill.text(field, "apiVersion", "v1"));
     Fill.in(source, "resourceFieldRef", resource -> Fill.text(resource, "divisor", "0"));
+    Fill.in(source, "fileKeyRef", file -> Fill.flag(file, "optional", false));
   }
 
   private static void probe(ObjectNode probe) {

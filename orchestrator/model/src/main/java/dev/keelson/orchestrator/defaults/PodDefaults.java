@@ -1,11 +1,14 @@
 package dev.keelson.orchestrator.defaults;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.pod.PodAmounts;
 import java.util.List;
 
 /** The defaults of pods and pod templates. Some apply to pods only, so that templates stay as they were written. */
 public final class PodDefaults {
   private static final List<String> CONTAINERS = List.of("containers", "initContainers");
+  private static final List<String> POD_LEVEL = List.of("cpu", "memory");
+  private static final String HUGE_PAGES = "hugepages-";
 
   private PodDefaults() {}
 
@@ -18,8 +21,32 @@ public final class PodDefaults {
         Fill.each(spec, list, PodDefaults::hostPorts);
       }
     }
+    podLevelResources(pod);
     Fill.flag(spec, "enableServiceLinks", true);
     Fill.text(Fill.struct(pod, "status"), "phase", "Pending");
+  }
+
+  /**
+   * A pod with pod-level resources gets the limits of its containers' huge pages. If it then has limits, it requests
+   * the CPU and memory that its containers request, and otherwise its limits.
+   */
+  public static void podLevelResources(ObjectNode pod) {
+    var spec = pod.path("spec");
+    if (!PodAmounts.hasPodLevel(spec) || !(spec.path("resources") instanceof ObjectNode resources)) {
+      return;
+    }
+    var requests = PodAmounts.requestsOf(spec);
+    var limits = PodAmounts.limitsOf(spec).over(PodAmounts.containerLimits(spec)
+        .filter(entry -> entry.getKey().startsWith(HUGE_PAGES) && !requests.names().contains(entry.getKey())));
+    if (limits.isEmpty()) {
+      return;
+    }
+    resources.set("limits", limits.tree());
+    var filled = requests.over(PodAmounts.containerRequests(spec).only(POD_LEVEL))
+        .over(limits.filter(entry -> POD_LEVEL.contains(entry.getKey()) || entry.getKey().startsWith(HUGE_PAGES)));
+    if (!filled.isEmpty()) {
+      resources.set("requests", filled.tree());
+    }
   }
 
   /** For PodTemplate objects. */

@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.rules.check.Metadata;
 import dev.keelson.orchestrator.rules.pod.PodChanges;
+import dev.keelson.orchestrator.rules.pod.PodResizes;
 import dev.keelson.orchestrator.status.FieldError;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -58,7 +59,7 @@ public final class Rules {
 
   /** Of a pod whose resources are changed through its subresource. */
   public List<FieldError> resize(ObjectNode pod, ObjectNode old) {
-    return changed(pod, old, PodChanges::resized);
+    return changed(pod, old, PodResizes::check);
   }
 
   /** Of a certificate request that is approved or denied through its subresource. */

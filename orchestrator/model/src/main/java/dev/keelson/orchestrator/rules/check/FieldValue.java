@@ -200,6 +200,13 @@ public final class FieldValue {
     add(() -> FieldError.notFound(path(), text()));
   }
 
+  public void notFound(String detail) {
+    add(() -> {
+      var error = FieldError.notFound(path(), text());
+      return new FieldError(error.path(), error.reason(), error.body() + ": " + detail);
+    });
+  }
+
   public void tooLong(int bytesMax) {
     add(() -> FieldError.tooLong(path(), bytesMax));
   }

@@ -1,10 +1,12 @@
 package dev.keelson.orchestrator.rules.pod;
 
+import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Validates the three lists of containers: unique names, and fields that a kind of container must not have. */
 final class Containers {
@@ -13,7 +15,7 @@ final class Containers {
   private static final List<String> ONLY_FOR_SERVING =
       List.of("lifecycle", "livenessProbe", "readinessProbe", "startupProbe");
   private static final List<String> NOT_FOR_EPHEMERAL = List.of("ports", "resources", "livenessProbe",
-      "readinessProbe", "startupProbe", "lifecycle", "restartPolicy", "resizePolicy");
+      "readinessProbe", "startupProbe", "lifecycle", "restartPolicy", "restartPolicyRules", "resizePolicy");
 
   private Containers() {}
 
@@ -21,6 +23,11 @@ final class Containers {
     regular(spec, volumes);
     initial(spec, volumes);
     ephemeral(spec, volumes);
+  }
+
+  static List<FieldValue> all(FieldValue spec) {
+    return Stream.of("initContainers", "containers", "ephemeralContainers")
+        .flatMap(list -> spec.at(list).items().stream()).toList();
   }
 
   private static void regular(FieldValue spec, VolumeNames volumes) {
@@ -37,7 +44,9 @@ final class Containers {
         container.at("name").duplicate();
       }
       Handlers.serving(container, spec.at("terminationGracePeriodSeconds"));
-      if (container.at("restartPolicy").present()) {
+      if (spec.enabled(Feature.CONTAINER_RESTART_RULES) || container.at("restartPolicyRules").present()) {
+        RestartRules.check(container);
+      } else if (container.at("restartPolicy").present()) {
         container.at("restartPolicy").forbidden("may not be set for non-init containers");
       }
       Ports.hostPorts(container, hostPorts);
@@ -48,7 +57,11 @@ final class Containers {
     var names = names(spec.at("containers"));
     for (var container : spec.at("initContainers").items()) {
       common(container, spec, volumes);
-      Values.supportedIfPresent(container.at("restartPolicy"), Set.of("Always"));
+      if (spec.enabled(Feature.CONTAINER_RESTART_RULES) || container.at("restartPolicyRules").present()) {
+        RestartRules.check(container);
+      } else {
+        Values.supportedIfPresent(container.at("restartPolicy"), Set.of("Always"));
+      }
       var name = container.at("name");
       if (!name.blank() && !names.add(name.text())) {
         name.duplicate();
@@ -104,7 +117,7 @@ final class Containers {
     Values.requiredText(container.at("image"));
     Values.oneOf(container.at("terminationMessagePolicy"), MESSAGE_POLICIES);
     Ports.check(container.at("ports"));
-    Environment.variables(container.at("env"));
+    Environment.variables(container.at("env"), volumes);
     Environment.sources(container.at("envFrom"));
     VolumeMounts.check(container, volumes);
     Values.oneOf(container.at("imagePullPolicy"), PULL_POLICIES);

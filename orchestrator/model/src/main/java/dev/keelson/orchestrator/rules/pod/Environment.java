@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.rules.pod;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.value.Identifiers;
@@ -20,7 +21,7 @@ final class Environment {
 
   private Environment() {}
 
-  static void variables(FieldValue variables) {
+  static void variables(FieldValue variables, VolumeNames volumes) {
     for (var variable : variables.items()) {
       var name = variable.at("name");
       if (name.blank()) {
@@ -29,6 +30,7 @@ final class Environment {
         name.invalid(Identifiers.environmentName(name.text()));
       }
       if (variable.at("valueFrom").present()) {
+        file(variable.at("valueFrom", "fileKeyRef"), volumes);
         source(variable.at("valueFrom"), variable.at("value"));
       }
     }
@@ -45,7 +47,8 @@ final class Environment {
     key(from.at("configMapKeyRef"));
     key(from.at("secretKeyRef"));
     if (present == 0) {
-      from.invalid("", "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`");
+      from.invalid("", "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`"
+          + (from.enabled(Feature.ENV_FILES) ? ", `secretKeyRef` or `fileKeyRef`" : " or `secretKeyRef`"));
     } else if (!value.blank()) {
       from.invalid("", "may not be specified when `value` is not empty");
     } else if (present > 1) {
@@ -98,6 +101,28 @@ final class Environment {
       divisor.invalid(TextNode.valueOf(resource.text()),
           "only divisor's values 1m and 1 are supported with the cpu resource");
     }
+  }
+
+  private static void file(FieldValue reference, VolumeNames volumes) {
+    if (!reference.present()) {
+      return;
+    }
+    var key = reference.at("key");
+    if (key.blank()) {
+      key.required("");
+    } else {
+      key.invalid(Identifiers.environmentName(key.text()));
+    }
+    var volume = reference.at("volumeName");
+    if (volume.blank()) {
+      volume.required("");
+    } else if (!volumes.names().contains(volume.text())) {
+      volume.notFound();
+    } else if (!volumes.emptyDirs().contains(volume.text())) {
+      volume.invalid("referenced volume must be of type emptyDir");
+    }
+    Values.requiredText(reference.at("path"));
+    Paths.noBackSteps(reference.at("path"));
   }
 
   private static void key(FieldValue reference) {

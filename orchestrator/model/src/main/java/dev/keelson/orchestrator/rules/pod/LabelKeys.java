@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.rules.pod;
 
+import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
 import java.util.HashSet;
@@ -18,15 +19,16 @@ final class LabelKeys {
   static void check(FieldValue spec) {
     for (var kind : List.of("podAffinity", "podAntiAffinity")) {
       var affinity = spec.at("affinity", kind);
-      affinity.at("requiredDuringSchedulingIgnoredDuringExecution").items().forEach(LabelKeys::ofAffinity);
+      affinity.at("requiredDuringSchedulingIgnoredDuringExecution").items().forEach(LabelKeys::merged);
       affinity.at("preferredDuringSchedulingIgnoredDuringExecution").items()
-          .forEach(weighted -> ofAffinity(weighted.at("podAffinityTerm")));
+          .forEach(weighted -> merged(weighted.at("podAffinityTerm")));
     }
-    spec.at("topologySpreadConstraints").items().forEach(LabelKeys::ofSpread);
+    spec.at("topologySpreadConstraints").items()
+        .forEach(spec.enabled(Feature.SPREAD_SELECTOR_MERGE) ? LabelKeys::merged : LabelKeys::unmerged);
   }
 
   /** The server has already added a pod's keys to the selector, so only a second occurrence there is an error. */
-  private static void ofAffinity(FieldValue term) {
+  private static void merged(FieldValue term) {
     names(term, MATCH);
     names(term, MISMATCH);
     var keys = term.at(MATCH).items();
@@ -48,7 +50,7 @@ final class LabelKeys {
     }
   }
 
-  private static void ofSpread(FieldValue constraint) {
+  private static void unmerged(FieldValue constraint) {
     if (constraint.at(MATCH).blank()) {
       return;
     }

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.rules.check.Difference;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
-import dev.keelson.orchestrator.rules.check.Values;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -169,7 +168,7 @@ public final class PodChanges {
     return IntStream.range(0, old.size()).allMatch(i -> SemanticEquality.same(list.at(i).node(), old.at(i).node()));
   }
 
-  private static void put(ObjectNode object, String field, JsonNode value) {
+  static void put(ObjectNode object, String field, JsonNode value) {
     if (value.isMissingNode()) {
       object.remove(field);
     } else {
@@ -191,29 +190,5 @@ public final class PodChanges {
             + Difference.of(before.node(), after.get().node()));
       }
     }
-  }
-
-  /** The subresource: only cpu and memory of containers may differ. */
-  public static void resized(FieldValue pod, FieldValue old) {
-    Pods.common(pod);
-    var spec = pod.at("spec");
-    var before = old.at("spec");
-    if (!(spec.node() instanceof ObjectNode changed)) {
-      return;
-    }
-    var munged = changed.deepCopy();
-    for (var list : IMAGED) {
-      for (var i = 0; i < munged.path(list).size(); i++) {
-        if (munged.path(list).get(i) instanceof ObjectNode container) {
-          put(container, "resources", before.at(list).at(i).at("resources").node());
-          put(container, "resizePolicy", before.at(list).at(i).at("resizePolicy").node());
-        }
-      }
-    }
-    if (!SemanticEquality.same(munged, before.node())) {
-      spec.forbidden("only cpu and memory resources are mutable");
-    }
-    Values.unchanged(pod.at("status", "qosClass"), old.at("status", "qosClass"),
-        "Pod QOS Class may not change as a result of resizing");
   }
 }

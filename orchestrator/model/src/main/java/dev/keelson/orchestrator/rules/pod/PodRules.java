@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.rules.check.KindRules;
 /** The rules of pods and PodTemplates. */
 public final class PodRules {
   public static final KindRules POD =
-      KindRules.of(Pods::created).changing(PodChanges::changed).status(Pods::statusChanged);
+      KindRules.of(Pods::created).changing(PodChanges::changed).status(PodStatuses::changed);
   public static final KindRules POD_TEMPLATE = KindRules.of(template -> PodSpecs.template(template.at("template")));
 
   private PodRules() {}

@@ -5,12 +5,15 @@ import dev.keelson.orchestrator.rules.check.Metadata;
 import dev.keelson.orchestrator.rules.check.Values;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Validates pod specs, of pods and of templates. */
 public final class PodSpecs {
   private static final List<String> RESTART_POLICIES = List.of("Always", "OnFailure", "Never");
   private static final List<String> PREEMPTION_POLICIES = List.of("PreemptLowerPriority", "Never");
   private static final Set<String> OPERATING_SYSTEMS = Set.of("linux", "windows");
+  /** The kernel's limit. */
+  private static final int HOSTNAME_CHARACTERS_MAX = 64;
 
   private PodSpecs() {}
 
@@ -29,8 +32,8 @@ public final class PodSpecs {
     if (!spec.at("terminationGracePeriodSeconds").present()) {
       spec.at("terminationGracePeriodSeconds").required("");
     }
-    var volumes = Volumes.check(spec.at("volumes"));
-    Resources.claims(spec.at("resourceClaims"));
+    var volumes = Volumes.check(spec.at("volumes"), ofPod);
+    ResourceClaims.ofPod(spec.at("resourceClaims"));
     Containers.check(spec, volumes);
     Resources.pod(spec);
     hostPorts(spec, ofPod);
@@ -43,11 +46,31 @@ public final class PodSpecs {
     spec.at("readinessGates").items().forEach(gate -> Values.qualifiedName(gate.at("conditionType")));
     Scheduling.gates(spec.at("schedulingGates"));
     Scheduling.spread(spec.at("topologySpreadConstraints"));
+    Security.userNamespace(spec);
+    hostnameOverride(spec);
     names(spec);
     Values.supportedIfPresent(spec.at("preemptionPolicy"), PREEMPTION_POLICIES);
     if (spec.at("os").present()) {
       Values.oneOf(spec.at("os", "name"), OPERATING_SYSTEMS);
     }
+    if (spec.at("os", "name").is("windows")) {
+      Stream.of(spec.at("hostUsers"), spec.at("securityContext", "supplementalGroupsPolicy"),
+              spec.at("securityContext", "seLinuxChangePolicy"))
+          .filter(FieldValue::present).forEach(field -> field.forbidden("cannot be set for a windows pod"));
+    }
+  }
+
+  private static void hostnameOverride(FieldValue spec) {
+    var name = spec.at("hostnameOverride");
+    if (!name.present()) {
+      return;
+    }
+    Stream.of("setHostnameAsFQDN", "hostNetwork").filter(field -> spec.at(field).flag())
+        .forEach(field -> name.forbidden("may not be specified when " + field + " is true"));
+    if (name.text().length() > HOSTNAME_CHARACTERS_MAX) {
+      name.tooLong(HOSTNAME_CHARACTERS_MAX);
+    }
+    Values.subdomain(name);
   }
 
   private static void names(FieldValue spec) {

@@ -1,12 +1,11 @@
 package dev.keelson.orchestrator.rules.pod;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.Values;
 import java.util.List;
 
-/** Validates pods: what is not part of their spec, and updates. */
+/** Validates pods: what is not part of their spec. */
 public final class Pods {
-  private static final String MIRROR = "kubernetes.io/config.mirror";
+  static final String MIRROR = "kubernetes.io/config.mirror";
   private static final String DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
 
   private Pods() {}
@@ -41,6 +40,9 @@ public final class Pods {
     if (annotations.key(MIRROR).present() && pod.at("spec", "nodeName").blank()) {
       annotations.key(MIRROR).invalid("must set spec.nodeName if mirror pod annotation is set");
     }
+    if (annotations.key(MIRROR).present() && !pod.at("spec", "resourceClaims").blank()) {
+      pod.key("").forbidden("static pods do not support resource claims");
+    }
     var cost = annotations.key(DELETION_COST);
     if (cost.present() && !isInt32(cost.text())) {
       cost.invalid("must be a 32bit integer");
@@ -69,40 +71,6 @@ public final class Pods {
   static void trimmed(FieldValue image) {
     if (!image.text().equals(image.text().strip())) {
       image.invalid("must not have leading or trailing whitespace");
-    }
-  }
-
-  /** Status is written by the kubelet; what was decided once stays decided. */
-  public static void statusChanged(FieldValue pod, FieldValue old) {
-    var status = pod.at("status");
-    if (!pod.at("spec", "nodeName").is(old.at("spec", "nodeName").text())) {
-      status.at("nodeName").forbidden("may not be changed directly");
-    }
-    var nominated = status.at("nominatedNodeName");
-    if (!nominated.blank() && !nominated.is(old.at("status", "nominatedNodeName").text())) {
-      Values.subdomain(nominated);
-    }
-    Values.unchanged(status.at("qosClass"), old.at("status", "qosClass"));
-    var policy = old.at("spec", "restartPolicy").text();
-    ended(status.at("containerStatuses"), old.at("status", "containerStatuses"), policy);
-    ended(status.at("ephemeralContainerStatuses"), old.at("status", "ephemeralContainerStatuses"), "Never");
-  }
-
-  /** A container that is done stays done, unless its policy starts it again. */
-  private static void ended(FieldValue statuses, FieldValue old, String policy) {
-    if (policy.equals("Always")) {
-      return;
-    }
-    for (var before : old.items()) {
-      var terminated = before.at("state", "terminated");
-      if (!terminated.present() || (policy.equals("OnFailure") && terminated.at("exitCode").number() != 0)) {
-        continue;
-      }
-      for (var after : statuses.items()) {
-        if (after.at("name").is(before.at("name").text()) && !after.at("state", "terminated").present()) {
-          after.at("state").forbidden("may not be transitioned to non-terminated state");
-        }
-      }
     }
   }
 }

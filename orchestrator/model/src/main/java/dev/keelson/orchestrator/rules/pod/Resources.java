@@ -1,33 +1,39 @@
 package dev.keelson.orchestrator.rules.pod;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.value.Quantity;
 import java.math.BigDecimal;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/** Validates the requests and limits of containers. */
+/** Validates the requests and limits of containers and pods. */
 final class Resources {
   private static final Set<String> OF_PODS = Set.of("cpu", "memory");
 
   private Resources() {}
 
   static void container(FieldValue resources, FieldValue podClaims) {
+    requirements(resources, podClaims, Amounts::containerResource);
+  }
+
+  private static void requirements(FieldValue resources, FieldValue podClaims, BiConsumer<String, FieldValue> names) {
     for (var name : resources.at("limits").keys()) {
-      Amounts.containerResource(name, resources.at("limits").key(name));
+      names.accept(name, resources.at("limits").key(name));
       amount(name, resources.at("limits").key(name));
     }
     for (var name : resources.at("requests").keys()) {
-      Amounts.containerResource(name, resources.at("requests").key(name));
+      names.accept(name, resources.at("requests").key(name));
       amount(name, resources.at("requests").key(name));
       withinLimit(name, resources);
     }
     hugePages(resources);
-    claimNames(resources.at("claims"), podClaims);
+    ResourceClaims.ofContainer(resources.at("claims"), podClaims);
   }
 
   private static void amount(String name, FieldValue amount) {
@@ -70,61 +76,52 @@ final class Resources {
     }
   }
 
-  private static void claimNames(FieldValue claims, FieldValue podClaims) {
-    var known = new HashSet<String>();
-    podClaims.items().forEach(claim -> known.add(claim.at("name").text()));
-    var seen = new HashSet<String>();
-    for (var claim : claims.items()) {
-      var name = claim.with(claim.at("name").node());
-      if (name.blank()) {
-        claim.required("");
-      } else if (!seen.add(name.text() + "/" + claim.at("request").text())) {
-        name.duplicate();
-      } else if (!known.contains(name.text())) {
-        name.notFound();
-      }
-    }
-  }
-
   /** Of the pod as a whole. */
   static void pod(FieldValue spec) {
     var resources = spec.at("resources");
-    if (resources.at("claims").present()) {
-      resources.at("claims").forbidden("claims cannot be set for Resources at pod-level");
-    }
-    for (var list : List.of("limits", "requests")) {
-      for (var name : resources.at(list).keys()) {
-        var amount = resources.at(list).key(name);
-        if (!OF_PODS.contains(name) && !Amounts.isHugePages(name)) {
-          amount.with(TextNode.valueOf(name)).unsupported(Set.of("cpu", "hugepages-", "memory"));
-        }
-        Amounts.amount(name, amount);
+    if (resources.present() && spec.at("os", "name").is("windows")) {
+      resources.forbidden("may not be set for a windows pod");
+    } else if (resources.present()) {
+      if (resources.at("claims").present()) {
+        resources.at("claims").forbidden("claims may not be set for Resources at pod-level");
       }
+      requirements(resources, spec.at("resourceClaims"), Resources::podResource);
+      coverContainers(spec);
     }
-    resources.at("requests").keys().forEach(name -> withinLimit(name, resources));
     spec.at("overhead").keys().forEach(name -> Amounts.amount(name, spec.at("overhead").key(name)));
   }
 
-  /** The pod's own list, to which containers refer. */
-  static void claims(FieldValue claims) {
-    var names = new HashSet<String>();
-    for (var claim : claims.items()) {
-      var name = claim.at("name");
-      if (name.blank()) {
-        name.required("");
-      } else if (!names.add(name.text())) {
-        name.duplicate();
-      } else {
-        Values.label(name);
+  private static void podResource(String name, FieldValue place) {
+    if (!name.contains("/") && !Amounts.isStandardOfQuotas(name) && !name.equals("storage")) {
+      Amounts.resource(name, place);
+    } else if (!OF_PODS.contains(name) && !Amounts.isHugePages(name)) {
+      place.with(TextNode.valueOf(name)).unsupported(Set.of("cpu", "hugepages-", "memory"));
+    }
+  }
+
+  private static void coverContainers(FieldValue spec) {
+    var resources = spec.at("resources");
+    PodAmounts.containerRequests(spec.node()).byName()
+        .forEach((name, sum) -> atLeast(resources.at("requests").key(name), sum, "requests"));
+    // Unlike CPU and memory, huge pages cannot be overcommitted.
+    PodAmounts.containerLimits(spec.node()).filter(entry -> Amounts.isHugePages(entry.getKey())).byName()
+        .forEach((name, sum) -> atLeast(resources.at("limits").key(name), sum, "limits"));
+    var containers = spec.at("containers").items();
+    for (int i = 0; i < containers.size(); i++) {
+      var limits = containers.get(i).at("resources", "limits");
+      for (var name : limits.keys()) {
+        var ofPod = resources.at("limits").key(name);
+        if (ofPod.present() && Amounts.compare(limits.key(name), ofPod) > 0) {
+          resources.at("containers").at(i).key(name).at("limits") // Kubernetes' path, which no object has
+              .invalid(limits.key(name).text(), "must be less than or equal to pod limits of " + ofPod.text());
+        }
       }
-      var sources = Stream.of("resourceClaimName", "resourceClaimTemplateName").map(claim::at)
-          .filter(FieldValue::present).toList();
-      sources.forEach(Values::subdomain);
-      if (sources.size() > 1) {
-        claim.invalid("at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified");
-      } else if (sources.isEmpty()) {
-        claim.invalid("must specify one of: `resourceClaimName`, `resourceClaimTemplateName`");
-      }
+    }
+  }
+
+  private static void atLeast(FieldValue amount, Quantity sum, String list) {
+    if (amount.present() && Amounts.of(amount).filter(given -> given.compareTo(sum) < 0).isPresent()) {
+      amount.invalid("must be greater than or equal to aggregate container " + list + " of " + sum.text());
     }
   }
 

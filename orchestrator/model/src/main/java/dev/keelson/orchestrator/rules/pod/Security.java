@@ -28,11 +28,27 @@ final class Security {
     Values.supportedIfPresent(context.at("fsGroupChangePolicy"), Set.of("OnRootMismatch", "Always"));
     profiles(context);
     Values.supportedIfPresent(context.at("supplementalGroupsPolicy"), Set.of("Merge", "Strict"));
-    Values.supportedIfPresent(context.at("seLinuxChangePolicy"), Set.of("Recursive", "MountOption"));
-    if (spec.at("hostUsers").present() && !spec.at("hostUsers").flag()) {
-      List.of("hostNetwork", "hostPID", "hostIPC").stream().map(spec::at).filter(FieldValue::flag)
-          .forEach(field -> field.forbidden("when `pod.Spec.HostUsers` is false"));
+    // MountOption needs the feature SELinuxMount, which is off by default.
+    Values.supportedIfPresent(context.at("seLinuxChangePolicy"), Set.of("Recursive"));
+  }
+
+  static void userNamespace(FieldValue spec) {
+    if (!hasUserNamespace(spec)) {
+      return;
     }
+    var why = "when `hostUsers` is false";
+    for (var field : List.of("hostNetwork", "hostPID", "hostIPC")) {
+      if (spec.at(field).flag()) {
+        // Kubernetes' paths of the last two begin with a capital.
+        spec.at(field.equals("hostNetwork") ? field : "H" + field.substring(1)).forbidden(why);
+      }
+    }
+    Containers.all(spec).stream().map(container -> container.at("volumeDevices")).filter(devices -> !devices.blank())
+        .forEach(devices -> devices.forbidden(why));
+  }
+
+  static boolean hasUserNamespace(FieldValue spec) {
+    return spec.at("hostUsers").present() && !spec.at("hostUsers").flag();
   }
 
   static void container(FieldValue context) {

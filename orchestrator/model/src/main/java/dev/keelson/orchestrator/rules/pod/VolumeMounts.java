@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.rules.pod;
 
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
 import java.util.HashSet;
@@ -52,7 +53,7 @@ final class VolumeMounts {
   private static void subPaths(FieldValue mount, boolean ofImage) {
     for (var field : new String[] {"subPath", "subPathExpr"}) {
       var path = mount.at(field);
-      if (!path.blank() && ofImage) {
+      if (!path.blank() && ofImage && !mount.release().atLeast(Release.V1_33)) {
         path.invalid("not allowed in image volume sources");
       } else if (!path.blank()) {
         Paths.descending(path);

@@ -41,10 +41,11 @@ final class Volumes {
   private Volumes() {}
 
   /** Answers what containers may mount. */
-  static VolumeNames check(FieldValue volumes) {
+  static VolumeNames check(FieldValue volumes, boolean ofPod) {
     var names = new HashSet<String>();
     var blocks = new HashSet<String>();
     var images = new HashSet<String>();
+    var emptyDirs = new HashSet<String>();
     for (var volume : volumes.items()) {
       source(volume);
       var name = volume.at(NAME);
@@ -61,9 +62,15 @@ final class Volumes {
       }
       if (volume.at("image").present()) {
         images.add(name.text());
+        if (ofPod) {
+          Values.requiredText(volume.at("image", "reference")); // a webhook may add it to a template's pods
+        }
+      }
+      if (volume.at("emptyDir").present()) {
+        emptyDirs.add(name.text());
       }
     }
-    return new VolumeNames(names, blocks, images);
+    return new VolumeNames(names, blocks, images, emptyDirs);
   }
 
   private static void source(FieldValue volume) {

@@ -2,22 +2,27 @@ package dev.keelson.orchestrator.kind;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.release.Feature;
+import dev.keelson.orchestrator.release.Release;
 import java.util.List;
 
 /**
  * Adds a new pod's values for the {@code matchLabelKeys} and {@code mismatchLabelKeys} of its affinity terms to their
- * selectors. The keys of topology spread constraints are left to the scheduler, as in Kubernetes 1.32.
+ * selectors. Before 1.34 the keys of topology spread constraints are left to the scheduler.
  */
-final class AffinityLabelKeys {
-  private AffinityLabelKeys() {}
+final class MatchLabelKeys {
+  private MatchLabelKeys() {}
 
-  static void merge(ObjectNode pod) {
+  static void merge(ObjectNode pod, Release release) {
     var labels = pod.path("metadata").path("labels");
     for (var kind : List.of("podAffinity", "podAntiAffinity")) {
       var affinity = pod.path("spec").path("affinity").path(kind);
       affinity.path("requiredDuringSchedulingIgnoredDuringExecution").forEach(term -> merge(term, labels));
       affinity.path("preferredDuringSchedulingIgnoredDuringExecution")
           .forEach(weighted -> merge(weighted.path("podAffinityTerm"), labels));
+    }
+    if (release.has(Feature.SPREAD_SELECTOR_MERGE)) {
+      pod.path("spec").path("topologySpreadConstraints").forEach(constraint -> merge(constraint, labels));
     }
   }
 

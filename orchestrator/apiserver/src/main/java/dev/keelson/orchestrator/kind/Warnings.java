@@ -1,0 +1,52 @@
+package dev.keelson.orchestrator.kind;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.value.Names;
+import dev.keelson.orchestrator.warning.Findings;
+import dev.keelson.orchestrator.warning.PodWarnings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Selects the warnings for an object of a built-in kind. When it emulates 1.32, the server gives none. */
+final class Warnings {
+  private Warnings() {}
+
+  /** The object is valid. The old one is missing on creation. */
+  static void of(Resource resource, ObjectNode object, JsonNode old, Release release, Consumer<String> warnings) {
+    if (!release.atLeast(Release.V1_33)) {
+      return;
+    }
+    var value = FieldValue.of(object, new ArrayList<>(), release);
+    var found = new Findings(warnings);
+    if (old.isMissingNode()) {
+      name(resource.kind(), value.at("metadata", "name"), found);
+    }
+    // Updates of pods are frequent, and seldom come from people.
+    if (old.isMissingNode() || (!resource.kind().equals("Pod") && isNewSpec(object, old))) {
+      PodTemplates.of(resource).ifPresent(template -> PodWarnings.find(template.apply(value), found));
+    }
+  }
+
+  private static boolean isNewSpec(ObjectNode object, JsonNode old) {
+    return Metadata.generation(object) != Metadata.generation(old);
+  }
+
+  private static void name(String kind, FieldValue name, Findings found) {
+    var use = switch (kind) {
+      case "Pod" -> "the Pod's hostname";
+      case "ReplicationController", "ReplicaSet", "Deployment", "Job", "CronJob" -> "Pod names and hostnames";
+      default -> "";
+    };
+    var problems = use.isEmpty() ? List.<String>of() : Names.label(name.text());
+    if (!problems.isEmpty()) {
+      found.add(name, "this is used in " + use + ", which can result in surprising behavior; a DNS label is"
+          + " recommended: [" + String.join(" ", problems) + "]");
+    }
+  }
+}

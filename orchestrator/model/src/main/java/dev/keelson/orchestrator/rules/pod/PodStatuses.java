@@ -1,0 +1,85 @@
+package dev.keelson.orchestrator.rules.pod;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.keelson.orchestrator.release.Feature;
+import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.Values;
+import java.util.HashSet;
+import java.util.List;
+
+/** Validates a pod's new status: what was decided once stays decided. */
+final class PodStatuses {
+  private PodStatuses() {}
+
+  static void changed(FieldValue pod, FieldValue old) {
+    var status = pod.at("status");
+    var spec = old.at("spec");
+    conditions(status.at("conditions"), old.at("status", "conditions"));
+    if (!pod.at("spec", "nodeName").is(spec.at("nodeName").text())) {
+      status.at("nodeName").forbidden("may not be changed directly");
+    }
+    var nominated = status.at("nominatedNodeName");
+    if (!nominated.blank() && !nominated.is(old.at("status", "nominatedNodeName").text())) {
+      Values.subdomain(nominated);
+      if (pod.enabled(Feature.CLEARING_NOMINATED_NODE_NAME_AFTER_BINDING) && !spec.at("nodeName").blank()) {
+        nominated.forbidden("may not be set on pods that are already bound to a node");
+      }
+    }
+    generation(status.at("observedGeneration"));
+    Values.unchanged(status.at("qosClass"), old.at("status", "qosClass"));
+    ended(status, old, "containerStatuses", spec.at("restartPolicy").text());
+    ended(status, old, "ephemeralContainerStatuses", "Never");
+    ResourceClaims.ofStatus(status.at("resourceClaimStatuses"), spec.at("resourceClaims"));
+    for (var list : List.of("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")) {
+      status.at(list).items().forEach(container -> user(container.at("user", "linux")));
+    }
+  }
+
+  /** Types that are stored already stay valid. */
+  private static void conditions(FieldValue conditions, FieldValue old) {
+    var stored = new HashSet<String>();
+    old.node().forEach(condition -> stored.add(condition.path("type").asText("")));
+    for (var condition : conditions.items()) {
+      var type = condition.at("type");
+      if (type.release().atLeast(Release.V1_33) && !stored.contains(type.text())) {
+        Values.qualifiedName(condition.at("Type").with(type.node()));
+      }
+      generation(condition.at("observedGeneration"));
+    }
+  }
+
+  private static void generation(FieldValue generation) {
+    if (generation.number() < 0) {
+      generation.invalid("must be a non-negative integer");
+    }
+  }
+
+  private static void user(FieldValue user) {
+    Values.accountId(user.at("uid"));
+    Values.accountId(user.at("gid"));
+    user.at("supplementalGroups").items().forEach(Values::accountId);
+  }
+
+  /** A container that is done stays done, unless a policy or a rule starts it again. */
+  private static void ended(FieldValue status, FieldValue old, String list, String podPolicy) {
+    for (var before : old.at("status", list).items()) {
+      var terminated = before.at("state", "terminated");
+      var name = before.at("name").text();
+      if (!terminated.present() || restarts(old.at("spec"), name, podPolicy, terminated.at("exitCode").number())) {
+        continue;
+      }
+      for (var after : status.at(list).items()) {
+        if (after.at("name").is(name) && !after.at("state", "terminated").present()) {
+          after.at("state").forbidden("may not be transitioned to non-terminated state");
+        }
+      }
+    }
+  }
+
+  private static boolean restarts(FieldValue spec, String name, String podPolicy, long exitCode) {
+    var container = spec.at("containers").items().stream().filter(each -> each.at("name").is(name)).findFirst()
+        .orElseGet(() -> spec.with(MissingNode.getInstance()));
+    return RestartRules.restarts(container, podPolicy, exitCode) || RestartRules.canRestartAll(spec);
+  }
+}
