@@ -1,10 +1,10 @@
 /**
  * What server, controllers, scheduler and agent read from pods: phase, containers, resource requests, QoS class,
- * references to other objects, disruption budgets.
+ * references to other objects, disruption budgets, the features that they need of a node.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.pod.PodAmounts}. No state.
  *
- * <p>Must not know: who asks, other objects.
+ * <p>Must not know: who asks, where objects come from.
  */
 @NullMarked
 package dev.keelson.orchestrator.pod;

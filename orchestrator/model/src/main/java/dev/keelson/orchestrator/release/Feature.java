@@ -62,7 +62,7 @@ public enum Feature {
     this.since = since;
   }
 
-  Release since() {
+  public Release since() {
     return since;
   }
 }

@@ -7,12 +7,15 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.value.Times;
 import java.time.InstantSource;
 import java.util.Optional;
 
 /** Writes the result of scheduling to the pod's status, if it has changed. */
 final class Reporter {
+  private static final String OBSERVED = "observedGeneration";
+
   private final ApiClient client;
   private final InstantSource clock;
 
@@ -61,6 +64,9 @@ final class Reporter {
     // When it became so, not when it was last said.
     condition.put("lastTransitionTime",
         same ? old.path("lastTransitionTime").asText("") : Times.seconds(clock.instant()));
+    if (Metadata.generation(pod) > 0) {
+      condition.put(OBSERVED, Metadata.generation(pod));
+    }
     var body = JsonNodeFactory.instance.objectNode();
     var status = body.putObject("status");
     status.putArray("conditions").add(condition);
@@ -76,7 +82,9 @@ final class Reporter {
 
   private static boolean has(ObjectNode pod, ObjectNode condition) {
     var old = old(pod, condition);
-    return condition.properties().stream().allMatch(entry -> entry.getValue().equals(old.path(entry.getKey())));
+    // Servers before 1.34 drop the generation, so its absence is no reason to write again.
+    return old.path(OBSERVED).asLong(Metadata.generation(pod)) == Metadata.generation(pod)
+        && condition.properties().stream().allMatch(entry -> entry.getValue().equals(old.path(entry.getKey())));
   }
 
   private static JsonNode old(ObjectNode pod, ObjectNode condition) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.scheduler.plugin.resource.NodeResourcesFit;
 import dev.keelson.orchestrator.scheduler.queue.SchedulingQueue;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterState;
 import dev.keelson.orchestrator.value.Backoff;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 final class ObservationTest {
@@ -76,5 +78,24 @@ final class ObservationTest {
     assertEquals(Optional.of("n1"), state.nominatedNode("uid-vip"));
     seeVip("");
     assertEquals(Optional.empty(), state.nominatedNode("uid-vip"));
+  }
+
+  @Test
+  void a_waiting_pod_is_tried_again_when_the_node_has_shrunk_another() {
+    var pod = """
+        {metadata: {name: vip, namespace: default, uid: uid-vip},
+         spec: {nodeName: n1, containers: [{name: c, resources: {requests: {cpu: '%d'}}}]},
+         status: {containerStatuses: [{name: c, resources: {requests: {cpu: '%d'}}}]}}""";
+    pods.put(VIP, Yaml.object(pod.formatted(4, 4)));
+    observation.pod(VIP, NOW);
+    queue.put(Given.pod("p", "cpu: 1", ""), NOW);
+    queue.poll(NOW);
+    queue.refuse("uid-p",
+        Given.USUAL.filters().stream().filter(NodeResourcesFit.class::isInstance).collect(Collectors.toSet()), NOW);
+    for (int actual : new int[] {4, 1}) {
+      pods.put(VIP, Yaml.object(pod.formatted(1, actual)));
+      observation.pod(VIP, NOW);
+      assertEquals(actual == 1, queue.poll(NOW.plusSeconds(2)).isPresent());
+    }
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.scheduler.explain;
 
 import dev.keelson.orchestrator.scheduler.explain.Verdict.Objection;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodeAffinity;
+import dev.keelson.orchestrator.scheduler.plugin.node.NodeDeclaredFeatures;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodePorts;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodeUnschedulable;
 import dev.keelson.orchestrator.scheduler.plugin.node.TaintToleration;
@@ -38,6 +39,8 @@ final class Reasons {
           pod.constraints().nodes().required().isEmpty() && !pod.constraints().nodes().selector().isEverything()
               ? "Label a node with " + pod.constraints().nodes().selector() + ", or change the pod's nodeSelector."
               : "Change the pod's nodeSelector or nodeAffinity, or label a node to match them.", own(pod));
+      case NodeDeclaredFeatures _ -> obstacle("agent lacks a feature", reason,
+          "Upgrade the node's agent, or remove the fields that need the feature from the pod.", own(pod));
       case NodePorts _ -> obstacle("host port in use", reason, "Remove or change the pod's hostPort.", own(pod));
       case NodeResourcesFit _ -> resource(objection).map(name -> insufficient(name, reason, pod)).orElseGet(() ->
           obstacle("pod limit reached", reason, "Delete other pods, or add a node.", List.of()));

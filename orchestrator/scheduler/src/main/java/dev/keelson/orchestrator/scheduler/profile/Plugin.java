@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.scheduler.profile;
 import dev.keelson.orchestrator.scheduler.plugin.Filter;
 import dev.keelson.orchestrator.scheduler.plugin.Score;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodeAffinity;
+import dev.keelson.orchestrator.scheduler.plugin.node.NodeDeclaredFeatures;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodeName;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodePorts;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodeUnschedulable;
@@ -45,6 +46,7 @@ record Plugin(
       filter("VolumeZone", _ -> new VolumeZone()),
       both("PodTopologySpread", PluginArguments::spread, 2, PluginArguments::spread),
       both("InterPodAffinity", Plugin::interPodAffinity, 2, Plugin::interPodAffinity),
+      filter("NodeDeclaredFeatures", _ -> new NodeDeclaredFeatures()),
       DEFAULT_PREEMPTION,
       score("NodeResourcesBalancedAllocation", 1, arguments -> new BalancedAllocation(arguments.balanced())),
       score("ImageLocality", 1, _ -> new ImageLocality()),

@@ -11,10 +11,11 @@ import java.util.List;
  * @param images of its containers, with their tags
  * @param claims persistent volume claims that it mounts, by name
  * @param disks that it mounts without a claim
+ * @param features of the node's agent that it depends on
  */
 public record PodDemand(
     Resources requests, Resources reckoned, List<HostPort> ports, List<String> images, List<VolumeClaim> claims,
-    List<Disk> disks) {
+    List<Disk> disks, List<String> features) {
   /**
    * A claim of the pod's namespace.
    *

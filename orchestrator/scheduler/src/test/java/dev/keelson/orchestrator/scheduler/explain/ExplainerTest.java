@@ -25,6 +25,7 @@ import dev.keelson.orchestrator.status.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -127,7 +128,7 @@ final class ExplainerTest {
     var like = node("n", "").facts();
     var nodes = IntStream.range(0, 5_000).mapToObj(i -> NodeInfo.empty(new NodeFacts("n" + i, Map.of(),
         i < 4_000 ? List.of() : List.of(new Taint("k" + i, "", Taint.Effect.NO_SCHEDULE)), false, like.allocatable(),
-        like.podsMax(), Map.of()))).toList();
+        like.podsMax(), Map.of(), Set.of()))).toList();
     var explanation = Explainer.inFull(pod("p", "cpu: 5", ""), Given.snapshot(nodes, ClusterObjects.NOTHING), USUAL);
     var groups = explanation.matrix().groups();
     assertEquals(4_000, groups.getFirst().nodes());

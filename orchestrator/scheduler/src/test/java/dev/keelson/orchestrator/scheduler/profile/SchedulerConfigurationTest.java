@@ -35,7 +35,7 @@ final class SchedulerConfigurationTest {
 
     assertEquals(List.of("NodeUnschedulable", "NodeName", "TaintToleration", "NodeAffinity", "NodePorts",
         "NodeResourcesFit", "VolumeRestrictions", "NodeVolumeLimits", "VolumeBinding", "VolumeZone",
-        "PodTopologySpread", "InterPodAffinity"), filters(profile));
+        "PodTopologySpread", "InterPodAffinity", "NodeDeclaredFeatures"), filters(profile));
     assertEquals(List.of("TaintToleration=3", "NodeAffinity=2", "NodeResourcesFit=1", "PodTopologySpread=2",
         "InterPodAffinity=2", "NodeResourcesBalancedAllocation=1", "ImageLocality=1"), scores(profile));
     assertTrue(profile.preempts());

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.scheduler.snapshot.read;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.Amounts;
+import dev.keelson.orchestrator.pod.NodeFeatures;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Resources;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Taint;
@@ -22,7 +23,7 @@ public final class NodeReader {
     var podsMax = allocatable.find("pods").orElse(Quantity.ZERO).value();
     return new NodeFacts(Metadata.name(node), texts(node.path("metadata").path("labels")), taints(spec),
         spec.path("unschedulable").asBoolean(false), Resources.of(allocatable), (int) podsMax,
-        images(node.path("status").path("images")));
+        images(node.path("status").path("images")), NodeFeatures.lackedBy(node));
   }
 
   private static List<Taint> taints(JsonNode spec) {

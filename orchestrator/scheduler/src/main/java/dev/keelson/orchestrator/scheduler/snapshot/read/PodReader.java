@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.pod.NodeFeatures;
 import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.pod.Resizing;
 import dev.keelson.orchestrator.scheduler.snapshot.HostPort;
 import dev.keelson.orchestrator.scheduler.snapshot.PodDemand;
 import dev.keelson.orchestrator.scheduler.snapshot.PodId;
@@ -46,11 +48,11 @@ public final class PodReader {
   }
 
   private static PodDemand demand(JsonNode pod) {
-    var spec = pod.path("spec");
+    var spec = Resizing.effectiveSpec(pod);
     var containers = Stream.concat(Containers.initial(spec).stream(), Containers.regular(spec).stream()).toList();
     return new PodDemand(Resources.of(PodAmounts.requests(spec)), Resources.of(PodAmounts.requests(spec, LITTLE)),
         ports(spec), containers.stream().map(container -> image(container.path("image").asText(""))).toList(),
-        claims(pod), DiskReader.disks(spec));
+        claims(pod), DiskReader.disks(spec), NodeFeatures.neededBy(spec));
   }
 
   /** Initial containers give theirs back, unless they stay (sidecars). */

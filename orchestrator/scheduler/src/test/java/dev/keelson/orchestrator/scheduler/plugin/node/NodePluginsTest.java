@@ -6,7 +6,9 @@ import static dev.keelson.orchestrator.scheduler.Given.outcome;
 import static dev.keelson.orchestrator.scheduler.Given.pod;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.orchestrator.scheduler.plugin.Change;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeAffinityTerms;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -113,5 +115,27 @@ final class NodePluginsTest {
     assertEquals(fits ? "n"
         : "0/1 nodes are available: 1 node(s) didn't have free ports for the requested pod ports.",
         outcome(pod, nodes));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      hostUsers: false                                    | UserNamespacesSupport
+      securityContext: {supplementalGroupsPolicy: Strict} | SupplementalGroupsPolicy
+      resources: {limits: {cpu: 1}}                       | PodLevelResources
+      volumes: [{name: v, image: {}}]                     | ImageVolume
+      hostnameOverride: a                                 | HostnameOverride
+      initContainers: [{restartPolicy: Never}]            | ContainerRestartRules
+      initContainers: [{env: [{valueFrom: {fileKeyRef: {}}}]}] | EnvFiles
+      """)
+  void a_pod_with_new_fields_waits_for_an_upgraded_agent(String spec, String feature) {
+    var old = node("n", "status=nodeInfo: {kubeletVersion: v1.32.5+keelson}");
+    var upgraded = node("n", "status=nodeInfo: {kubeletVersion: v1.36.4+keelson}");
+    var pod = pod("p", "", spec);
+
+    assertEquals("0/1 nodes are available: 1 node(s) didn't match Pod's required features (" + feature + ").",
+        outcome(pod, cluster(old)));
+    assertEquals("n", outcome(pod("p", "", "initContainers: [{restartPolicy: Always}]"), cluster(old)));
+    assertEquals("n", outcome(pod, cluster(upgraded)));
+    assertTrue(new NodeDeclaredFeatures().mayHelp(pod, new Change.NodeChanged(old.facts(), upgraded.facts())));
   }
 }
