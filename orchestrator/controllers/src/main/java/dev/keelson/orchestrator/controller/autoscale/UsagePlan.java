@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.controller.autoscale;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.value.Quantity;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -126,6 +127,10 @@ final class UsagePlan {
   }
 
   private long requested(ObjectNode pod) {
+    var ofPod = PodAmounts.requestsOf(pod.path("spec")).find(resource);
+    if (container.isEmpty() && ofPod.isPresent()) {
+      return ofPod.get().milliValue();
+    }
     long sum = 0;
     for (var each : running(pod.path("spec"))) {
       var name = each.path("name").asText();

@@ -82,8 +82,9 @@ public final class StaleDisruptionController implements Controller {
     // Somebody may have said it again, which the informer has not received yet.
     body.putObject("metadata").put("uid", Metadata.uid(pod.get()))
         .put("resourceVersion", Metadata.resourceVersion(pod.get()));
-    body.putObject("status").putArray("conditions").addObject().put("type", CONDITION).put("status", "False")
-        .put("lastTransitionTime", Times.seconds(clock.instant()));
+    var condition = body.putObject("status").putArray("conditions").addObject().put("type", CONDITION)
+        .put("status", "False").put("lastTransitionTime", Times.seconds(clock.instant()));
+    Conditions.observe(condition, pod.get());
     client.patch(ResourceTypes.PODS, key, Patch.strategic(body).status());
     return Outcome.SETTLED;
   }

@@ -29,7 +29,9 @@ record TaintDeletion(ControllerContext context, String eventReason, Condition co
       if (!Metadata.uid(live).equals(Metadata.uid(pod))) {
         return; // its successor under the same name, of which nothing was decided
       }
-      Conditions.put(live.withObjectProperty("status"), condition, Times.seconds(context.clock().instant()));
+      var written =
+          Conditions.put(live.withObjectProperty("status"), condition, Times.seconds(context.clock().instant()));
+      Conditions.observe(written, live);
       client.updateStatus(ResourceTypes.PODS, live);
       client.delete(ResourceTypes.PODS, key, Deletion.usual().ifUid(Metadata.uid(pod)));
     } catch (Refusal refusal) {

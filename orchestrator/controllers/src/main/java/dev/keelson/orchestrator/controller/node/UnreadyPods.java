@@ -57,8 +57,9 @@ final class UnreadyPods {
   private void mark(ObjectNode pod) {
     var desired = pod.deepCopy();
     var ready = Conditions.find(pod, "Ready").orElseThrow();
-    Conditions.put(desired.withObjectProperty("status"), new Condition("Ready", "False",
+    var condition = Conditions.put(desired.withObjectProperty("status"), new Condition("Ready", "False",
         ready.path("reason").asText(""), ready.path("message").asText("")), Times.seconds(clock.instant()));
+    Conditions.observe(condition, pod);
     events.record(pod, EventType.WARNING, "NodeNotReady", "Node is not ready");
     try {
       client.updateStatus(ResourceTypes.PODS, desired);

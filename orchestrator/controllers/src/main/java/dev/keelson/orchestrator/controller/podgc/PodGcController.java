@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.PodPhase;
@@ -109,9 +110,11 @@ public final class PodGcController implements Controller {
     if (!PodPhase.isEnded(pod)) {
       var body = JsonNodeFactory.instance.objectNode();
       body.putObject("metadata").put("uid", Metadata.uid(pod));
-      body.putObject("status").put("phase", "Failed").putArray("conditions").addObject()
+      var condition = body.putObject("status").put("phase", "Failed").putArray("conditions").addObject()
           .put("type", "DisruptionTarget").put("status", "True").put("reason", "DeletionByPodGC")
           .put("message", message).put("lastTransitionTime", Times.seconds(clock.instant()));
+      Conditions.observe(condition, pod);
+      Conditions.observe(body.withObjectProperty("status"), pod);
       client.patch(ResourceTypes.PODS, ObjectKey.of(pod), Patch.strategic(body).status());
     }
     delete(pod);

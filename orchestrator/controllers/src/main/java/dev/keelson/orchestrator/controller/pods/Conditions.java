@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.controller.pods;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
 import java.util.Optional;
 
 /** Reads and writes {@code status.conditions}. */
@@ -54,6 +55,13 @@ public final class Conditions {
     }
     if (status.path("conditions").isEmpty()) {
       status.remove("conditions");
+    }
+  }
+
+  /** Records in a pod's condition or status which generation it is about. Servers before 1.34 drop that. */
+  public static void observe(ObjectNode part, JsonNode pod) {
+    if (Metadata.generation(pod) > 0) {
+      part.put("observedGeneration", Metadata.generation(pod));
     }
   }
 }

@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.Resizing;
 import dev.keelson.orchestrator.quota.QuotaCount;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,8 +91,8 @@ public final class QuotaController implements Controller {
   }
 
   /**
-   * Whether the change affects the quota: objects that were created or deleted, pods that ended, and everything that
-   * may request more.
+   * Whether the change affects the quota: objects that were created or deleted, pods that ended or completed a
+   * resize, and everything that may request more.
    */
   private static boolean countsOtherwise(Optional<ObjectNode> before, Optional<ObjectNode> after) {
     if (before.isEmpty() || after.isEmpty()) {
@@ -99,7 +100,8 @@ public final class QuotaController implements Controller {
     }
     return PodPhase.isEnded(before.get()) != PodPhase.isEnded(after.get())
         || Metadata.isDeleting(before.get()) != Metadata.isDeleting(after.get())
-        || !before.get().path("spec").equals(after.get().path("spec"));
+        || !before.get().path("spec").equals(after.get().path("spec"))
+        || !Resizing.effectiveSpec(before.get()).equals(Resizing.effectiveSpec(after.get()));
   }
 
   @Override

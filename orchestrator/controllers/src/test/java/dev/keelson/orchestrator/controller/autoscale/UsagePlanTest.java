@@ -63,6 +63,15 @@ final class UsagePlanTest {
   }
 
   @Test
+  void a_pod_level_request_replaces_those_of_the_containers() {
+    var pod = pod("p0", "Running");
+    pod.withObjectProperty("spec").set("resources", Yaml.node("{requests: {cpu: '2'}}"));
+    var measured = Map.of("p0", new Measured(1_000, NOW, Duration.ofMinutes(1)));
+    var proposal = new UsagePlan("cpu", "", new Target.Utilization(50)).propose(1, List.of(pod), measured, NOW);
+    assertEquals(new UsagePlan.Proposal(1, 50, 1_000), proposal);
+  }
+
+  @Test
   void a_pod_without_a_request_leaves_utilization_unknown() {
     var pod = pod("p0", "Running");
     ((ObjectNode) pod.at("/spec/containers/0")).remove("resources");

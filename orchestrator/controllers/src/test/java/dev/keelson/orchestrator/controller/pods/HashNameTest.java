@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dev.keelson.orchestrator.fixture.Yaml;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -47,5 +48,17 @@ final class HashNameTest {
   @Test
   void a_patch_counts_as_go_writes_it() {
     assertEquals("5d4b676dcd", HashName.ofPatch(Yaml.node("{a: \"\\u2028<\"}"), 0));
+  }
+
+  @Test
+  void templates_that_differ_only_in_a_newer_field_have_different_hashes() {
+    var specs = List.of("{}", "{hostUsers: false}", "{resources: {limits: {cpu: '1'}}}", "{hostnameOverride: a}",
+        "{hostnameOverride: b}", "{containers: [{restartPolicyRules: [{exitCodes: {values: [1]}}]}]}",
+        "{containers: [{restartPolicyRules: [{exitCodes: {values: [2]}}]}]}",
+        "{containers: [{env: [{valueFrom: {fileKeyRef: {key: a}}}]}]}",
+        "{containers: [{env: [{valueFrom: {fileKeyRef: {key: b}}}]}]}", "{resourceClaims: [{resourceClaimName: a}]}",
+        "{resourceClaims: [{resourceClaimName: b}]}", "{resources: {limits: {cpu: '2'}}}");
+    assertEquals(specs.size(), specs.stream()
+        .map(spec -> HashName.ofTemplate(Yaml.node("{spec: " + spec + "}"), OptionalInt.empty())).distinct().count());
   }
 }
