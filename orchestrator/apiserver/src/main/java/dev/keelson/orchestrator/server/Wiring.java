@@ -239,7 +239,7 @@ final class Wiring {
     var admission = Plugins.standard(lookup,
         (user, verb, group, resource, name) -> access.authorizer()
             .decide(Attributes.ofResource(user, verb, group, resource, "", name)).isAllowed(),
-        identities, extensions.plugins(schema, kinds), settings.admission())
+        identities, extensions.plugins(schema, kinds), settings.admission(), settings.runtime().release())
         .after(new DeviceTaintTimes(clock), new DeviceAccess(lookup, access.authorizer(), settings.runtime().release()))
         .with(new RoleEscalation(new Escalation(access.roles(), access.authorizer())));
     var knowledge = new Knowledge(schema, kinds, new FieldAccounts(clock), admission,

@@ -20,6 +20,8 @@ final class OffFeaturesTest {
       | {volumes: [{projected: {sources: [{}, {}, {secret: {}}]}}]}
       `` | Pod | {containers: [{name: c, env: [{valueFrom: {fileKeyRef: {}}}]}]} \
       | {containers: [{name: c, env: [{valueFrom: {}}]}]}
+      apps | ReplicaSet | {template: {spec: {hostUsers: no, containers: [{restartPolicyRules: [{action: Restart}]}]}}} \
+      | {template: {spec: {containers: [{}]}}}
       apps | StatefulSet | {updateStrategy: {rollingUpdate: {maxUnavailable: 2}}, template: {spec: {hostUsers: true}}} \
       | {updateStrategy: {rollingUpdate: {}}, template: {spec: {}}}
       autoscaling | HorizontalPodAutoscaler | {behavior: {scaleUp: {tolerance: 50m}}} | {behavior: {scaleUp: {}}}

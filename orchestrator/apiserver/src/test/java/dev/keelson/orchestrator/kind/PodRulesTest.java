@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.kind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.orchestrator.release.Release;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,7 +53,7 @@ final class PodRulesTest {
       {name: c, image: i, env: [{name: a=b}]}    | .env[0].name: Invalid value: "a=b": a valid environment variable \
       name must consist only of printable ASCII characters other than '='
       {name: c, image: i, env: [{name: A, valueFrom: {}}]} | .env[0].valueFrom: Invalid value: "": must specify one \
-      of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`
+      of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`
       {name: c, image: i, env: [{name: A, valueFrom: {fieldRef: {fieldPath: spec.foo}}}]} \
       | .env[0].valueFrom.fieldRef.fieldPath: Unsupported value: "spec.foo": supported values: \
       "metadata.name", "metadata.namespace", "metadata.uid", "spec.nodeName", "spec.serviceAccountName", \
@@ -73,7 +74,6 @@ final class PodRulesTest {
       {name: c, image: i, securityContext: {privileged: true, allowPrivilegeEscalation: false}} \
       | .securityContext: Invalid value: {"allowPrivilegeEscalation":false,"privileged":true}: cannot set \
       `allowPrivilegeEscalation` to false and `privileged` to true
-      {name: c, image: i, restartPolicy: Always} | .restartPolicy: Forbidden: may not be set for non-init containers
       {name: c, image: i, resources: {limits: {cpu: -1}}} | .resources.limits[cpu]: Invalid value: "-1": must be \
       greater than or equal to 0;.resources.requests[cpu]: Invalid value: "-1": must be greater than or equal to 0
       {name: c, image: i, resources: {limits: {foo: 1}}} | .resources.limits[foo]: Invalid value: "foo": must be a \
@@ -178,5 +178,20 @@ final class PodRulesTest {
   void a_status_keeps_its_class() {
     assertEquals("status.qosClass: Invalid value: \"Burstable\": field is immutable",
         PODS.status("{status: {qosClass: BestEffort}}", "{status: {qosClass: Burstable}}"));
+  }
+
+  @Test
+  void containers_have_their_own_restart_policy_since_1_35() {
+    var pod = "{spec: {containers: [{name: c, image: i, restartPolicy: Always}]}}";
+    assertEquals("spec.containers[0].restartPolicy: Forbidden: may not be set for non-init containers",
+        PODS.in(Release.V1_32).created(pod));
+    assertEquals("", PODS.in(Release.V1_35).created(pod));
+  }
+
+  @Test
+  void files_are_no_source_of_variables_in_1_32() {
+    assertEquals("spec.containers[0].env[0].valueFrom: Invalid value: \"\": must specify one of: `fieldRef`,"
+        + " `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`",
+        PODS.in(Release.V1_32).created("{spec: {containers: [{name: c, image: i, env: [{name: A, valueFrom: {}}]}]}}"));
   }
 }

@@ -49,7 +49,7 @@ final class LabelKeysLiveTest {
   }
 
   @Test
-  void they_are_merged_into_affinity_terms_only() {
+  void they_are_merged_into_affinity_terms_and_spread_constraints() {
     var term = "labelSelector: {}, matchLabelKeys: [a, absent], mismatchLabelKeys: [b]";
     var merged = Yaml.node("[{key: a, operator: In, values: [x]}, {key: b, operator: NotIn, values: [z]}]");
     var preferred = "affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1,"
@@ -57,7 +57,8 @@ final class LabelKeysLiveTest {
 
     assertEquals(merged, spec(required(term)).findPath("matchExpressions"));
     assertEquals(merged, spec(preferred).findPath("matchExpressions"));
-    assertEquals(Yaml.node("{}"), spec(spread("labelSelector: {}, matchLabelKeys: [a]")).findPath("labelSelector"));
+    assertEquals(Yaml.node("[{key: a, operator: In, values: [x]}]"),
+        spec(spread("labelSelector: {}, matchLabelKeys: [a]")).findPath("matchExpressions"));
   }
 
   @ParameterizedTest

@@ -122,10 +122,10 @@ final class VersionsLiveTest {
   void fields_of_features_that_are_off_go_unless_they_were_there() {
     var made = api.admin().create(ResourceTypes.REPLICA_SETS, "default", Yaml.object("{metadata: {name: dull}, spec: {"
         + "replicas: 0, selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {hostUsers: no,"
-        + " containers: [{name: c, image: i, restartPolicyRules: [{action: Restart}], lifecycle: {stopSignal: SIGHUP,"
-        + " preStop: {exec: {command: [a]}}}}]}}}}")).at("/spec/template/spec");
-    assertFalse(made.has("hostUsers"));
-    assertFalse(made.at("/containers/0").has("restartPolicyRules"));
+        + " containers: [{name: c, image: i, lifecycle: {stopSignal: SIGHUP,"
+        + " preStop: {exec: {command: [a]}}}}], schedulingGroup: {podGroupName: g}}}}}")).at("/spec/template/spec");
+    assertTrue(made.has("hostUsers"));
+    assertFalse(made.has("schedulingGroup"));
     assertEquals(Yaml.node("{preStop: {exec: {command: [a]}}}"), made.at("/containers/0/lifecycle"));
   }
 

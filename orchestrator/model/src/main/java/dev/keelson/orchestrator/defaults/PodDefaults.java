@@ -1,7 +1,9 @@
 package dev.keelson.orchestrator.defaults;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.value.InvalidValue;
 import java.util.List;
 
 /** The defaults of pods and pod templates. Some apply to pods only, so that templates stay as they were written. */
@@ -32,9 +34,16 @@ public final class PodDefaults {
    */
   public static void podLevelResources(ObjectNode pod) {
     var spec = pod.path("spec");
-    if (!PodAmounts.hasPodLevel(spec) || !(spec.path("resources") instanceof ObjectNode resources)) {
-      return;
+    if (PodAmounts.hasPodLevel(spec) && spec.path("resources") instanceof ObjectNode resources) {
+      try {
+        complete(resources, spec);
+      } catch (InvalidValue _) {
+        // Decoding and validation refuse what is not a quantity.
+      }
     }
+  }
+
+  private static void complete(ObjectNode resources, JsonNode spec) {
     var requests = PodAmounts.requestsOf(spec);
     var limits = PodAmounts.limitsOf(spec).over(PodAmounts.containerLimits(spec)
         .filter(entry -> entry.getKey().startsWith(HUGE_PAGES) && !requests.names().contains(entry.getKey())));

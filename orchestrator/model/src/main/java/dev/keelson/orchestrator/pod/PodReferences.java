@@ -30,7 +30,7 @@ public final class PodReferences {
     if (names(places, List.of("persistentVolumeClaim"))) {
       return Optional.of("persistentvolumeclaims");
     }
-    return Optional.empty();
+    return spec.path("resourceClaims").isEmpty() ? Optional.empty() : Optional.of("resourceclaims");
   }
 
   /** A field of such a name is nowhere in a volume or container for another purpose. */

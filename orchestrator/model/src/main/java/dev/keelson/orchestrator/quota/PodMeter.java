@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.Resizing;
 import dev.keelson.orchestrator.value.Quantity;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Instant;
@@ -47,7 +48,7 @@ final class PodMeter implements Meter {
     if (PodPhase.isEnded(pod) || isOverdue) {
       return counted;
     }
-    var spec = pod.path("spec");
+    var spec = Resizing.effectiveSpec(pod);
     return counted.plus(compute(PodAmounts.requests(spec), PodAmounts.limits(spec)));
   }
 
@@ -77,13 +78,15 @@ final class PodMeter implements Meter {
   public Optional<String> missing(Set<String> covered, JsonNode pod) {
     var lacking = new TreeMap<String, Set<String>>();
     var spec = pod.path("spec");
-    var whole = compute(PodAmounts.requestsOf(spec), PodAmounts.limitsOf(spec)).names();
+    if (PodAmounts.hasPodLevel(spec)) {
+      return Optional.empty(); // as in Kubernetes, even if they lack a resource that the quota limits
+    }
     var containers = new ArrayList<>(Containers.regular(spec));
     containers.addAll(Containers.initial(spec));
     for (var container : containers) {
       var declared = compute(PodAmounts.requestsOf(container), PodAmounts.limitsOf(container)).names();
       covered.stream()
-          .filter(name -> DEMANDED.contains(name) && !declared.contains(name) && !whole.contains(name))
+          .filter(name -> DEMANDED.contains(name) && !declared.contains(name))
           .forEach(name -> lacking.computeIfAbsent(name, _ -> new TreeSet<>()).add(Containers.name(container)));
     }
     return lacking.isEmpty() ? Optional.empty() : Optional.of("must specify " + lacking.entrySet().stream()

@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.rules.check.Metadata;
 import dev.keelson.orchestrator.rules.pod.PodChanges;
 import dev.keelson.orchestrator.rules.pod.PodResizes;
+import dev.keelson.orchestrator.rules.pod.Pods;
 import dev.keelson.orchestrator.status.FieldError;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,7 +60,10 @@ public final class Rules {
 
   /** Of a pod whose resources are changed through its subresource. */
   public List<FieldError> resize(ObjectNode pod, ObjectNode old) {
-    return changed(pod, old, PodResizes::check);
+    var errors = changed(pod, old, (now, _) -> Pods.common(now));
+    // Not ratcheted: a pod that cannot be resized has the same error when nothing changes.
+    PodResizes.check(FieldValue.of(pod, errors, release), FieldValue.of(old, new ArrayList<>(), release));
+    return errors;
   }
 
   /** Of a certificate request that is approved or denied through its subresource. */

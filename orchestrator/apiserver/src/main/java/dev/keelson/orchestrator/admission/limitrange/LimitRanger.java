@@ -7,15 +7,19 @@ import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.release.Feature;
+import dev.keelson.orchestrator.release.Release;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Applies every LimitRange of the namespace, one after the other. */
 public final class LimitRanger implements Mutator, Checker {
   private final Lookup lookup;
+  private final Release release;
 
-  public LimitRanger(Lookup lookup) {
+  public LimitRanger(Lookup lookup, Release release) {
     this.lookup = lookup;
+    this.release = release;
   }
 
   @Override
@@ -28,7 +32,7 @@ public final class LimitRanger implements Mutator, Checker {
   @Override
   public void check(Review review) {
     boolean claim = review.subject().is("", "persistentvolumeclaims") && review.operation() != Operation.DELETE;
-    if (!claim && !isNewPod(review)) {
+    if (!claim && !isNewPod(review) && !isResize(review)) {
       return;
     }
     review.object().filter(object -> !isGoing(review, object)).ifPresent(object -> {
@@ -38,7 +42,11 @@ public final class LimitRanger implements Mutator, Checker {
     });
   }
 
-  /** What containers ask for does not change in an update. */
+  /** Defaults are not applied to a resize: they could change resources that it must leave alone. */
+  private boolean isResize(Review review) {
+    return review.subject().is("", "pods", "resize") && release.has(Feature.IN_PLACE_POD_VERTICAL_SCALING);
+  }
+
   private static boolean isNewPod(Review review) {
     return review.subject().is("", "pods") && review.operation() == Operation.CREATE;
   }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.admission.plugin;
 
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Mutator;
+import dev.keelson.orchestrator.release.Release;
 
 /**
  * An admission plugin with its name.
@@ -23,6 +24,11 @@ record Plugin(String name, boolean standard, Mutator mutator, Checker checker) {
 
   static <P extends Mutator & Checker> Plugin both(String name, P plugin) {
     return new Plugin(name, true, plugin, plugin);
+  }
+
+  /** In earlier releases flags can name the plugin, but it does nothing. */
+  Plugin since(Release first, Release release) {
+    return release.atLeast(first) ? this : new Plugin(name, standard, LEAVES_ALONE, ALLOWS);
   }
 
   Plugin optional() {

@@ -7,6 +7,8 @@ import dev.keelson.orchestrator.admission.limitrange.LimitRanger;
 import dev.keelson.orchestrator.admission.plugin.node.NodeRestriction;
 import dev.keelson.orchestrator.admission.podsecurity.PodSecurity;
 import dev.keelson.orchestrator.admission.quota.ResourceQuotas;
+import dev.keelson.orchestrator.release.Feature;
+import dev.keelson.orchestrator.release.Release;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -27,9 +29,9 @@ public final class Plugins {
    * @param extensions what users have configured by objects
    * @throws IllegalArgumentException when a name is not that of a plugin
    */
-  public static Admission standard(
-      Lookup lookup, Permission permission, RandomGenerator random, Extensions extensions, Choice choice) {
-    var all = all(lookup, permission, random, extensions);
+  public static Admission standard(Lookup lookup, Permission permission, RandomGenerator random, Extensions extensions,
+      Choice choice, Release release) {
+    var all = all(lookup, permission, random, extensions, release);
     var known = all.stream().map(Plugin::name).collect(Collectors.toSet());
     refuseUnknown("enable-admission-plugins", choice.enabled(), known);
     refuseUnknown("disable-admission-plugins", choice.disabled(), known);
@@ -48,16 +50,16 @@ public final class Plugins {
   }
 
   private static List<Plugin> all(
-      Lookup lookup, Permission permission, RandomGenerator random, Extensions extensions) {
+      Lookup lookup, Permission permission, RandomGenerator random, Extensions extensions, Release release) {
     return List.of(
         Plugin.mutating("NamespaceLifecycle", new NamespaceLifecycle(lookup)),
-        Plugin.both("LimitRanger", new LimitRanger(lookup)),
+        Plugin.both("LimitRanger", new LimitRanger(lookup, release)),
         Plugin.both("ServiceAccount", new ServiceAccounts(lookup, new TokenVolume(random))),
         // Not a default of kube-apiserver, but every installer enables it.
         Plugin.mutating("NodeRestriction", new NodeRestriction(lookup)),
         Plugin.mutating("TaintNodesByCondition", new TaintNodesByCondition()),
         Plugin.mutating("AlwaysPullImages", new AlwaysPullImages()).optional(),
-        Plugin.checking("PodSecurity", new PodSecurity(lookup)),
+        Plugin.checking("PodSecurity", new PodSecurity(lookup, release)),
         Plugin.both("Priority", new Priority(lookup)),
         Plugin.mutating("DefaultTolerationSeconds", new DefaultTolerationSeconds()),
         Plugin.mutating("DefaultStorageClass", new DefaultStorageClass(lookup)),
@@ -69,6 +71,12 @@ public final class Plugins {
         Plugin.checking("CertificateSubjectRestriction", new CertificateSubjectRestriction()),
         Plugin.mutating("DefaultIngressClass", new DefaultIngressClass(lookup)),
         Plugin.checking("DenyServiceExternalIPs", new DenyServiceExternalIps()).optional(),
+        Plugin.mutating("PodTopologyLabels", new PodTopologyLabels(lookup))
+            .since(Feature.POD_TOPOLOGY_LABELS_ADMISSION.since(), release),
+        // Kubernetes has it since 1.36. Here it also protects against agents that are older than the server.
+        Plugin.checking("NodeDeclaredFeatureValidator", new NodeDeclaredFeatureValidator(lookup))
+            .since(Release.V1_33, release),
+        Plugin.checking("PodResizeValidator", new PodResizeValidator(lookup)).since(Release.V1_36, release),
         Plugin.mutating("MutatingAdmissionWebhook", extensions.mutatingWebhooks()),
         Plugin.checking("ValidatingAdmissionPolicy", extensions.policies()),
         Plugin.checking("ValidatingAdmissionWebhook", extensions.validatingWebhooks()),

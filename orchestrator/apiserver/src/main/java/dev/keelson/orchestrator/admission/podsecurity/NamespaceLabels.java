@@ -15,9 +15,11 @@ final class NamespaceLabels {
   private static final int PODS_MAX = 3_000;
 
   private final Lookup lookup;
+  private final Rules rules;
 
-  NamespaceLabels(Lookup lookup) {
+  NamespaceLabels(Lookup lookup, Rules rules) {
     this.lookup = lookup;
+    this.rules = rules;
   }
 
   void check(Review review) {
@@ -52,7 +54,7 @@ final class NamespaceLabels {
     }
     var byReason = new TreeMap<String, List<String>>();
     for (var pod : pods.subList(0, Math.min(pods.size(), PODS_MAX))) {
-      var findings = Rules.find(standard, PodView.of(pod));
+      var findings = rules.find(standard, PodView.of(pod));
       if (!findings.isEmpty()) {
         byReason.computeIfAbsent(Finding.reasons(findings), _ -> new ArrayList<>())
             .add(pod.path("metadata").path("name").asText(""));

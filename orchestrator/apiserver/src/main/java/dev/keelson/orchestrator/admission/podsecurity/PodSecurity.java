@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.audit.AuditLevel;
 import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Refusals;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,11 +26,13 @@ public final class PodSecurity implements Checker {
       Set.of("exec", "attach", "binding", "eviction", "log", "portforward", "proxy", "status");
 
   private final Lookup lookup;
+  private final Rules rules;
   private final NamespaceLabels labels;
 
-  public PodSecurity(Lookup lookup) {
+  public PodSecurity(Lookup lookup, Release release) {
     this.lookup = lookup;
-    this.labels = new NamespaceLabels(lookup);
+    this.rules = new Rules(release);
+    this.labels = new NamespaceLabels(lookup, rules);
   }
 
   @Override
@@ -63,26 +66,26 @@ public final class PodSecurity implements Checker {
       return;
     }
     var view = PodView.of(pod);
-    var findings = Rules.find(policy.enforce(), view);
+    var findings = rules.find(policy.enforce(), view);
     if (!findings.isEmpty()) {
       throw review.forbidden("violates PodSecurity \"" + policy.enforce() + "\": " + Finding.text(findings));
     }
     warn(review, policy, view);
   }
 
-  private static void warn(Review review, Policy policy, PodView pod) {
+  private void warn(Review review, Policy policy, PodView pod) {
     violations(policy.warn(), pod).ifPresent(review.warnings());
   }
 
-  private static void audit(Policy policy, PodView pod) {
+  private void audit(Policy policy, PodView pod) {
     var audit = AuditContext.current();
     if (audit.records(AuditLevel.METADATA)) {
       violations(policy.audit(), pod).ifPresent(text -> audit.annotate(Policy.PREFIX + "audit-violations", text));
     }
   }
 
-  private static Optional<String> violations(Standard standard, PodView pod) {
-    var findings = Rules.find(standard, pod);
+  private Optional<String> violations(Standard standard, PodView pod) {
+    var findings = rules.find(standard, pod);
     return findings.isEmpty()
         ? Optional.empty() : Optional.of("would violate PodSecurity \"" + standard + "\": " + Finding.text(findings));
   }

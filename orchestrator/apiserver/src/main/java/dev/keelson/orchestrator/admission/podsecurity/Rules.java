@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.admission.podsecurity;
 
+import dev.keelson.orchestrator.release.Release;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,11 +48,20 @@ final class Rules {
 
   private static final Comparator<Rule> ORDER = Comparator.comparing(Rule::level).thenComparing(Rule::id);
 
-  private Rules() {}
+  private final int minorMax;
+
+  /**
+   * With 1.33 or 1.34 emulated, later versions mean that release. With 1.32 they do not: Keelson's releases that
+   * reported 1.32 had all of these rules.
+   */
+  Rules(Release release) {
+    minorMax = release == Release.V1_33 || release == Release.V1_34 ? release.minor() : Standard.LATEST;
+  }
 
   /** What is wrong with the pod: first by the rules of the baseline, by id, then by the restricted ones. */
-  static List<Finding> find(Standard standard, PodView pod) {
-    return of(standard).stream().map(rule -> rule.check().find(pod)).flatMap(Optional::stream).toList();
+  List<Finding> find(Standard standard, PodView pod) {
+    return of(standard.at(Math.min(standard.minor(), minorMax))).stream().map(rule -> rule.check().find(pod))
+        .flatMap(Optional::stream).toList();
   }
 
   private static List<Rule> of(Standard standard) {

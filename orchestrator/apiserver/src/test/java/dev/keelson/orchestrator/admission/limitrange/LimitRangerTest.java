@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.keelson.orchestrator.admission.FakeLookup;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.admission.Reviews;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Refusal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class LimitRangerTest {
   private final FakeLookup lookup = new FakeLookup();
-  private final LimitRanger plugin = new LimitRanger(lookup);
+  private final LimitRanger plugin = new LimitRanger(lookup, Release.LATEST);
   private final Reviews pods = Reviews.of("v1", "pods");
 
   private void range(String items) {
@@ -118,5 +119,14 @@ class LimitRangerTest {
     range("{'type':'Container','max':{'cpu':'1'}}");
     var pod = resources("", "");
     assertDoesNotThrow(() -> admitted(pods.update(pod, pod)));
+  }
+
+  @Test
+  void a_resize_is_checked_since_1_33() {
+    range("{'type':'Container','max':{'cpu':'1'}}");
+    var resize = Reviews.of("v1", "pods/resize")
+        .update(resources("'cpu':'1'", "'cpu':'1'"), resources("'cpu':'1'", "'cpu':'2'"));
+    new LimitRanger(lookup, Release.V1_32).check(resize);
+    assertEquals("pods \"p\" is forbidden: maximum cpu usage per Container is 1, but limit is 2", refused(resize));
   }
 }

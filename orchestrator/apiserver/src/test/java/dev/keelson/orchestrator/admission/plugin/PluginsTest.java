@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.admission.Admission;
 import dev.keelson.orchestrator.admission.FakeLookup;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.admission.Reviews;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Cause;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -35,7 +36,7 @@ class PluginsTest {
   private Admission plugins(String... enabled) {
     return Plugins.standard(lookup, (_, verb, _, resource, name) -> permitted.contains(verb + " " + resource + " "
         + name), RandomGeneratorFactory.of("L64X128MixRandom").create(7), Extensions.NONE,
-        new Choice(Set.of(enabled), Set.of()));
+        new Choice(Set.of(enabled), Set.of()), Release.LATEST);
   }
 
   private void admit(Review review) {
@@ -371,7 +372,7 @@ class PluginsTest {
   void plugins_can_be_turned_off() {
     var admission = Plugins.standard(lookup, (_, _, _, _, _) -> true,
         RandomGeneratorFactory.of("L64X128MixRandom").create(7), Extensions.NONE,
-        new Choice(Set.of(), Set.of("TaintNodesByCondition", "ValidatingAdmissionWebhook")));
+        new Choice(Set.of(), Set.of("TaintNodesByCondition", "ValidatingAdmissionWebhook")), Release.LATEST);
     var node = Reviews.of("v1", "nodes").create("{'metadata':{'name':'w1'}}");
     admission.mutate(node);
     assertEquals("{'metadata':{'name':'w1'}}", text(node.object().orElseThrow()));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.keelson.orchestrator.admission.FakeLookup;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.admission.Reviews;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Refusal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class PodSecurityTest {
       + "'capabilities':{'drop':['ALL']},'seccompProfile':{'type':'RuntimeDefault'}}";
 
   private final FakeLookup lookup = new FakeLookup();
-  private final PodSecurity plugin = new PodSecurity(lookup);
+  private final PodSecurity plugin = new PodSecurity(lookup, Release.LATEST);
   private final Reviews pods = Reviews.of("v1", "pods");
 
   private static String namespace(String labels) {
@@ -179,5 +180,14 @@ class PodSecurityTest {
         namespaces.warnings());
     plugin.check(namespaces.update(namespace("'@enforce':'restricted'"), namespace("'@enforce':'baseline'")));
     assertEquals(3, namespaces.warnings().size(), "relaxed labels warn of nothing");
+  }
+
+  @Test
+  void latest_means_the_emulated_release() {
+    labels("'@enforce':'baseline'");
+    var review = pods.create(
+        pod("'hostUsers':false,'containers':[{'name':'a','securityContext':{'procMount':'Unmasked'}}]"));
+    new PodSecurity(lookup, Release.V1_35).check(review);
+    assertThrows(Refusal.class, () -> new PodSecurity(lookup, Release.V1_34).check(review));
   }
 }

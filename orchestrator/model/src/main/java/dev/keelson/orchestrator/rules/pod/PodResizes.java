@@ -25,7 +25,6 @@ public final class PodResizes {
   private PodResizes() {}
 
   public static void check(FieldValue pod, FieldValue old) {
-    Pods.common(pod);
     var spec = pod.at("spec");
     var before = old.at("spec");
     if (!pod.enabled(Feature.IN_PLACE_POD_VERTICAL_SCALING)) {

@@ -23,7 +23,8 @@ public final class Pods {
     }
   }
 
-  static void common(FieldValue pod) {
+  /** The rules for every version of a pod. */
+  public static void common(FieldValue pod) {
     annotations(pod);
     var spec = pod.at("spec");
     PodSpecs.spec(spec, true);

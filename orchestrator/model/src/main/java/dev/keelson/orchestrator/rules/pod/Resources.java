@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
 import java.math.BigDecimal;
 import java.util.HashSet;
@@ -86,7 +87,11 @@ final class Resources {
         resources.at("claims").forbidden("claims may not be set for Resources at pod-level");
       }
       requirements(resources, spec.at("resourceClaims"), Resources::podResource);
-      coverContainers(spec);
+      try {
+        coverContainers(spec);
+      } catch (InvalidValue _) {
+        resources.invalidWhole("cannot be compared with the containers' resources, which are not all quantities");
+      }
     }
     spec.at("overhead").keys().forEach(name -> Amounts.amount(name, spec.at("overhead").key(name)));
   }

@@ -1,0 +1,50 @@
+package dev.keelson.orchestrator.admission.plugin;
+
+import dev.keelson.orchestrator.admission.Checker;
+import dev.keelson.orchestrator.admission.Lookup;
+import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.pod.Amounts;
+import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.status.Cause;
+import dev.keelson.orchestrator.status.Details;
+import dev.keelson.orchestrator.status.Refusal;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Refuses a resize that the pod's node could not grant even if it ran no other pod. */
+final class PodResizeValidator implements Checker {
+  private final Lookup lookup;
+
+  PodResizeValidator(Lookup lookup) {
+    this.lookup = lookup;
+  }
+
+  @Override
+  public void check(Review review) {
+    if (!review.subject().is("", "pods", "resize")) {
+      return;
+    }
+    var spec = review.object().orElseThrow().path("spec");
+    var node = spec.path("nodeName").asText("");
+    if (!node.isEmpty() && !spec.equals(review.old().orElseThrow().path("spec"))) {
+      lookup.sure("", "nodes", "", node).ifPresent(found ->
+          fit(review, PodAmounts.requests(spec), Amounts.of(found.path("status").path("allocatable"))));
+    }
+  }
+
+  private static void fit(Review review, Amounts requests, Amounts allocatable) {
+    var excess = Stream.of("cpu", "memory").filter(name -> requests.get(name).compareTo(allocatable.get(name)) > 0)
+        .map(name -> name + ", requested: " + number(requests, name) + ", allocatable: " + number(allocatable, name))
+        .toList();
+    if (!excess.isEmpty()) {
+      var why = review.forbidden("node didn't have enough allocatable resources: " + String.join("; ", excess));
+      // The Vertical Pod Autoscaler recognizes the refusal by this cause.
+      throw new Refusal(why.reason(), why.text(),
+          Details.of(review.subject().name(), "", "pods").with(List.of(new Cause("NodeCapacity", "", ""))));
+    }
+  }
+
+  private static long number(Amounts amounts, String name) {
+    return name.equals("cpu") ? amounts.get(name).milliValue() : amounts.get(name).value();
+  }
+}
