@@ -13,7 +13,6 @@ import dev.keelson.agent.runtime.cri.proto.ListContainersResponse;
 import dev.keelson.agent.runtime.cri.proto.RuntimeServiceGrpc;
 import dev.keelson.agent.runtime.cri.proto.StartContainerRequest;
 import dev.keelson.agent.runtime.cri.proto.StartContainerResponse;
-import dev.keelson.agent.runtime.gc.KeptContainer;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,7 +60,8 @@ final class CriConnectionTest {
     try (var _ = new FakeRuntime(directory.resolve("cri.sock"), service);
         var cri = Cri.open(directory.resolve("cri.sock"))) {
       assertEquals(List.of("of-cri-o", "sha256:of-containerd-1"),
-          new CriContents(cri, directory, "pause", Set::of).containers().stream().map(KeptContainer::imageId).toList());
+          new CriContents(cri, directory, "pause", Set::of).containers().stream()
+              .flatMap(container -> container.imageIds().stream()).toList());
       assertEquals(Optional.empty(), cri.runtimeConfig());
     }
   }

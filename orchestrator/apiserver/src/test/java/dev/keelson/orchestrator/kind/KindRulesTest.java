@@ -13,7 +13,7 @@ final class KindRulesTest {
     var parts = key.split(" ", -1);
     var group = parts[1].contains("/") ? parts[1].substring(0, parts[1].indexOf('/')) : "";
     var kind = parts[1].substring(parts[1].indexOf('/') + 1);
-    return new RuleErrors(group, kind, parts[0].equals("ns"));
+    return parts[0].equals("ns") ? RuleErrors.namespaced(group, kind) : RuleErrors.cluster(group, kind);
   }
 
   @ParameterizedTest(name = "{0} {1}")
