@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Cgroup v2, on directories with the files of Linux 6.12. */
 final class UnifiedTreeTest {
@@ -58,6 +60,37 @@ final class UnifiedTreeTest {
     assertEquals(Map.of("memory.oom.group", "1", "memory.swap.max", "0"),
         sentToRuntime(open("cpu memory pids")).getUnifiedMap());
     assertEquals("0", read("kubepods/memory.swap.max"));
+  }
+
+  @Test
+  void only_a_resize_lowers_the_limits_of_a_pod_with_containers() throws Exception {
+    var groups = open("cpu memory pids");
+    groups.prepare(Pods.defaulted("g", LIMITS));
+    group("kubepods/podg/c1");
+    var resized = Pods.defaulted("g", "{'limits': {'cpu': '2', 'memory': '32Mi'}}");
+
+    groups.prepare(resized);
+    assertEquals("200000 100000, 67108864", read("kubepods/podg/cpu.max") + ", " + read("kubepods/podg/memory.max"));
+    groups.resize(resized);
+    assertEquals("200000 100000, 33554432", read("kubepods/podg/cpu.max") + ", " + read("kubepods/podg/memory.max"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"96000 100000, 67108864, false, 95500 67108864", "95500 100000, 67108864, false, none",
+      "50000 100000, max, true, 50000 67108864", "max 100000, 1048576, true, 95500 1048576",
+      "50000 100000, 1048576, true, none"})
+  void the_limits_of_a_container_are_compared_with_its_cgroup(
+      String cpu, String memory, boolean differs, String decreases) throws Exception {
+    var groups = open("cpu memory pids");
+    var pod = Pods.defaulted("g", "{'limits': {'cpu': '955m', 'memory': '64Mi'}}");
+    var asked = groups.resources(pod, pod.at("/spec/containers/0"), 1 << 30);
+    group("kubepods/podg/c1");
+    Files.writeString(root.resolve("kubepods/podg/c1/cpu.max"), cpu);
+    Files.writeString(root.resolve("kubepods/podg/c1/memory.max"), memory);
+
+    assertEquals(differs, groups.differs(pod, "c1", asked));
+    assertEquals(decreases, groups.decreases(pod, "c1", asked)
+        .map(lowered -> lowered.cpuQuota() + " " + lowered.memoryLimitBytes()).orElse("none"));
   }
 
   @Test

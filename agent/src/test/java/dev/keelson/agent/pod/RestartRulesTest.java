@@ -44,7 +44,8 @@ final class RestartRulesTest {
 
   @Test
   void an_init_container_that_never_restarts_fails_its_pod() {
-    var story = Story.of("{'initContainers': [{'name': 'i', 'restartPolicy': 'Never'}], 'containers': [{'name': 'c'}]}");
+    var story = Story.of(
+        "{'initContainers': [{'name': 'i', 'restartPolicy': 'Never'}], 'containers': [{'name': 'c'}]}");
     assertEquals("Failed i=Error1 c=PodInitializing", story.sandboxed().starts("i").exits("i", 1).shown());
   }
 
