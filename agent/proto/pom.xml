@@ -9,7 +9,7 @@
   </parent>
   <artifactId>keelson-cri</artifactId>
   <name>Keelson runtime messages</name>
-  <description>Protobuf messages and gRPC stubs of the Container Runtime Interface, generated and compiled once.</description>
+  <description>Protobuf messages and gRPC stubs of the Container Runtime Interface and of kubelet's plugins, generated and compiled once.</description>
   <dependencies>
     <dependency>
       <groupId>io.grpc</groupId>

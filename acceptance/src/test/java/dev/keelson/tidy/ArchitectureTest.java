@@ -187,7 +187,7 @@ final class ArchitectureTest {
   @ArchTest
   static final ArchRule only_the_http_layer_and_connections_between_processes_use_netty =
       onlyIn("io.netty..", "dev.keelson.serving.http..", "dev.keelson.serving.grpc..", "dev.keelson.api.etcd..",
-          "dev.keelson.raft.wire..", "dev.keelson.agent.runtime.cri..", "dev.keelson.orchestrator.storage.kms..");
+          "dev.keelson.raft.wire..", "dev.keelson.agent.grpc", "dev.keelson.orchestrator.storage.kms..");
 
   @ArchTest
   static final ArchRule only_the_package_dns_uses_dnsjava =
@@ -218,14 +218,14 @@ final class ArchitectureTest {
           "dev.keelson.api.etcd..", "dev.keelson.etcdctl.grpc..", "dev.keelson.etcdctl.v3..",
           "dev.keelson.orchestrator.storage.etcd..", "dev.keelson.agent.runtime.cri..", "dev.keelson.agent.runtime",
           "dev.keelson.agent.runtime.config", "dev.keelson.agent.runtime.container", "dev.keelson.agent.runtime.image",
-          "dev.keelson.orchestrator.storage.kms..");
+          "dev.keelson.agent.plugin..", "dev.keelson.agent.device..", "dev.keelson.orchestrator.storage.kms..");
 
   /** The store's errors are gRPC's, wherever the store runs. Probes may ask by gRPC's health protocol. */
   @ArchTest
   static final ArchRule only_the_api_of_etcd_and_clients_of_grpc_servers_use_grpc =
       onlyIn("io.grpc..", "dev.keelson.api..", "dev.keelson.serving.grpc..", "dev.keelson.serving.http.server",
-          "dev.keelson.orchestrator.storage..", "dev.keelson.agent.runtime.cri..",
-          "dev.keelson.agent.pod.probe.wire..");
+          "dev.keelson.orchestrator.storage..", "dev.keelson.agent.runtime.cri..", "dev.keelson.agent.grpc",
+          "dev.keelson.agent.plugin..", "dev.keelson.agent.device..", "dev.keelson.agent.pod.probe.wire..");
 
   /**
    * A joining node has no credentials for the Kubernetes client yet. Probes, webhooks and the relay use {@code

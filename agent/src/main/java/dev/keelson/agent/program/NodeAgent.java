@@ -9,6 +9,8 @@ import dev.keelson.agent.admission.GroupsPolicy;
 import dev.keelson.agent.admission.OperatingSystem;
 import dev.keelson.agent.cgroup.CgroupDriver;
 import dev.keelson.agent.cgroup.PodCgroups;
+import dev.keelson.agent.device.Devices;
+import dev.keelson.agent.device.Drivers;
 import dev.keelson.agent.linux.OomScore;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.podnetwork.FormerNetworks;
@@ -24,6 +26,8 @@ import dev.keelson.agent.node.machine.LinuxMachine;
 import dev.keelson.agent.node.machine.MachinePaths;
 import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.agent.plugin.PluginDirectories;
+import dev.keelson.agent.plugin.PluginRegistry;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.environment.Environment;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
@@ -77,6 +81,7 @@ import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -98,6 +103,8 @@ final class NodeAgent {
   static final Path CONTAINERD_STATE = Path.of("/run/keelson/containerd");
 
   private static final int REPORTS_IN_FLIGHT = 8;
+  /** As in kubelet: long enough for the pod of a driver to be replaced. */
+  private static final Duration DRIVER_GRACE = Duration.ofSeconds(30);
 
   private final AgentSettings settings;
   private final NodeAccess access;
@@ -246,7 +253,14 @@ final class NodeAgent {
     var volumes = parts.add(
         Volumes.open(settings.data().resolve("pods"), client, settings.name(), memoryBytes, SystemTime.CLOCK));
     return new PodDependencies(cri, cgroups, volumes, objects, new Environment(objects, allocatable),
-        parts.add(Prober.start(commands, SystemTime.CLOCK, random)), new Hooks(commands, SystemTime.CLOCK));
+        parts.add(Prober.start(commands, SystemTime.CLOCK, random)), new Hooks(commands, SystemTime.CLOCK), devices());
+  }
+
+  private Devices devices() throws IOException {
+    var drivers = parts.add(new Drivers(client, settings.name(), DRIVER_GRACE));
+    parts.add(PluginRegistry.start(PluginDirectories.HERE, Map.of(Drivers.PLUGIN_TYPE, drivers)));
+    drivers.removeStaleSlices();
+    return parts.add(new Devices(settings.data().resolve("devices"), client, drivers));
   }
 
   private NetworkSettings networkSettings() {

@@ -17,6 +17,7 @@ import dev.keelson.agent.network.podnetwork.PodNetwork;
 import dev.keelson.agent.network.proxy.IptablesRemoval;
 import dev.keelson.agent.node.NodeAddress;
 import dev.keelson.agent.node.StoredRegistration;
+import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.runtime.containerd.ContainerdRemoval;
 import dev.keelson.agent.runtime.containerd.ToolPaths;
 import dev.keelson.agent.runtime.cri.Cri;
@@ -40,7 +41,7 @@ import java.util.stream.Stream;
 public final class NodeReset {
   /** The entries of a data directory, in the order in which they may be deleted. */
   public static final List<String> DATA_ENTRIES = List.of("containerd", "containerd.log", "containerd.log.1", "pods",
-      "volumes", "reports", "reserve", "images", "imported-images.json", "servers.json", "pki",
+      "volumes", "devices", "reports", "reserve", "images", "imported-images.json", "servers.json", "pki",
       StoredRegistration.UID_FILE, StoredRegistration.REMOVED_FILE, NodeAddress.FALLBACK_FILE,
       Baseline.FILE + ".new", Baseline.FILE, "lock");
   /** Lets a database in a hostPath volume close its files. */
@@ -166,6 +167,7 @@ public final class NodeReset {
     }
     NetworkRemoval.removeFiles(files, Connections.NETWORKS, containerd.resources());
     ToolPaths.HERE.remove(files);
+    PluginDirectories.HERE.remove(files, notices);
     for (var path : baseline.newPaths()) {
       try {
         Files.deleteIfExists(path);

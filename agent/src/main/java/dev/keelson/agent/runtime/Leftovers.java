@@ -48,6 +48,7 @@ final class Leftovers {
     threads.runAll(byPod.entrySet().stream()
         .<Work>map(pod -> () -> remove(pod.getKey(), pod.getValue(), known.contains(pod.getKey()))).toList());
     podDependencies.volumes().removeOthers(known);
+    podDependencies.devices().releaseOthers(known);
   }
 
   /** Of a pod that exists, only the unusable sandboxes are removed. */

@@ -1,5 +1,6 @@
 package dev.keelson.agent.runtime;
 
+import dev.keelson.agent.device.DeviceFailure;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.runtime.PodThreads.Work;
 import dev.keelson.agent.runtime.container.Inventory;
@@ -172,10 +173,15 @@ final class SandboxActions {
       pod.taskState.sandbox = Optional.empty();
       try {
         sandboxes.clearAll(uid);
+        sandboxes.releaseDevices(uid);
         sandboxes.release(uid);
         signalSender.post(pod, new Signal.SandboxRemoved());
       } catch (CriFailure failed) {
         warnNotRemoved(pod, failed);
+        clearAllLater(pod);
+      } catch (DeviceFailure failed) {
+        signalSender.warn(
+            pod, "FailedUnprepareDynamicResources", "Failed to unprepare dynamic resources: " + failed.text());
         clearAllLater(pod);
       } catch (RuntimeException | StackOverflowError broken) {
         LOG.atError().addKeyValue("pod", uid).setCause(broken).log("Failed to clean up a terminated pod; will retry");

@@ -4,10 +4,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** One lock for each key; a key takes memory only while it is held. Not reentrant. Any thread. */
-final class KeyedLocks<K> {
+public final class KeyedLocks<K> {
   private final Set<K> held = new HashSet<>();
 
-  synchronized void lock(K key) throws InterruptedException {
+  public synchronized void lock(K key) throws InterruptedException {
     while (!held.add(key)) {
       wait();
     }
@@ -17,7 +17,7 @@ final class KeyedLocks<K> {
     return held.add(key);
   }
 
-  synchronized void unlock(K key) {
+  public synchronized void unlock(K key) {
     held.remove(key);
     notifyAll();
   }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.PodCgroups;
+import dev.keelson.agent.device.Devices;
+import dev.keelson.agent.device.Drivers;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.environment.Environment;
 import dev.keelson.agent.pod.environment.FakeApi;
@@ -74,6 +76,7 @@ final class PodNodeTest {
 
   private PodCgroups cgroups;
   private Volumes volumes;
+  private Devices devices;
   private FakeApi shelf;
 
   @BeforeEach
@@ -88,6 +91,7 @@ final class PodNodeTest {
     cgroups = PodCgroups.open(directory.resolve("proc"), Map.of("cpu", "2", "memory", "1Gi"), Quantity.ZERO, -1);
     shelf = new FakeApi();
     volumes = Volumes.open(directory.resolve("pods"), shelf, "n1", 1 << 30, clock);
+    devices = new Devices(directory.resolve("devices"), shelf, new Drivers(shelf, "n1", Duration.ZERO));
   }
 
   @AfterEach
@@ -110,7 +114,7 @@ final class PodNodeTest {
     var objects = new ReferencedObjects(shelf);
     var commands = new CriCommands(cri);
     return new PodDependencies(cri, cgroups, volumes, objects, new Environment(objects, Map.of()),
-        Prober.start(commands, clock, new Random(1)), new Hooks(commands, clock));
+        Prober.start(commands, clock, new Random(1)), new Hooks(commands, clock), devices);
   }
 
   private RuntimeSettings settings() {

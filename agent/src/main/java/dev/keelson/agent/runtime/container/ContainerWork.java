@@ -3,6 +3,8 @@ package dev.keelson.agent.runtime.container;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.GroupsPolicy;
+import dev.keelson.agent.device.CdiSpecs;
+import dev.keelson.agent.device.DeviceFailure;
 import dev.keelson.agent.pod.ContainerUser;
 import dev.keelson.agent.pod.End;
 import dev.keelson.agent.pod.Instance;
@@ -201,9 +203,13 @@ public final class ContainerWork {
           SecurityContext.of(Namespaces.of(pod.path("spec"), sandbox.config(), place.target()), pod, container, image,
               settings.seccompDefault()),
           podDependencies.cgroups().resources(pod, container, settings.memoryBytes()));
+      var withDevices = new CdiDevices(podDependencies.cri(), CdiSpecs.HERE)
+          .add(podDependencies.devices().cdiNames(pod, container), config);
       return podDependencies.cri().containers()
-          .create(sandbox.id(), config, SandboxConfig.current(sandbox.config(), pod));
+          .create(sandbox.id(), withDevices, SandboxConfig.current(sandbox.config(), pod));
     } catch (ConfigFailure failed) {
+      throw new StartFailure("CreateContainerConfigError", failed.text());
+    } catch (DeviceFailure failed) {
       throw new StartFailure("CreateContainerConfigError", failed.text());
     } catch (VolumeFailure failed) {
       throw new StartFailure("CreateContainerConfigError", failed.text());

@@ -1,6 +1,7 @@
 package dev.keelson.agent.runtime.container;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.device.DeviceFailure;
 import dev.keelson.agent.node.NodeRuntimeHandler;
 import dev.keelson.agent.pod.environment.DnsConfig;
 import dev.keelson.agent.pod.environment.PodDns;
@@ -79,6 +80,7 @@ public final class SandboxWork {
     try {
       requireNetwork(pod);
       podDependencies.volumes().prepare(pod);
+      podDependencies.devices().prepare(pod);
       if (attempt > 0) {
         removeFormer(Metadata.uid(pod));
       }
@@ -87,6 +89,9 @@ public final class SandboxWork {
       var config = config(pod, attempt, podDependencies.cgroups().prepare(pod));
       Files.createDirectories(Path.of(config.getLogDirectory()));
       return made(pod, config, podDependencies.cri().sandboxes().run(config, handler));
+    } catch (DeviceFailure failed) {
+      throw new SandboxFailure(
+          "FailedPrepareDynamicResources", "Failed to prepare dynamic resources: " + failed.text());
     } catch (VolumeFailure failed) {
       throw new SandboxFailure(failed.reason(), failed.text());
     } catch (CriFailure failed) {
@@ -244,8 +249,14 @@ public final class SandboxWork {
     }
   }
 
-  /** Removes the pod's volumes and cgroups. Its logs stay. */
+  /** A pod stays in the API until this has succeeded. */
+  public void releaseDevices(String uid) throws DeviceFailure, InterruptedException {
+    podDependencies.devices().release(uid);
+  }
+
+  /** Removes the pod's volumes and cgroups, and has its remaining devices unprepared. Its logs stay. */
   public void release(String uid) {
+    podDependencies.devices().releaseEventually(uid);
     podDependencies.volumes().remove(uid);
     try {
       podDependencies.cgroups().remove(uid);

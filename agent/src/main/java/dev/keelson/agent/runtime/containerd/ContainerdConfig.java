@@ -62,7 +62,7 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
 
   /**
    * NRI is off because 2.x would take its socket from the machine's containerd. Local pulls make 2.1 use mirrors and
-   * logins as 1.x does.
+   * logins as 1.x does. CDI is off by default in 1.7, and unknown to 1.6.
    */
   private String base(boolean mayFavour) {
     return """
@@ -80,6 +80,7 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
         [plugins."io.containerd.grpc.v1.cri"]
           sandbox_image = %s
           restrict_oom_score_adj = %s
+          enable_cdi = true
           stream_server_address = "127.0.0.1"
           stream_server_port = "0"
         [plugins."io.containerd.grpc.v1.cri".registry]

@@ -1,5 +1,6 @@
 package dev.keelson.agent.runtime.cri;
 
+import dev.keelson.agent.grpc.UnixChannel;
 import dev.keelson.agent.runtime.cri.proto.RuntimeConfigRequest;
 import dev.keelson.agent.runtime.cri.proto.RuntimeConfigResponse;
 import dev.keelson.agent.runtime.cri.proto.RuntimeServiceGrpc;
@@ -7,24 +8,12 @@ import dev.keelson.agent.runtime.cri.proto.StatusRequest;
 import dev.keelson.agent.runtime.cri.proto.StatusResponse;
 import dev.keelson.agent.runtime.cri.proto.VersionRequest;
 import dev.keelson.agent.runtime.cri.proto.VersionResponse;
-import io.grpc.CallOptions;
-import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.ClientCalls;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioDomainSocketChannel;
-import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -47,22 +36,11 @@ public final class Cri implements AutoCloseable {
   private static final Duration TURN_MAX = Duration.ofSeconds(20);
 
   private final Semaphore making = new Semaphore(MAKING_MAX, true);
-  private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-  private final ExecutorService callbacks = Executors.newVirtualThreadPerTaskExecutor();
-  private final ManagedChannel channel;
+  private final UnixChannel channel;
   private volatile Consumer<String> removals = id -> {};
 
   private Cri(Path socket) {
-    this.channel = NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
-        .channelFactory(NioDomainSocketChannel::new)
-        // gRPC sets this for every connection; sockets of one machine do not know it, and Netty would say so each time.
-        .withOption(ChannelOption.SO_KEEPALIVE, null)
-        .eventLoopGroup(loop)
-        .executor(callbacks)
-        .overrideAuthority("localhost")
-        .usePlaintext()
-        .maxInboundMessageSize(ANSWER_BYTES_MAX)
-        .build();
+    this.channel = new UnixChannel(socket, ANSWER_BYTES_MAX);
   }
 
   /** The runtime need not be running yet: the first call finds out. */
@@ -118,8 +96,7 @@ public final class Cri implements AutoCloseable {
 
   <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
     try {
-      return ClientCalls.blockingUnaryCall(
-          channel, method, CallOptions.DEFAULT.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS), request);
+      return channel.call(method, request, limit);
     } catch (StatusRuntimeException refused) {
       throw new CriFailure(refused);
     }
@@ -139,9 +116,6 @@ public final class Cri implements AutoCloseable {
 
   @Override
   public void close() {
-    channel.shutdownNow();
-    callbacks.shutdown();
-    // Its thread ends by itself.
-    var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+    channel.close();
   }
 }

@@ -1,0 +1,205 @@
+package dev.keelson.agent.device;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.volume.KeyedLocks;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodClaims;
+import dev.keelson.orchestrator.value.Backoff;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Prepares a claim before the first of its pods on this node starts, and unprepares it after the last. Blocks. */
+public final class Devices implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Devices.class);
+  private static final Backoff RETRY = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(30));
+
+  private final ClaimLookup lookup;
+  private final Drivers drivers;
+  private final Checkpoint checkpoint;
+  private final KeyedLocks<String> locks = new KeyedLocks<>();
+  /** Held while a claim is added, so that two claims cannot take the same device. */
+  private final Object admission = new Object();
+  /** The claims that this process has had prepared. What was prepared before may be lost, as after a reboot. */
+  private final Set<String> confirmed = ConcurrentHashMap.newKeySet();
+  private final Set<String> formerPods;
+  /** By uid, the pods that no longer exist and still have claims. */
+  private final Map<String, Thread> releases = new ConcurrentHashMap<>();
+
+  /** @param directory of the checkpoint; created with the first claim */
+  public Devices(Path directory, ApiClient client, Drivers drivers) throws IOException {
+    this.lookup = new ClaimLookup(client);
+    this.drivers = drivers;
+    this.checkpoint = new Checkpoint(directory);
+    this.formerPods = checkpoint.all().flatMap(claim -> claim.pods().keySet().stream()).collect(Collectors.toSet());
+  }
+
+  /** Prepares all claims of a pod, also those that no container names. */
+  public void prepare(ObjectNode pod) throws DeviceFailure, InterruptedException {
+    if (!PodClaims.any(pod)) {
+      return;
+    }
+    for (var named : lookup.of(pod).entrySet()) {
+      var uid = named.getValue().uid();
+      locks.lock(uid);
+      try {
+        prepare(named.getValue(), Metadata.uid(pod), named.getKey());
+      } finally {
+        locks.unlock(uid);
+      }
+    }
+  }
+
+  private void prepare(PreparedClaim wanted, String podUid, String entry) throws DeviceFailure {
+    boolean ready = confirmed.contains(wanted.uid());
+    // Before anything is recorded: a pod that waits for a missing driver must not need that driver to be deleted.
+    for (var driver : ready ? List.<String>of() : wanted.drivers()) {
+      drivers.require(driver);
+    }
+    var claim = admit(wanted, podUid, entry);
+    if (!ready) {
+      var devices = new ArrayList<PreparedClaim.Device>();
+      for (var driver : claim.drivers()) {
+        devices.addAll(drivers.prepare(driver, claim));
+      }
+      checkpoint.put(claim.prepared(devices));
+      confirmed.add(claim.uid());
+    }
+  }
+
+  /**
+   * Records the claim before a driver hears of it. The cluster frees a device when its pod has terminated, which may
+   * be before the device is unprepared, so the next claim may have to wait.
+   */
+  private PreparedClaim admit(PreparedClaim wanted, String podUid, String entry) throws DeviceFailure {
+    synchronized (admission) {
+      var holder = checkpoint.all().filter(other -> other.uid().equals(wanted.uid())
+          ? !other.allocated().equals(wanted.allocated())
+          : other.allocated().stream().anyMatch(device -> device.exclusive() && wanted.allocated().contains(device)))
+          .findFirst();
+      if (holder.isPresent()) {
+        throw new DeviceFailure("ResourceClaim " + wanted.name() + " waits until the earlier allocation of"
+            + " ResourceClaim " + holder.get().namespace() + "/" + holder.get().name() + " is unprepared");
+      }
+      var claim = checkpoint.get(wanted.uid()).orElse(wanted).withPod(podUid, entry);
+      checkpoint.put(claim);
+      return claim;
+    }
+  }
+
+  /** The CDI devices of a container. If the pod's claims are prepared, this needs neither the API nor a driver. */
+  public List<String> cdiNames(ObjectNode pod, JsonNode container) throws DeviceFailure, InterruptedException {
+    var names = new LinkedHashSet<String>();
+    for (var use : container.path("resources").path("claims")) {
+      names.addAll(cdiNames(pod, use.path("name").asText(), use.path("request").asText("")));
+    }
+    for (var use : pod.path("status").path("extendedResourceClaimStatus").path("requestMappings")) {
+      if (use.path("containerName").equals(container.path("name"))) {
+        names.addAll(cdiNames(pod, PodClaims.EXTENDED, use.path("requestName").asText()));
+      }
+    }
+    return List.copyOf(names);
+  }
+
+  private List<String> cdiNames(ObjectNode pod, String entry, String request)
+      throws DeviceFailure, InterruptedException {
+    if (prepared(pod, entry).isEmpty()) {
+      prepare(pod);
+    }
+    return prepared(pod, entry).stream().flatMap(claim -> claim.devices().stream())
+        .filter(device -> device.serves(request)).flatMap(device -> device.cdiNames().stream()).toList();
+  }
+
+  private Optional<PreparedClaim> prepared(ObjectNode pod, String entry) {
+    return claimsOf(Metadata.uid(pod)).stream()
+        .filter(claim -> claim.complete() && claim.namesIn(Metadata.uid(pod)).contains(entry)).findFirst();
+  }
+
+  private List<PreparedClaim> claimsOf(String podUid) {
+    return checkpoint.all().filter(claim -> claim.pods().containsKey(podUid)).toList();
+  }
+
+  /** For a pod whose containers have stopped for good. A claim that fails does not hold up the others. */
+  public void release(String podUid) throws DeviceFailure, InterruptedException {
+    var failures = new ArrayList<String>();
+    for (var claim : claimsOf(podUid)) {
+      locks.lock(claim.uid());
+      try {
+        release(claim.uid(), podUid);
+      } catch (DeviceFailure failed) {
+        failures.add(failed.text());
+      } finally {
+        locks.unlock(claim.uid());
+      }
+    }
+    if (!failures.isEmpty()) {
+      throw new DeviceFailure(String.join("; ", failures));
+    }
+  }
+
+  private void release(String claimUid, String podUid) throws DeviceFailure {
+    var claim = checkpoint.get(claimUid).orElse(null);
+    if (claim == null) {
+      return;
+    }
+    if (!claim.withoutPod(podUid).pods().isEmpty()) {
+      checkpoint.putIfPossible(claim.withoutPod(podUid));
+      return;
+    }
+    confirmed.remove(claimUid);
+    checkpoint.putIfPossible(claim.unprepared());
+    for (var driver : claim.drivers()) {
+      drivers.unprepare(driver, claim);
+    }
+    checkpoint.remove(claim);
+  }
+
+  /** For a pod that no longer exists: returns at once, and retries in the background until the drivers succeed. */
+  public void releaseEventually(String podUid) {
+    if (!claimsOf(podUid).isEmpty()) {
+      releases.computeIfAbsent(podUid, _ -> Thread.ofVirtual().name("unprepare").start(() -> persist(podUid)));
+    }
+  }
+
+  /** Releases the claims of pods that were deleted while no agent ran. */
+  public void releaseOthers(Collection<String> known) {
+    formerPods.stream().filter(uid -> !known.contains(uid)).forEach(this::releaseEventually);
+  }
+
+  private void persist(String podUid) {
+    try {
+      for (int failures = 1; !claimsOf(podUid).isEmpty(); failures++) {
+        try {
+          release(podUid);
+        } catch (DeviceFailure failed) {
+          if (failures == 1) {
+            LOG.warn("Failed to unprepare the devices of deleted pod {}; will retry: {}", podUid, failed.text());
+          }
+          Thread.sleep(RETRY.after(failures));
+        }
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    } finally {
+      releases.remove(podUid);
+    }
+  }
+
+  @Override
+  public void close() {
+    releases.values().forEach(Thread::interrupt);
+  }
+}

@@ -1,0 +1,81 @@
+package dev.keelson.agent.device;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.object.Metadata;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A claim that drivers have prepared on this node, or may have. It is also the format of the checkpoint.
+ *
+ * @param pods by the uid of each pod that uses the claim, the names that it has in that pod
+ * @param complete whether every driver has prepared it, and none was asked to unprepare it since
+ */
+record PreparedClaim(
+    String namespace, String name, String uid, List<Allocated> allocated, Map<String, Set<String>> pods,
+    boolean complete, List<Device> devices) {
+
+  /** @param exclusive whether no other claim may have the device at the same time */
+  record Allocated(String driver, String pool, String device, boolean exclusive) {}
+
+  /** @param requests those that the device was allocated for; empty for all */
+  record Device(List<String> requests, List<String> cdiNames) {
+    Device {
+      requests = List.copyOf(requests);
+      cdiNames = List.copyOf(cdiNames);
+    }
+
+    /** @param request empty for the whole claim */
+    boolean serves(String request) {
+      return request.isEmpty() || requests.isEmpty()
+          || requests.stream().anyMatch(each -> each.equals(request) || each.startsWith(request + "/"));
+    }
+  }
+
+  PreparedClaim {
+    allocated = List.copyOf(allocated);
+    pods = Map.copyOf(pods);
+    devices = List.copyOf(devices);
+  }
+
+  static PreparedClaim of(JsonNode claim) {
+    var allocated = claim.at("/status/allocation/devices/results").valueStream()
+        .map(result -> new Allocated(result.path("driver").asText(), result.path("pool").asText(),
+            result.path("device").asText(), !result.path("adminAccess").asBoolean() && !result.has("shareID")))
+        .toList();
+    return new PreparedClaim(Metadata.namespace(claim), Metadata.name(claim), Metadata.uid(claim), allocated, Map.of(),
+        false, List.of());
+  }
+
+  List<String> drivers() {
+    return allocated.stream().map(Allocated::driver).distinct().toList();
+  }
+
+  Set<String> namesIn(String podUid) {
+    return pods.getOrDefault(podUid, Set.of());
+  }
+
+  PreparedClaim withPod(String podUid, String entry) {
+    var more = new HashMap<>(pods);
+    more.put(podUid, Stream.concat(namesIn(podUid).stream(), Stream.of(entry)).collect(Collectors.toSet()));
+    return new PreparedClaim(namespace, name, uid, allocated, more, complete, devices);
+  }
+
+  PreparedClaim withoutPod(String podUid) {
+    var fewer = new HashMap<>(pods);
+    fewer.remove(podUid);
+    return new PreparedClaim(namespace, name, uid, allocated, fewer, complete, devices);
+  }
+
+  PreparedClaim prepared(List<Device> found) {
+    return new PreparedClaim(namespace, name, uid, allocated, pods, true, found);
+  }
+
+  PreparedClaim unprepared() {
+    return new PreparedClaim(namespace, name, uid, allocated, pods, false, List.of());
+  }
+}

@@ -1,0 +1,101 @@
+package dev.keelson.agent.device;
+
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.Deletion;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.value.Backoff;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Deletes the ResourceSlices of this node whose driver has vanished, so that no more pods are scheduled for them. */
+final class SliceCleanup implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SliceCleanup.class);
+  private static final Backoff RETRY = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+  private static final String ALL = "";
+
+  private final ApiClient client;
+  private final String node;
+  private final Duration grace;
+  private final Predicate<String> isRegistered;
+  /** By driver. Guarded by this. */
+  private final Map<String, Thread> pending = new HashMap<>();
+  private boolean closed;
+
+  SliceCleanup(ApiClient client, String node, Duration grace, Predicate<String> isRegistered) {
+    this.client = client;
+    this.node = node;
+    this.grace = grace;
+    this.isRegistered = isRegistered;
+  }
+
+  void all() {
+    of(ALL);
+  }
+
+  /** Starts the driver's grace period, or starts it again. */
+  synchronized void of(String driver) {
+    if (!closed) {
+      var earlier = pending.put(driver, Thread.ofVirtual().name("slice cleanup").start(() -> run(driver)));
+      Optional.ofNullable(earlier).ifPresent(Thread::interrupt);
+    }
+  }
+
+  private void run(String driver) {
+    try {
+      Thread.sleep(grace);
+      for (int failures = 1; !delete(driver); failures++) {
+        Thread.sleep(RETRY.after(failures));
+      }
+    } catch (InterruptedException superseded) {
+      Thread.currentThread().interrupt();
+    } finally {
+      finished(driver);
+    }
+  }
+
+  private synchronized void finished(String driver) {
+    pending.remove(driver, Thread.currentThread());
+  }
+
+  private synchronized boolean isInGrace(String driver) {
+    return pending.containsKey(driver);
+  }
+
+  /** Returns false if it has to be tried again. */
+  private boolean delete(String wanted) {
+    try {
+      var here = Selection.ofFields("spec.nodeName=" + node);
+      for (var slice : client.list(ResourceTypes.RESOURCE_SLICES, here).items()) {
+        var driver = slice.path("spec").path("driver").asText();
+        if ((wanted.equals(ALL) ? !isInGrace(driver) : wanted.equals(driver)) && !isRegistered.test(driver)) {
+          LOG.info("Deleting ResourceSlice {}, because its driver {} is not registered", Metadata.name(slice), driver);
+          client.deleteIfThere(
+              ResourceTypes.RESOURCE_SLICES, ObjectKey.of(slice), Deletion.usual().ifUid(Metadata.uid(slice)));
+        }
+      }
+      return true;
+    } catch (Refusal | Unreachable failed) {
+      LOG.debug("Failed to delete the ResourceSlices of this node: {}", failed.getMessage());
+      // Servers of releases without slices respond so.
+      return failed instanceof Refusal refusal && Set.of(Reason.NOT_FOUND, Reason.FORBIDDEN).contains(refusal.reason());
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    pending.values().forEach(Thread::interrupt);
+  }
+}

@@ -1,0 +1,13 @@
+/**
+ * The node's part of dynamic resource allocation: has drivers prepare the claims of pods, and finds the CDI devices of
+ * each container.
+ *
+ * <p>Enter at {@link dev.keelson.agent.device.Devices} and {@link dev.keelson.agent.device.Drivers}. Any thread; the
+ * record of a claim changes only under that claim's lock.
+ *
+ * <p>Must not know: the container runtime, and the life cycle of pods.
+ */
+@NullMarked
+package dev.keelson.agent.device;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,65 @@
+package dev.keelson.agent.grpc;
+
+import io.grpc.CallOptions;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCalls;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import java.net.UnixDomainSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/** A gRPC channel to a Unix socket. It connects at the first call, and again when the connection was lost. */
+public final class UnixChannel implements AutoCloseable {
+  /** gRPC takes a timeout of 30 days or more for none. */
+  private static final int IDLE_DAYS = 30;
+
+  private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+  private final ExecutorService callbacks = Executors.newVirtualThreadPerTaskExecutor();
+  private final ManagedChannel channel;
+
+  public UnixChannel(Path socket, int responseBytesMax) {
+    this.channel = NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
+        .channelFactory(NioDomainSocketChannel::new)
+        // gRPC sets this for every connection; sockets of one machine do not know it, and Netty would say so each time.
+        .withOption(ChannelOption.SO_KEEPALIVE, null)
+        .eventLoopGroup(loop)
+        .executor(callbacks)
+        .overrideAuthority("localhost")
+        .usePlaintext()
+        .idleTimeout(IDLE_DAYS, TimeUnit.DAYS)
+        .maxInboundMessageSize(responseBytesMax)
+        .build();
+  }
+
+  /** Blocks, and throws gRPC's {@code StatusRuntimeException} if the call fails. */
+  public <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration limit) {
+    return ClientCalls.blockingUnaryCall(
+        channel, method, CallOptions.DEFAULT.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS), request);
+  }
+
+  /** Returns when the connection of the last call is closed. */
+  public void awaitDisconnect() throws InterruptedException {
+    var changed = new CountDownLatch(1);
+    channel.notifyWhenStateChanged(ConnectivityState.READY, changed::countDown);
+    changed.await();
+  }
+
+  @Override
+  public void close() {
+    channel.shutdownNow();
+    callbacks.shutdown();
+    // Its thread ends by itself.
+    var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+  }
+}

@@ -1,0 +1,109 @@
+package dev.keelson.agent.plugin;
+
+import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
+import static java.nio.file.StandardWatchEventKinds.ENTRY_DELETE;
+
+import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.gotext.Causes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.WatchService;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Watches the directory in which plugins create their registration sockets. */
+public final class PluginRegistry implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PluginRegistry.class);
+  private static final int DEPTH_MAX = 4;
+  private static final int SOCKETS_MAX = 128;
+  private static final Duration RETRY = Duration.ofSeconds(30);
+
+  private final PluginDirectories directories;
+  private final Map<String, PluginHandler> handlers;
+  private final Thread worker = Worker.thread("plugin registry", this::run);
+  private final Map<Socket, Thread> sockets = new HashMap<>();
+
+  /** A plugin that restarts creates another socket at the same path. */
+  private record Socket(Path path, FileTime modified) {}
+
+  private PluginRegistry(PluginDirectories directories, Map<String, PluginHandler> handlers) {
+    this.directories = directories;
+    this.handlers = Map.copyOf(handlers);
+  }
+
+  /** @param handlers by the type of plugin, such as {@code DRAPlugin} */
+  public static PluginRegistry start(PluginDirectories directories, Map<String, PluginHandler> handlers) {
+    var registry = new PluginRegistry(directories, handlers);
+    registry.worker.start();
+    return registry;
+  }
+
+  private void run() {
+    try {
+      for (boolean reported = false; ; reported = true) {
+        try (var watcher = directories.registry().getFileSystem().newWatchService()) {
+          follow(watcher);
+        } catch (IOException failed) {
+          if (!reported) {
+            LOG.warn("Failed to watch {} for plugins; will retry: {}", directories.registry(), Causes.of(failed));
+          }
+        }
+        Thread.sleep(RETRY);
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    } finally {
+      sockets.values().forEach(Thread::interrupt);
+    }
+  }
+
+  private void follow(WatchService watcher) throws IOException, InterruptedException {
+    while (true) {
+      directories.create(); // each time, because they may have been removed
+      var found = new HashSet<Socket>();
+      scan(directories.registry(), DEPTH_MAX, watcher, found);
+      sockets.keySet().stream().filter(socket -> !found.contains(socket)).toList()
+          .forEach(socket -> sockets.remove(socket).interrupt());
+      found.forEach(socket -> sockets.computeIfAbsent(socket,
+          _ -> Thread.ofVirtual().name("plugin").start(new PluginSocket(socket.path(), handlers))));
+      for (var key = watcher.take(); key != null; key = watcher.poll()) {
+        key.pollEvents();
+        key.reset();
+      }
+    }
+  }
+
+  /** The watch comes before the listing, so that no socket is missed. */
+  private static void scan(Path path, int depth, WatchService watcher, Set<Socket> found) throws IOException {
+    try {
+      var file = Files.readAttributes(path, BasicFileAttributes.class);
+      if (file.isOther() && found.size() < SOCKETS_MAX) {
+        found.add(new Socket(path, file.lastModifiedTime()));
+      } else if (file.isDirectory() && depth > 0) {
+        path.register(watcher, ENTRY_CREATE, ENTRY_DELETE);
+        for (var entry : OwnedFiles.entries(path)) {
+          if (!entry.getFileName().toString().startsWith(".")) {
+            scan(entry, depth - 1, watcher, found);
+          }
+        }
+      }
+    } catch (NoSuchFileException removed) {
+      // Its directory reports the removal, which leads to another scan.
+    }
+  }
+
+  @Override
+  public void close() {
+    worker.interrupt();
+  }
+}

@@ -1,0 +1,73 @@
+package dev.keelson.agent.plugin;
+
+import dev.keelson.agent.grpc.UnixChannel;
+import dev.keelson.agent.plugin.proto.InfoRequest;
+import dev.keelson.agent.plugin.proto.PluginInfo;
+import dev.keelson.agent.plugin.proto.RegistrationGrpc;
+import dev.keelson.agent.plugin.proto.RegistrationStatus;
+import dev.keelson.orchestrator.value.Backoff;
+import io.grpc.StatusRuntimeException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the plugin behind one socket registered while it is connected, until the thread is interrupted. */
+record PluginSocket(Path socket, Map<String, PluginHandler> handlers) implements Runnable {
+  private static final Logger LOG = LoggerFactory.getLogger(PluginSocket.class);
+  private static final Duration CALL_MAX = Duration.ofSeconds(5);
+  private static final int RESPONSE_BYTES_MAX = 64 << 10;
+  private static final Backoff RETRY = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(2));
+  /** The first attempts may come before the plugin listens, or just before it removes its socket. */
+  private static final int REPORTED_FAILURE = 5;
+
+  @Override
+  public void run() {
+    try {
+      for (int failures = 1; ; failures++) {
+        try (var channel = new UnixChannel(socket, RESPONSE_BYTES_MAX)) {
+          follow(channel);
+          failures = 0;
+        } catch (StatusRuntimeException | InvalidPathException failed) {
+          if (failures == REPORTED_FAILURE) {
+            LOG.warn("Failed to register the plugin at {}; will retry: {}", socket, failed.getMessage());
+          }
+        }
+        Thread.sleep(RETRY.after(failures));
+      }
+    } catch (InterruptedException removed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** A plugin that is killed leaves its socket behind, so only the connection shows that it is gone. */
+  private void follow(UnixChannel channel) throws InterruptedException {
+    var info = channel.call(RegistrationGrpc.getGetInfoMethod(), InfoRequest.getDefaultInstance(), CALL_MAX);
+    var plugin = new Plugin(socket, info.getName(), endpoint(info), info.getSupportedVersionsList());
+    var handler = handlers.get(info.getType());
+    var refusal = handler == null
+        ? Optional.of("plugins of type \"" + info.getType() + "\" are not supported; supported types: "
+            + String.join(", ", new TreeSet<>(handlers.keySet())))
+        : handler.register(plugin);
+    try {
+      refusal.ifPresentOrElse(reason -> LOG.warn("Refused the plugin {} at {}: {}", plugin.name(), socket, reason),
+          () -> LOG.info("Registered the plugin {} at {}", plugin.name(), socket));
+      var _ = channel.call(RegistrationGrpc.getNotifyRegistrationStatusMethod(),
+          RegistrationStatus.newBuilder().setPluginRegistered(refusal.isEmpty()).setError(refusal.orElse("")).build(),
+          CALL_MAX);
+      channel.awaitDisconnect();
+    } finally {
+      if (handler != null && refusal.isEmpty()) {
+        handler.deregister(plugin);
+      }
+    }
+  }
+
+  private Path endpoint(PluginInfo info) {
+    return info.getEndpoint().isEmpty() ? socket : Path.of(info.getEndpoint());
+  }
+}

@@ -1,0 +1,12 @@
+/**
+ * kubelet's plugin registration: finds the sockets of plugins, and hands each plugin to the handler of its type.
+ *
+ * <p>Enter at {@link dev.keelson.agent.plugin.PluginRegistry}. One thread owns the set of sockets, and each socket has
+ * a thread that owns its registration.
+ *
+ * <p>Must not know: what plugins of any type do.
+ */
+@NullMarked
+package dev.keelson.agent.plugin;
+
+import org.jspecify.annotations.NullMarked;
