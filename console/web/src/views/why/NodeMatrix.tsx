@@ -18,6 +18,7 @@ const SUBJECTS: Record<string, string> = {
   NodeVolumeLimits: 'Volume limit',
   VolumeBinding: 'Volumes',
   VolumeZone: 'Volume zone',
+  DynamicResources: 'Devices',
   PodTopologySpread: 'Spread',
   InterPodAffinity: 'Pod affinity',
 };

@@ -57,7 +57,7 @@ public final class DeviceSelector {
    * @param device an item of a ResourceSlice's {@code spec.devices}
    * @throws BadExpression when that fails, costs too much or gives no boolean
    */
-  public boolean matches(String driver, JsonNode device) {
+  public boolean matches(String driver, JsonNode device, Budget budget) {
     Map<String, Object> value;
     try {
       value = Map.of("driver", driver,
@@ -67,7 +67,7 @@ public final class DeviceSelector {
     } catch (InvalidValue | IllegalArgumentException wrong) {
       throw new BadExpression("invalid device: " + wrong.getMessage());
     }
-    if (expression.evaluate(Map.of(DEVICE, value), new Budget(Budget.RULES)) instanceof Boolean result) {
+    if (expression.evaluate(Map.of(DEVICE, value), budget) instanceof Boolean result) {
       return result;
     }
     throw new BadExpression("the result of the expression is not a bool");

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.cel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,7 +24,7 @@ final class DeviceSelectorTest {
       """);
 
   private static boolean matches(String text) {
-    return new DeviceSelector(text).matches("gpu.example", DEVICE);
+    return new DeviceSelector(text).matches("gpu.example", DEVICE, new Budget(Budget.RULES));
   }
 
   @ParameterizedTest
@@ -41,7 +42,7 @@ final class DeviceSelectorTest {
   void a_selector_sees_the_device(String text) {
     assertTrue(DeviceSelector.check(text, Release.LATEST) <= DeviceSelector.COST_MAX);
     assertTrue(matches(text));
-    assertTrue(!matches("!(" + text + ")"));
+    assertFalse(matches("!(" + text + ")"));
   }
 
   @ParameterizedTest

@@ -9,9 +9,12 @@ import dev.keelson.orchestrator.metrics.SchedulerMetrics.Result;
 import dev.keelson.orchestrator.scheduler.place.Diagnosis;
 import dev.keelson.orchestrator.scheduler.place.Placement;
 import dev.keelson.orchestrator.scheduler.place.RandomChoice;
+import dev.keelson.orchestrator.scheduler.place.Rejection;
 import dev.keelson.orchestrator.scheduler.place.Scheduler;
 import dev.keelson.orchestrator.scheduler.plugin.Change;
 import dev.keelson.orchestrator.scheduler.plugin.Profile;
+import dev.keelson.orchestrator.scheduler.plugin.device.DynamicResources;
+import dev.keelson.orchestrator.scheduler.plugin.device.PodClaims;
 import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeChoice;
 import dev.keelson.orchestrator.scheduler.preempt.Preemption;
 import dev.keelson.orchestrator.scheduler.preempt.PreemptionPlan;
@@ -41,6 +44,8 @@ final class Cycle implements AutoCloseable {
   private final Map<String, Profile> profiles;
   private final AsyncRequests asyncRequests = new AsyncRequests();
   private final VolumeBinder volumes;
+  private final InformedDevices deviceObjects;
+  private final DeviceBinder devices;
   private final Reporter reporter;
   private final Binder binder;
   private final Evictions evictions;
@@ -53,7 +58,9 @@ final class Cycle implements AutoCloseable {
     this.queue = queue;
     this.inbox = inbox;
     var known = new InformedVolumes(informers);
-    clusterObjects = new InformedCluster(informers, known);
+    deviceObjects = new InformedDevices(informers);
+    devices = new DeviceBinder(dependencies.client(), dependencies.clock(), deviceObjects);
+    clusterObjects = new InformedCluster(informers, known, deviceObjects);
     volumes = new VolumeBinder(dependencies.client(), known);
     this.profiles = Map.copyOf(profiles);
     budgets = informers.of(ResourceTypes.POD_DISRUPTION_BUDGETS);
@@ -74,6 +81,12 @@ final class Cycle implements AutoCloseable {
       queue.remove(pod.uid());
       return;
     }
+    boolean allocates = !pod.demand().devices().isEmpty()
+        && profile.filters().stream().anyMatch(DynamicResources.class::isInstance);
+    if (allocates && !devices.isCurrent()) {
+      failed(pod, object, "");
+      return;
+    }
     var snapshot = state.snapshot(clusterObjects);
     var randomChoice = new RandomChoice(start, dependencies.random());
     var began = dependencies.clock().instant();
@@ -82,9 +95,69 @@ final class Cycle implements AutoCloseable {
     switch (placement) {
       case Placement.On(var node, var _, var looked) -> {
         start = (start + looked) % snapshot.size();
-        go(pod, object, node);
+        if (allocates) {
+          allocate(pod, object, node);
+        } else {
+          go(pod, object, node);
+        }
       }
-      case Placement.Nowhere(var diagnosis) -> refuse(pod, object, snapshot, profile, diagnosis, randomChoice);
+      case Placement.Nowhere(var diagnosis) -> {
+        if (allocates) {
+          deallocate(pod, snapshot, diagnosis);
+        }
+        refuse(pod, object, snapshot, profile, diagnosis, randomChoice);
+      }
+    }
+  }
+
+  private void allocate(PodInfo pod, ObjectNode object, NodeInfo node) throws InterruptedException {
+    var reservations = PodClaims.reservations(pod, deviceObjects, node.facts());
+    if (reservations.isEmpty()) {
+      // A claim or a class has changed at the same moment.
+      failed(pod, object, node.name());
+      return;
+    }
+    state.assume(pod, node.name());
+    var request = devices.order(pod, reservations.get());
+    asyncRequests.send(() -> {
+      var writes = request.get();
+      inbox.put(new Inbox.Item.Returned(() -> devices.await(new DeviceBinder.Assignment(pod, object, node), writes)));
+    });
+  }
+
+  /** Frees a claim that ties the pod to nodes on which it does not fit. */
+  private void deallocate(PodInfo pod, Snapshot snapshot, Diagnosis diagnosis) throws InterruptedException {
+    var nodes = snapshot.nodes().stream().map(NodeInfo::facts).filter(node ->
+        diagnosis.byNode().get(node.name()) instanceof Rejection(var by, var _)
+            && by.stream().anyMatch(DynamicResources.class::isInstance)).toList();
+    var claim = PodClaims.inTheWay(pod, deviceObjects, nodes);
+    if (claim.isPresent()) {
+      asyncRequests.send(devices.deallocation(claim.get(), pod));
+    }
+  }
+
+  void slicesChanged() {
+    deviceObjects.slicesChanged();
+  }
+
+  /** Continues with pods whose devices are ready or have failed. */
+  void lookAtDevices() throws InterruptedException {
+    if (devices.settle()) {
+      queue.changed(new Change.DevicesChanged(Optional.empty()), dependencies.clock().instant());
+    }
+    for (var ended : devices.look()) {
+      var assigned = ended.assignment();
+      if (!queue.contains(assigned.pod().uid())) {
+        // A pod that is being deleted leaves the queue, but would keep its place on the node.
+        settle(assigned.pod(), assigned.node().name(), false);
+      } else if (ended.ready()) {
+        go(assigned.pod(), assigned.object(), assigned.node());
+      } else {
+        for (var claim : ended.abandoned()) {
+          asyncRequests.send(devices.deallocation(claim, assigned.pod()));
+        }
+        failed(assigned.pod(), assigned.object(), assigned.node().name());
+      }
     }
   }
 
@@ -98,8 +171,7 @@ final class Cycle implements AutoCloseable {
     var choice = VolumeChoice.on(node.facts(), claims);
     if (choice.isEmpty()) {
       // The volume was bound to another claim at the same moment.
-      ended(queue.tried(pod.uid()), object, Result.ERROR);
-      queue.retry(pod.uid(), dependencies.clock().instant());
+      failed(pod, object, node.name());
       return;
     }
     state.assume(pod, node.name());

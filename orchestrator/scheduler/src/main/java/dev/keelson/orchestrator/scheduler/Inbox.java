@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.scheduler;
 
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.scheduler.plugin.Change;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -22,6 +23,10 @@ final class Inbox {
     record Node(ObjectKey key) implements Item {}
 
     record Volumes() implements Item {}
+
+    record Slices() implements Item {}
+
+    record Devices(Change.DevicesChanged change) implements Item {}
 
     /** An errand came back; what is to be done with that. */
     record Returned(Runnable then) implements Item {}

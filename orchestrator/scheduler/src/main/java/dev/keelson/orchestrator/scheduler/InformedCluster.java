@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.PodId;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
+import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.selector.Requirement;
 import java.util.ArrayList;
@@ -17,16 +18,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads services, owners, namespaces and volumes from informers. */
+/** Reads services, owners, namespaces, volumes and devices from informers. */
 final class InformedCluster implements ClusterObjects {
   private final Indexer services;
   private final Indexer namespaces;
   private final InformedVolumes volumes;
+  private final Optional<DeviceObjects> devices;
 
   /** Those that own pods and select them, by kind. */
   private final Map<String, Indexer> owners;
 
-  InformedCluster(Informers informers, InformedVolumes volumes) {
+  InformedCluster(Informers informers, InformedVolumes volumes, InformedDevices devices) {
+    this.devices = Optional.of(devices);
     this.volumes = volumes;
     services = informers.of(ResourceTypes.SERVICES);
     namespaces = informers.of(ResourceTypes.NAMESPACES);
@@ -92,6 +95,11 @@ final class InformedCluster implements ClusterObjects {
   @Override
   public boolean isExclusive(String namespace, String claim) {
     return volumes.isExclusive(new ObjectKey(namespace, claim));
+  }
+
+  @Override
+  public Optional<DeviceObjects> devices() {
+    return devices;
   }
 
   @Override

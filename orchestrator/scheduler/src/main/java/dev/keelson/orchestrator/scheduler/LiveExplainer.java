@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.scheduler.explain.Explainer;
 import dev.keelson.orchestrator.scheduler.explain.Explanation;
 import dev.keelson.orchestrator.scheduler.explain.Explanation.State;
 import dev.keelson.orchestrator.scheduler.plugin.Profile;
+import dev.keelson.orchestrator.scheduler.plugin.device.DynamicResources;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterState;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
@@ -91,7 +92,10 @@ public final class LiveExplainer implements AutoCloseable {
     informers = open;
     var nodes = open.of(ResourceTypes.NODES);
     var pods = open.of(ResourceTypes.PODS);
-    var cluster = new InformedCluster(open, new InformedVolumes(open));
+    var cluster = new InformedCluster(open, new InformedVolumes(open), new InformedDevices(open));
+    if (DynamicResources.concerns(explained)) {
+      InformedDevices.TYPES.forEach(open::of);
+    }
     try {
       open.synced().get(Limits.EXPLANATION_WAIT_MAX.toMillis(), MILLISECONDS);
     } catch (ExecutionException | TimeoutException _) {

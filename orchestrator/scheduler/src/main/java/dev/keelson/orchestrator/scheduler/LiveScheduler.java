@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.metrics.SchedulerMetrics;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.scheduler.plugin.Change;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.scheduler.queue.QueuedPod;
 import dev.keelson.orchestrator.scheduler.queue.SchedulingQueue;
@@ -33,6 +34,7 @@ public final class LiveScheduler implements AutoCloseable {
 
   private static final List<ResourceType> VOLUME_TYPES = List.of(ResourceTypes.PERSISTENT_VOLUME_CLAIMS,
       ResourceTypes.PERSISTENT_VOLUMES, ResourceTypes.STORAGE_CLASSES, ResourceTypes.CSI_NODES);
+  private static final Change.DevicesChanged ANY_DEVICES = new Change.DevicesChanged(Optional.empty());
 
   private final Inbox inbox = new Inbox();
   private final InstantSource clock;
@@ -56,7 +58,9 @@ public final class LiveScheduler implements AutoCloseable {
     var profiles = configuration.profiles();
     observation = new Observation(pods, informers.of(ResourceTypes.NODES), state, queue, profiles::containsKey);
     cycle = new Cycle(dependencies, state, queue, inbox, informers, profiles);
-    thread = Thread.ofPlatform().name("scheduler").daemon().unstarted(() -> run(informers.synced()));
+    // Without the informers for devices: an older server forbids them, and other pods must not wait for that.
+    var synced = informers.synced();
+    thread = Thread.ofPlatform().name("scheduler").daemon().unstarted(() -> run(synced));
   }
 
   /** Starts; the first pod is placed when all that there is is known. */
@@ -74,6 +78,17 @@ public final class LiveScheduler implements AutoCloseable {
     for (var type : VOLUME_TYPES) {
       informers.listen(type, (_, _) -> inbox.put(new Inbox.Item.Volumes()));
     }
+    informers.listen(ResourceTypes.RESOURCE_SLICES, (_, _) -> inbox.put(new Inbox.Item.Slices()));
+    informers.listen(ResourceTypes.DEVICE_CLASSES, (_, _) -> inbox.put(new Inbox.Item.Devices(ANY_DEVICES)));
+    informers.listen(ResourceTypes.RESOURCE_CLAIMS,
+        (before, after) -> inbox.put(new Inbox.Item.Devices(claimChange(before, after))));
+  }
+
+  /** A claim matters to other pods than its own only when it frees devices. */
+  private static Change.DevicesChanged claimChange(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+    var held = before.map(claim -> claim.path("status").get("allocation"));
+    return held.isPresent() && !held.equals(after.map(claim -> claim.path("status").get("allocation"))) ? ANY_DEVICES
+        : new Change.DevicesChanged(after.or(() -> before).map(claim -> ObjectKey.of(claim).toString()));
   }
 
   private void enqueue(Optional<ObjectNode> before, Optional<ObjectNode> after, Function<ObjectKey, Inbox.Item> item) {
@@ -97,6 +112,7 @@ public final class LiveScheduler implements AutoCloseable {
       synced.join();
       while (!Thread.currentThread().isInterrupted()) {
         inbox.take(timeout()).forEach(this::look);
+        cycle.lookAtDevices();
         cycle.lookAtVolumes();
         var next = queue.poll(clock.instant());
         if (next.isPresent()) {
@@ -125,6 +141,11 @@ public final class LiveScheduler implements AutoCloseable {
       case Inbox.Item.Pod(var key) -> observation.pod(key, now);
       case Inbox.Item.Node(var key) -> observation.node(key, now);
       case Inbox.Item.Volumes _ -> observation.volumes(now);
+      case Inbox.Item.Slices _ -> {
+        cycle.slicesChanged();
+        queue.changed(ANY_DEVICES, now);
+      }
+      case Inbox.Item.Devices(var change) -> queue.changed(change, now);
       case Inbox.Item.Returned(var then) -> then.run();
     }
   }

@@ -6,7 +6,6 @@ import dev.keelson.orchestrator.scheduler.snapshot.VolumeFacts;
 import dev.keelson.orchestrator.scheduler.snapshot.VolumeFacts.Attachment;
 import dev.keelson.orchestrator.scheduler.snapshot.VolumeTopology;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeTerm;
-import dev.keelson.orchestrator.scheduler.snapshot.read.SelectorReader;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.selector.Operator;
 import dev.keelson.orchestrator.selector.Requirement;
@@ -27,7 +26,7 @@ final class VolumeReader {
   static VolumeFacts read(JsonNode volume) {
     var spec = volume.path("spec");
     var required = spec.path("nodeAffinity").path("required");
-    var reach = required.isObject() ? new VolumeTopology(Optional.of(SelectorReader.nodeTerms(required)))
+    var reach = required.isObject() ? new VolumeTopology(Optional.of(NodeTerm.allOf(required)))
         : VolumeTopology.EVERYWHERE;
     var attachment = spec.has("csi")
         ? Optional.of(new Attachment(spec.path("csi").path("driver").asText(),

@@ -1,6 +1,8 @@
 package dev.keelson.orchestrator.scheduler.explain;
 
 import dev.keelson.orchestrator.scheduler.explain.Verdict.Objection;
+import dev.keelson.orchestrator.scheduler.plugin.device.DynamicResources;
+import dev.keelson.orchestrator.scheduler.plugin.device.PodClaims;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodeAffinity;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodeDeclaredFeatures;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodePorts;
@@ -47,6 +49,7 @@ final class Reasons {
       case PodTopologySpread _ -> spread(reason, pod);
       case InterPodAffinity _ -> affinity(reason, pod);
       case VolumeBinding _, VolumeZone _, VolumeRestrictions _, NodeVolumeLimits _ -> volume(objection, pod);
+      case DynamicResources _ -> devices(reason, pod);
       default -> obstacle(reason, reason, "Change the pod so that it passes " + objection.filter().name() + ".",
           own(pod));
     };
@@ -112,6 +115,22 @@ final class Reasons {
       default -> obstacle("volume not reachable", reason,
           "Make room on a node that can reach the volume, or use another claim.", claims);
     };
+  }
+
+  private static Obstacle devices(String reason, PodInfo pod) {
+    var claims = pod.demand().devices().stream().filter(claim -> !claim.name().isEmpty()).limit(Limits.NAMES_MAX)
+        .map(claim -> new Target("ResourceClaim", pod.id().namespace(), claim.name())).toList();
+    var detail = Limits.clip(reason);
+    if (reason.equals(PodClaims.TOO_FEW)) {
+      return obstacle("not enough free devices", detail, "Stop pods that hold such devices, request fewer or others,"
+          + " or check that the driver publishes its ResourceSlices.", claims);
+    }
+    if (reason.equals(PodClaims.UNAVAILABLE)) {
+      return obstacle("allocated devices not reachable", detail,
+          "Make room on a node that can reach the claim's devices, or use another claim.", claims);
+    }
+    return obstacle("a device claim is not ready", detail, "Resolve this: " + reason + ".",
+        claims.isEmpty() ? own(pod) : claims);
   }
 
   static List<Target> own(PodInfo pod) {

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.scheduler.explain.Explanation.Option;
 import dev.keelson.orchestrator.scheduler.explain.Verdict.Objection;
 import dev.keelson.orchestrator.scheduler.place.Feasibility;
 import dev.keelson.orchestrator.scheduler.plugin.Filter;
+import dev.keelson.orchestrator.scheduler.plugin.device.DynamicResources;
 import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
@@ -78,7 +79,7 @@ final class Verdicts {
 
   private List<Obstacle> describe(Verdict verdict, Objection objection) {
     var feasibility = Objects.requireNonNull(filters.get(objection.filter()));
-    if (feasibility.refusal().isPresent()) {
+    if (feasibility.refusal().isPresent() && !(objection.filter() instanceof DynamicResources)) {
       return Claims.describe(objection, pod, snapshot.cluster());
     }
     var node = verdict.node();

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.scheduler.plugin;
 
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
+import java.util.Optional;
 
 /** A change in the cluster that may make a pod schedulable. */
 public sealed interface Change {
@@ -22,6 +23,13 @@ public sealed interface Change {
 
   /** A claim, volume or class of volumes is new or different. */
   record VolumesChanged() implements Change {}
+
+  /**
+   * A ResourceClaim, ResourceSlice or DeviceClass is new, different or gone.
+   *
+   * @param onlyClaim namespace/name of the claim, if the change matters only to the pods that use it
+   */
+  record DevicesChanged(Optional<String> onlyClaim) implements Change {}
 
   /** The waiting pod itself is not what it was. */
   record PodItselfChanged() implements Change {}

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.scheduler.profile;
 
 import dev.keelson.orchestrator.scheduler.plugin.Filter;
 import dev.keelson.orchestrator.scheduler.plugin.Score;
+import dev.keelson.orchestrator.scheduler.plugin.device.DynamicResources;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodeAffinity;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodeDeclaredFeatures;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodeName;
@@ -46,12 +47,12 @@ record Plugin(
       filter("VolumeZone", _ -> new VolumeZone()),
       both("PodTopologySpread", PluginArguments::spread, 2, PluginArguments::spread),
       both("InterPodAffinity", Plugin::interPodAffinity, 2, Plugin::interPodAffinity),
+      both("DynamicResources", _ -> new DynamicResources(), 2, _ -> new DynamicResources()),
       filter("NodeDeclaredFeatures", _ -> new NodeDeclaredFeatures()),
       DEFAULT_PREEMPTION,
       score("NodeResourcesBalancedAllocation", 1, arguments -> new BalancedAllocation(arguments.balanced())),
       score("ImageLocality", 1, _ -> new ImageLocality()),
-      known("DefaultBinder"),
-      known("DynamicResources"));
+      known("DefaultBinder"));
 
   static final Comparator<Plugin> ORDER = Comparator.comparingInt(ALL::indexOf);
 

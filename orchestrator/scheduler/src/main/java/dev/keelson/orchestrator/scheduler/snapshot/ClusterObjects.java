@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.scheduler.snapshot;
 
+import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ public interface ClusterObjects {
 
   /** How many volumes a node takes, by driver; a driver that is missing has no limit. */
   Map<String, Integer> attachmentsMax(String node);
+
+  /** Empty for a cluster without dynamic resource allocation. */
+  Optional<DeviceObjects> devices();
 
   /** How a persistent volume claim stands. */
   sealed interface Claim {

@@ -12,10 +12,19 @@ import java.util.List;
  * @param claims persistent volume claims that it mounts, by name
  * @param disks that it mounts without a claim
  * @param features of the node's agent that it depends on
+ * @param devices its ResourceClaims, each once
  */
 public record PodDemand(
     Resources requests, Resources reckoned, List<HostPort> ports, List<String> images, List<VolumeClaim> claims,
-    List<Disk> disks, List<String> features) {
+    List<Disk> disks, List<String> features, List<DeviceClaim> devices) {
+  /**
+   * A ResourceClaim of the pod's namespace.
+   *
+   * @param name empty until it has been generated
+   * @param generated from a template, for this pod
+   */
+  public record DeviceClaim(String name, boolean generated) {}
+
   /**
    * A claim of the pod's namespace.
    *

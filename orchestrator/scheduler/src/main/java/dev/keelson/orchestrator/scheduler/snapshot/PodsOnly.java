@@ -1,11 +1,17 @@
 package dev.keelson.orchestrator.scheduler.snapshot;
 
+import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import java.util.Map;
 import java.util.Optional;
 
 /** A cluster that has nothing but pods and nodes. Tests and benchmarks override what they need. */
 public class PodsOnly implements ClusterObjects {
+  @Override
+  public Optional<DeviceObjects> devices() {
+    return Optional.empty();
+  }
+
   @Override
   public Optional<LabelSelector> siblings(PodInfo pod) {
     return Optional.empty();

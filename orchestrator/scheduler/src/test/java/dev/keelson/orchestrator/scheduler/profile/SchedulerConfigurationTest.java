@@ -35,9 +35,10 @@ final class SchedulerConfigurationTest {
 
     assertEquals(List.of("NodeUnschedulable", "NodeName", "TaintToleration", "NodeAffinity", "NodePorts",
         "NodeResourcesFit", "VolumeRestrictions", "NodeVolumeLimits", "VolumeBinding", "VolumeZone",
-        "PodTopologySpread", "InterPodAffinity", "NodeDeclaredFeatures"), filters(profile));
+        "PodTopologySpread", "InterPodAffinity", "DynamicResources", "NodeDeclaredFeatures"), filters(profile));
     assertEquals(List.of("TaintToleration=3", "NodeAffinity=2", "NodeResourcesFit=1", "PodTopologySpread=2",
-        "InterPodAffinity=2", "NodeResourcesBalancedAllocation=1", "ImageLocality=1"), scores(profile));
+        "InterPodAffinity=2", "DynamicResources=2", "NodeResourcesBalancedAllocation=1", "ImageLocality=1"),
+        scores(profile));
     assertTrue(profile.preempts());
     assertTrue(usual.leaderElect());
     assertEquals(Duration.ofSeconds(1), usual.backoffMin());

@@ -81,7 +81,7 @@ public final class NodeAffinity implements Filter, Score {
           objection(constraints, before).isPresent() && objection(constraints, after).isEmpty();
       case Change.PodItselfChanged _ -> true;
       case Change.NodeRemoved _, Change.PodPlaced _, Change.PodChanged _, Change.PodGone _,
-          Change.VolumesChanged _ -> false;
+          Change.VolumesChanged _, Change.DevicesChanged _ -> false;
     };
   }
 

@@ -43,7 +43,7 @@ public final class NodePorts implements Filter {
       case Change.NodeAdded _, Change.PodItselfChanged _ -> true;
       case Change.PodGone(var gone) -> conflict(pod.demand().ports(), gone.demand().ports());
       case Change.NodeChanged _, Change.NodeRemoved _, Change.PodPlaced _, Change.PodChanged _,
-          Change.VolumesChanged _ -> false;
+          Change.VolumesChanged _, Change.DevicesChanged _ -> false;
     };
   }
 }

@@ -35,7 +35,7 @@ public final class NodeUnschedulable implements Filter {
       case Change.NodeChanged(var before, var after) -> before.unschedulable() && !after.unschedulable();
       case Change.PodItselfChanged _ -> true;
       case Change.NodeRemoved _, Change.PodPlaced _, Change.PodChanged _, Change.PodGone _,
-          Change.VolumesChanged _ -> false;
+          Change.VolumesChanged _, Change.DevicesChanged _ -> false;
     };
   }
 }

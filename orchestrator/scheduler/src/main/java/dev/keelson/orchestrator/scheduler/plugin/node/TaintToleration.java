@@ -44,7 +44,7 @@ public final class TaintToleration implements Filter, Score {
           objection(pod, before).isPresent() && objection(pod, after).isEmpty();
       case Change.PodItselfChanged _ -> true;
       case Change.NodeRemoved _, Change.PodPlaced _, Change.PodChanged _, Change.PodGone _,
-          Change.VolumesChanged _ -> false;
+          Change.VolumesChanged _, Change.DevicesChanged _ -> false;
     };
   }
 

@@ -90,7 +90,7 @@ public final class NodeResourcesFit implements Filter, Score {
       case Change.PodChanged(var before, var after) ->
           !before.demand().requests().equals(after.demand().requests());
       case Change.PodItselfChanged _ -> true;
-      case Change.NodeRemoved _, Change.PodPlaced _, Change.VolumesChanged _ -> false;
+      case Change.NodeRemoved _, Change.PodPlaced _, Change.VolumesChanged _, Change.DevicesChanged _ -> false;
     };
   }
 

@@ -49,7 +49,7 @@ public final class InterPodAffinity implements Filter, Score {
       case Change.PodPlaced(var other) -> isWanted(pod, other);
       case Change.PodChanged(var before, var after) -> !before.id().labels().equals(after.id().labels());
       case Change.PodGone(var other) -> stoodInTheWay(pod, other);
-      case Change.NodeRemoved _, Change.VolumesChanged _ -> false;
+      case Change.NodeRemoved _, Change.VolumesChanged _, Change.DevicesChanged _ -> false;
     };
   }
 

@@ -86,7 +86,7 @@ public final class PodTopologySpread implements Filter, Score {
       case Change.PodPlaced(var other) -> isCounted(pod, other);
       case Change.PodGone(var other) -> isCounted(pod, other);
       case Change.PodChanged(var before, var after) -> isCounted(pod, before) != isCounted(pod, after);
-      case Change.VolumesChanged _ -> false;
+      case Change.VolumesChanged _, Change.DevicesChanged _ -> false;
     };
   }
 

@@ -65,7 +65,8 @@ public final class NodeVolumeLimits implements Filter {
     return switch (change) {
       case Change.NodeAdded _, Change.PodItselfChanged _, Change.VolumesChanged _ -> true;
       case Change.PodGone(var gone) -> !gone.demand().claims().isEmpty();
-      case Change.NodeChanged _, Change.NodeRemoved _, Change.PodPlaced _, Change.PodChanged _ -> false;
+      case Change.NodeChanged _, Change.NodeRemoved _, Change.PodPlaced _, Change.PodChanged _,
+          Change.DevicesChanged _ -> false;
     };
   }
 }

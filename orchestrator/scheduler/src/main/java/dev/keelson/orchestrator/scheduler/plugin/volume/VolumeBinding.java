@@ -74,7 +74,8 @@ public final class VolumeBinding implements Filter {
     return switch (change) {
       case Change.VolumesChanged _, Change.NodeAdded _, Change.PodItselfChanged _ -> true;
       case Change.NodeChanged(var before, var after) -> !before.labels().equals(after.labels());
-      case Change.NodeRemoved _, Change.PodPlaced _, Change.PodChanged _, Change.PodGone _ -> false;
+      case Change.NodeRemoved _, Change.PodPlaced _, Change.PodChanged _, Change.PodGone _,
+          Change.DevicesChanged _ -> false;
     };
   }
 }

@@ -70,7 +70,8 @@ public final class VolumeRestrictions implements Filter {
       case Change.NodeAdded _, Change.PodItselfChanged _, Change.VolumesChanged _ -> true;
       case Change.PodGone(var gone) -> pod.demand().disturbs(gone.demand())
           || uses(gone, pod, pod.demand().claims().stream().map(VolumeClaim::name).collect(Collectors.toSet()));
-      case Change.NodeChanged _, Change.NodeRemoved _, Change.PodPlaced _, Change.PodChanged _ -> false;
+      case Change.NodeChanged _, Change.NodeRemoved _, Change.PodPlaced _, Change.PodChanged _,
+          Change.DevicesChanged _ -> false;
     };
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.scheduler.snapshot.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,16 @@ import java.util.Optional;
  */
 public record NodeTerm(LabelSelector labels, LabelSelector fields) {
   private static final String NAME = "metadata.name";
+
+  /** Reads the terms of a valid {@code NodeSelector}. */
+  public static List<NodeTerm> allOf(JsonNode selector) {
+    return selector.path("nodeSelectorTerms").valueStream().map(NodeTerm::of).toList();
+  }
+
+  public static NodeTerm of(JsonNode term) {
+    return new NodeTerm(LabelSelector.ofNodeSelector(term.path("matchExpressions")),
+        LabelSelector.ofNodeSelector(term.path("matchFields")));
+  }
 
   public boolean matches(NodeFacts node) {
     return !(labels.isEverything() && fields.isEverything()) && labels.matches(node.labels())

@@ -49,10 +49,10 @@ public final class ConstraintReader {
       return NodeAffinityTerms.NONE;
     }
     var required = affinity.has(REQUIRED)
-        ? Optional.of(SelectorReader.nodeTerms(affinity.path(REQUIRED)))
+        ? Optional.of(NodeTerm.allOf(affinity.path(REQUIRED)))
         : Optional.<List<NodeTerm>>empty();
     return new NodeAffinityTerms(LabelSelector.EVERYTHING, required, list(affinity.path(PREFERRED),
-        each -> new Weighted<>(each.path("weight").asInt(), SelectorReader.nodeTerm(each.path("preference")))));
+        each -> new Weighted<>(each.path("weight").asInt(), NodeTerm.of(each.path("preference")))));
   }
 
   private List<Toleration> tolerations() {

@@ -17,6 +17,7 @@ import dev.keelson.orchestrator.value.Quantity;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +53,23 @@ public final class PodReader {
     var containers = Stream.concat(Containers.initial(spec).stream(), Containers.regular(spec).stream()).toList();
     return new PodDemand(Resources.of(PodAmounts.requests(spec)), Resources.of(PodAmounts.requests(spec, LITTLE)),
         ports(spec), containers.stream().map(container -> image(container.path("image").asText(""))).toList(),
-        claims(pod), DiskReader.disks(spec), NodeFeatures.neededBy(spec));
+        claims(pod), DiskReader.disks(spec), NodeFeatures.neededBy(spec),
+        spec.has("resourceClaims") ? deviceClaims(pod) : List.of());
+  }
+
+  /** An entry in the status without a name means that the pod needs no claim for it. */
+  private static List<PodDemand.DeviceClaim> deviceClaims(JsonNode pod) {
+    var claims = new LinkedHashMap<String, PodDemand.DeviceClaim>();
+    for (var entry : pod.path("spec").path("resourceClaims")) {
+      boolean generated = !entry.hasNonNull("resourceClaimName");
+      var source = !generated ? Optional.of(entry) : pod.path("status").path("resourceClaimStatuses").valueStream()
+          .filter(status -> status.path("name").equals(entry.path("name"))).findFirst();
+      var name = source.map(each -> each.path("resourceClaimName").asText("")).orElse("");
+      if (source.isEmpty() || !name.isEmpty()) {
+        claims.putIfAbsent(name, new PodDemand.DeviceClaim(name, generated));
+      }
+    }
+    return List.copyOf(claims.values());
   }
 
   /** Initial containers give theirs back, unless they stay (sidecars). */

@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.scheduler.snapshot.read;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.scheduler.snapshot.node.NodeTerm;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.selector.Operator;
 import dev.keelson.orchestrator.selector.Requirement;
@@ -11,21 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Reads selectors of nodes and pods from valid JSON. */
-public final class SelectorReader {
+/** Reads selectors of pods from valid JSON. */
+final class SelectorReader {
   private SelectorReader() {}
-
-  /** Terms of a {@code NodeSelector}. */
-  public static List<NodeTerm> nodeTerms(JsonNode selector) {
-    var terms = new ArrayList<NodeTerm>();
-    selector.path("nodeSelectorTerms").forEach(term -> terms.add(nodeTerm(term)));
-    return List.copyOf(terms);
-  }
-
-  static NodeTerm nodeTerm(JsonNode term) {
-    return new NodeTerm(LabelSelector.ofNodeSelector(term.path("matchExpressions")),
-        LabelSelector.ofNodeSelector(term.path("matchFields")));
-  }
 
   static List<String> values(JsonNode array) {
     var values = new ArrayList<String>();

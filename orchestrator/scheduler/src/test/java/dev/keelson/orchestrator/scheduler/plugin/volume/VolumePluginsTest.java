@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 import dev.keelson.orchestrator.scheduler.snapshot.VolumeFacts;
 import dev.keelson.orchestrator.scheduler.snapshot.VolumeFacts.Attachment;
 import dev.keelson.orchestrator.scheduler.snapshot.VolumeTopology;
+import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeTerm;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import java.util.List;
@@ -27,6 +28,11 @@ final class VolumePluginsTest {
 
   /** Claims by name; one called {@code exclusive} is for one pod at a time. */
   private record World(Map<String, Claim> claims, Map<String, Integer> attachmentsMax) implements ClusterObjects {
+    @Override
+    public Optional<DeviceObjects> devices() {
+      return Optional.empty();
+    }
+
     @Override
     public Optional<LabelSelector> siblings(PodInfo pod) {
       return Optional.empty();

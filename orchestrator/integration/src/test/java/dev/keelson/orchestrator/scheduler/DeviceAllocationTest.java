@@ -1,0 +1,105 @@
+package dev.keelson.orchestrator.scheduler;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.object.Metadata;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The scheduler allocates devices through a real API server. */
+final class DeviceAllocationTest {
+  @TempDir
+  private Path directory;
+
+  private static void node(SmallCluster cluster, String name, String devices) {
+    cluster.node(name, "cpu: 2, memory: 4Gi, pods: 20");
+    cluster.admin().create(ResourceTypes.RESOURCE_SLICES, "", Yaml.object("""
+        {metadata: {name: %s}, spec: {driver: gpu.example, nodeName: %s, devices: [%s],
+         pool: {name: %s, generation: 1, resourceSliceCount: 1}}}""".formatted(name, name, devices, name)));
+  }
+
+  private static void deviceClass(SmallCluster cluster) {
+    cluster.admin().create(ResourceTypes.DEVICE_CLASSES, "", Yaml.object("{metadata: {name: gpu}, spec: {}}"));
+  }
+
+  private static void newClaim(SmallCluster cluster, String name) {
+    cluster.admin().create(ResourceTypes.RESOURCE_CLAIMS, "default", Yaml.object(
+        "{metadata: {name: " + name + "}, spec: {devices: {requests: [{name: r, exactly: {deviceClassName: gpu}}]}}}"));
+  }
+
+  private static ObjectNode claim(SmallCluster cluster, String name) {
+    return cluster.admin().get(ResourceTypes.RESOURCE_CLAIMS, new ObjectKey("default", name));
+  }
+
+  private static void pod(SmallCluster cluster, String name, String claim) {
+    cluster.pod(name, "", "resourceClaims: [{name: c, resourceClaimName: " + claim + "}]");
+  }
+
+  private static void report(SmallCluster cluster, String device, String condition) {
+    var claim = claim(cluster, "c");
+    claim.withObjectProperty("status").set("devices", Yaml.node("""
+        [{driver: gpu.example, pool: n1, device: %s,
+          conditions: [{type: %s, status: 'True', reason: Test, lastTransitionTime: '2026-01-01T00:00:00Z'}]}]
+        """.formatted(device, condition)));
+    cluster.admin().updateStatus(ResourceTypes.RESOURCE_CLAIMS, claim);
+  }
+
+  @Test
+  void no_device_is_allocated_twice_also_by_the_next_leader() throws InterruptedException {
+    try (var cluster = new SmallCluster(directory)) {
+      deviceClass(cluster);
+      node(cluster, "n1", "{name: a}, {name: b}, {name: c}");
+      var names = List.of("p0", "p1", "p2", "p3");
+      for (var name : names) {
+        newClaim(cluster, name);
+        pod(cluster, name, name);
+      }
+      var first = cluster.startScheduler(1);
+      cluster.await("three bound", () -> names.stream().filter(name -> !cluster.nodeOf(name).isEmpty()).count() == 3);
+      first.close();
+      var bound = names.stream().filter(name -> !cluster.nodeOf(name).isEmpty()).toList();
+      assertEquals(List.of("a", "b", "c"),
+          bound.stream().map(name -> claim(cluster, name).findPath("device").asText()).sorted().toList());
+      assertEquals(List.of("resource.kubernetes.io/delete-protection"),
+          Metadata.finalizers(claim(cluster, bound.getFirst())));
+
+      cluster.startScheduler(2);
+      newClaim(cluster, "late");
+      pod(cluster, "late", "late");
+      pod(cluster, "sharing", bound.getFirst());
+      cluster.await("late waits", () -> cluster.condition("late").contains("1 cannot allocate all claims"));
+      cluster.await("shared", () -> cluster.nodeOf("sharing").equals("n1"));
+      assertEquals(2, claim(cluster, bound.getFirst()).path("status").path("reservedFor").size());
+      node(cluster, "n2", "{name: a}, {name: b}");
+      cluster.await("all bound", () -> cluster.podInfos().stream().noneMatch(pod -> pod.placement().node().isEmpty()));
+    }
+  }
+
+  @Test
+  void a_pod_waits_for_binding_conditions_and_gets_another_device_after_a_failure() throws InterruptedException {
+    try (var cluster = new SmallCluster(directory)) {
+      var conditions = "bindingConditions: [Attached], bindingFailureConditions: [Broken]";
+      deviceClass(cluster);
+      node(cluster, "n1", "{name: a, " + conditions + "}, {name: b, " + conditions + "}");
+      newClaim(cluster, "c");
+      pod(cluster, "p", "c");
+      cluster.startScheduler(1);
+      cluster.await("a allocated", () -> claim(cluster, "c").findPath("device").asText().equals("a"));
+
+      cluster.admin().patch(ResourceTypes.RESOURCE_SLICES, ObjectKey.of("n1"),
+          Patch.merge(Yaml.node("{spec: {devices: [{name: b, " + conditions + "}]}}")));
+      report(cluster, "a", "Broken");
+      cluster.await("b allocated", () -> claim(cluster, "c").findPath("device").asText().equals("b"));
+      assertEquals("", cluster.nodeOf("p"));
+      report(cluster, "b", "Attached");
+      cluster.await("bound", () -> cluster.nodeOf("p").equals("n1"));
+    }
+  }
+}

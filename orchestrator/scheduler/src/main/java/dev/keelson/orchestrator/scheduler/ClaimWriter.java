@@ -1,0 +1,127 @@
+package dev.keelson.orchestrator.scheduler;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.scheduler.plugin.device.PodClaims;
+import dev.keelson.orchestrator.scheduler.plugin.device.PodClaims.Reservation;
+import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.value.Times;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes allocations and reservations to ResourceClaims, each with the claim's version as a precondition. */
+final class ClaimWriter {
+  private static final Logger LOG = LoggerFactory.getLogger(ClaimWriter.class);
+  private static final String FINALIZER = "resource.kubernetes.io/delete-protection";
+
+  /** Pods that share a claim conflict with each other. */
+  private static final int ATTEMPTS_MAX = 8;
+
+  private final ApiClient client;
+  private final InstantSource clock;
+
+  /** What came of a reservation. */
+  enum Outcome {
+    WRITTEN,
+    REFUSED,
+    /** The server may have written it, or may still do so. */
+    UNKNOWN
+  }
+
+  /** {@code version} is the first one of the claim that shows the outcome. */
+  record Write(Reservation reservation, Outcome outcome, long version) {}
+
+  ClaimWriter(ApiClient client, InstantSource clock) {
+    this.client = client;
+    this.clock = clock;
+  }
+
+  static long version(JsonNode claim) {
+    return Long.parseLong(Metadata.resourceVersion(claim));
+  }
+
+  /** One result for each; nothing is written after the first failure. */
+  List<Write> reserve(PodInfo pod, List<Reservation> reservations) {
+    var writes = new ArrayList<Write>();
+    for (var reservation : reservations) {
+      writes.add(writes.isEmpty() || writes.getLast().outcome() == Outcome.WRITTEN
+          ? reserve(pod, reservation) : new Write(reservation, Outcome.REFUSED, 0));
+    }
+    return writes;
+  }
+
+  private Write reserve(PodInfo pod, Reservation reservation) {
+    var claim = reservation.claim();
+    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      boolean writing = false;
+      try {
+        // Only the server can confirm a reservation that the cache has.
+        if (attempt > 0 || PodClaims.isReservedFor(claim, pod)) {
+          claim = client.get(ResourceTypes.RESOURCE_CLAIMS, ObjectKey.of(claim));
+        }
+        if (!isAsDecided(claim, reservation)) {
+          break;
+        }
+        if (!PodClaims.isReservedFor(claim, pod)) {
+          claim = reservation.allocation().isPresent() ? protect(claim) : claim;
+          writing = true;
+          claim = client.updateStatus(ResourceTypes.RESOURCE_CLAIMS, reserved(claim, pod, reservation));
+        }
+        return new Write(reservation, Outcome.WRITTEN, version(claim));
+      } catch (Refusal | Unreachable failed) {
+        LOG.debug("Failed to reserve ResourceClaim {}: {}", ObjectKey.of(claim), failed.getMessage());
+        if (writing && !(failed instanceof Refusal refusal && refusal.code() < 500)) {
+          return new Write(reservation, Outcome.UNKNOWN, version(claim) + 1);
+        }
+        if (!(failed instanceof Refusal refusal && refusal.reason() == Reason.CONFLICT)) {
+          return new Write(reservation, Outcome.REFUSED, 0);
+        }
+      }
+    }
+    return new Write(reservation, Outcome.REFUSED, 0);
+  }
+
+  private static boolean isAsDecided(ObjectNode claim, Reservation reservation) {
+    return Metadata.uid(claim).equals(Metadata.uid(reservation.claim())) && !Metadata.isDeleting(claim)
+        && claim.path("status").path("allocation").equals(reservation.claim().path("status").path("allocation"));
+  }
+
+  private ObjectNode protect(ObjectNode claim) {
+    if (Metadata.finalizers(claim).contains(FINALIZER)) {
+      return claim;
+    }
+    var updated = claim.deepCopy();
+    Metadata.of(updated).withArrayProperty("finalizers").add(FINALIZER);
+    return client.update(ResourceTypes.RESOURCE_CLAIMS, updated);
+  }
+
+  private ObjectNode reserved(ObjectNode claim, PodInfo pod, Reservation reservation) {
+    var updated = claim.deepCopy();
+    var status = updated.withObjectProperty("status");
+    reservation.allocation().ifPresent(allocation ->
+        status.set("allocation", allocation.deepCopy().put("allocationTimestamp", Times.seconds(clock.instant()))));
+    status.withArrayProperty("reservedFor").addObject().put("resource", "pods").put("name", pod.id().name())
+        .put("uid", pod.uid());
+    return updated;
+  }
+
+  /** Frees the devices of a claim, unless a binding of the pod that seemed to fail has succeeded. */
+  void deallocate(ObjectNode claim, PodInfo pod) {
+    var stored = client.get(ResourceTypes.PODS, new ObjectKey(pod.id().namespace(), pod.id().name()));
+    if (stored.path("spec").path("nodeName").asText("").isEmpty()) {
+      var updated = claim.deepCopy();
+      updated.putObject("status");
+      client.updateStatus(ResourceTypes.RESOURCE_CLAIMS, updated);
+    }
+  }
+}

@@ -1,0 +1,150 @@
+package dev.keelson.orchestrator.scheduler;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.scheduler.ClaimWriter.Outcome;
+import dev.keelson.orchestrator.scheduler.ClaimWriter.Write;
+import dev.keelson.orchestrator.scheduler.plugin.device.BindingConditions;
+import dev.keelson.orchestrator.scheduler.plugin.device.PodClaims;
+import dev.keelson.orchestrator.scheduler.plugin.device.PodClaims.Reservation;
+import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
+import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Allocates and reserves the claims of a pod before the pod is bound, and waits for the binding conditions of their
+ * devices. Devices count as allocated from the decision until the informer shows its outcome. Owned by the scheduling
+ * thread, except for writing.
+ */
+final class DeviceBinder {
+  /** kube-scheduler's bindingTimeout. */
+  private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+  /** Longer than an API server works on a request. */
+  private static final Duration DOUBT = Duration.ofSeconds(70);
+
+  private final ApiClient client;
+  private final InstantSource clock;
+  private final InformedDevices devices;
+  private final ClaimWriter writer;
+  private final List<Unseen> unseen = new ArrayList<>();
+  private final List<Wait> waits = new ArrayList<>();
+
+  /** Whether the informer is known to have all allocations, except the assumed ones. */
+  private boolean current;
+
+  /** An allocation that has been sent, and is still assumed. */
+  private record Unseen(Write write, Instant sent) {}
+
+  /** A pod that is assumed on a node. */
+  record Assignment(PodInfo pod, ObjectNode object, NodeInfo node) {}
+
+  private record Wait(Assignment assignment, List<Write> writes, Instant end) {}
+
+  /**
+   * A pod that waits no more.
+   *
+   * @param abandoned claims whose devices were not prepared in time
+   */
+  record Ended(Assignment assignment, boolean ready, List<ObjectNode> abandoned) {}
+
+  DeviceBinder(ApiClient client, InstantSource clock, InformedDevices devices) {
+    this.client = client;
+    this.clock = clock;
+    this.devices = devices;
+    this.writer = new ClaimWriter(client, clock);
+  }
+
+  /**
+   * Whether devices can be allocated. The informer may lag behind what the previous leader has written, so it is
+   * compared with the server once.
+   */
+  boolean isCurrent() {
+    current = current || (devices.isSynced() && client.list(ResourceTypes.RESOURCE_CLAIMS, Selection.ALL).items()
+        .stream().filter(claim -> claim.path("status").has("allocation")).allMatch(claim -> devices.current(claim)
+            .filter(cached -> ClaimWriter.version(cached) >= ClaimWriter.version(claim)
+                || cached.path("status").path("allocation").equals(claim.path("status").path("allocation")))
+            .isPresent()));
+    return current;
+  }
+
+  /** Assumes the allocations, and returns the request that writes them. Its result goes to {@link #await}. */
+  Supplier<List<Write>> order(PodInfo pod, List<Reservation> reservations) {
+    reservations.forEach(each -> each.allocation().ifPresent(allocation -> devices.assume(each.claim(), allocation)));
+    return () -> writer.reserve(pod, reservations);
+  }
+
+  Runnable deallocation(ObjectNode claim, PodInfo pod) {
+    return () -> writer.deallocate(claim, pod);
+  }
+
+  void await(Assignment assignment, List<Write> writes) {
+    var now = clock.instant();
+    writes.stream().filter(write -> write.reservation().allocation().isPresent())
+        .forEach(write -> unseen.add(new Unseen(write, now)));
+    waits.add(new Wait(assignment, writes, now.plus(PATIENCE)));
+  }
+
+  /** Forgets the allocations whose outcome the informer shows. Returns whether that has freed devices. */
+  boolean settle() {
+    boolean freed = false;
+    for (var each = unseen.iterator(); each.hasNext(); ) {
+      var entry = each.next();
+      var claim = entry.write().reservation().claim();
+      var cached = devices.current(claim);
+      boolean seen = cached.isEmpty() || ClaimWriter.version(cached.get()) >= entry.write().version();
+      boolean lost = entry.write().outcome() == Outcome.UNKNOWN && clock.instant().isAfter(entry.sent().plus(DOUBT));
+      if (seen || lost) {
+        each.remove();
+        devices.forget(claim);
+        current &= seen;
+        freed |= cached.filter(object -> object.path("status").has("allocation")).isEmpty();
+      }
+    }
+    return freed;
+  }
+
+  /** The pods that need not wait any longer, because claims have changed or time has passed. */
+  List<Ended> look() {
+    if (waits.isEmpty()) {
+      return List.of();
+    }
+    var ended = new ArrayList<Ended>();
+    waits.removeIf(wait -> end(wait).map(ended::add).orElse(false));
+    return List.copyOf(ended);
+  }
+
+  private Optional<Ended> end(Wait wait) {
+    var pod = wait.assignment().pod();
+    var states = wait.writes().stream().map(write -> state(write, pod)).toList();
+    if (!states.contains(BindingConditions.PENDING) || states.contains(BindingConditions.FAILED)) {
+      return Optional.of(new Ended(wait.assignment(), !states.contains(BindingConditions.FAILED), List.of()));
+    }
+    if (clock.instant().isBefore(wait.end())) {
+      return Optional.empty();
+    }
+    return Optional.of(new Ended(wait.assignment(), false, wait.writes().stream()
+        .flatMap(write -> devices.current(write.reservation().claim()).stream())
+        .filter(claim -> BindingConditions.of(claim) != BindingConditions.MET && PodClaims.isOnlyFor(claim, pod))
+        .toList()));
+  }
+
+  private BindingConditions state(Write write, PodInfo pod) {
+    var cached = devices.current(write.reservation().claim());
+    if (write.outcome() != Outcome.WRITTEN || cached.isEmpty()) {
+      return BindingConditions.FAILED;
+    }
+    if (ClaimWriter.version(cached.get()) < write.version()) {
+      return BindingConditions.PENDING;
+    }
+    return PodClaims.isReservedFor(cached.get(), pod) ? BindingConditions.of(cached.get()) : BindingConditions.FAILED;
+  }
+}

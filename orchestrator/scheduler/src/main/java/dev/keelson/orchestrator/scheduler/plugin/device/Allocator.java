@@ -1,0 +1,217 @@
+package dev.keelson.orchestrator.scheduler.plugin.device;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.cel.Budget;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.scheduler.snapshot.device.Device;
+import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
+import dev.keelson.orchestrator.scheduler.snapshot.device.Inventory;
+import dev.keelson.orchestrator.scheduler.snapshot.device.Selectors;
+import dev.keelson.orchestrator.scheduler.snapshot.device.Usage;
+import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Searches devices for claims, depth first and in the order of the inventory. Owned by one attempt for one pod. */
+final class Allocator {
+  /** Devices of one claim, as the API limits them. */
+  static final int RESULTS_MAX = 32;
+
+  /** Devices that are tried on one node, and on all nodes: about a second. Constraints make the search exponential. */
+  private static final int NODE_STEPS_MAX = 100_000;
+  private static final int STEPS_MAX = 2_000_000;
+
+  private final Inventory inventory;
+  private final Selectors selectors;
+  private final Usage usage;
+  private final Budget budget = new Budget(Budget.RULES);
+  private final List<ObjectNode> claims;
+
+  /** The requests of all claims. */
+  private final List<Need> needs = new ArrayList<>();
+
+  private int steps;
+
+  /** A request of the claim with that index. */
+  private record Need(int claim, List<Request> alternatives) {}
+
+  /**
+   * The devices that come into question for a request.
+   *
+   * @param failure of a selector on the device behind these; it counts only if these are not enough
+   */
+  private record Candidates(List<Pick> picks, Optional<Unallocatable> failure) {}
+
+  /** Throws an {@link Unallocatable} if no node could satisfy the claims. */
+  Allocator(List<ObjectNode> claims, DeviceObjects objects) {
+    this.claims = claims;
+    var classes = objects.classes();
+    for (int i = 0; i < claims.size(); i++) {
+      long least = 0;
+      for (var request : claims.get(i).path("spec").path("devices").path("requests")) {
+        var alternatives = Request.alternatives(request, classes);
+        needs.add(new Need(i, alternatives));
+        least += alternatives.stream().mapToLong(each -> Math.min(each.count(), Integer.MAX_VALUE)).min().orElseThrow();
+      }
+      if (least > RESULTS_MAX) {
+        throw new Unallocatable("claim " + Metadata.name(claims.get(i)) + ": number of requested devices " + least
+            + " exceeds the claim limit of " + RESULTS_MAX);
+      }
+    }
+    inventory = objects.inventory();
+    selectors = objects.selectors();
+    usage = new Usage(inventory, objects.allocations());
+  }
+
+  boolean hasAlternatives() {
+    return needs.stream().anyMatch(need -> need.alternatives().size() > 1);
+  }
+
+  /**
+   * The devices of each claim, in the order of the claims; empty if the node has too few.
+   *
+   * @throws Unallocatable if that cannot be decided
+   */
+  Optional<List<List<Pick>>> on(NodeFacts node) {
+    var search = new Search(node);
+    try {
+      if (search.hasEnough() && search.satisfy(0)) {
+        return Optional.of(search.chosen.stream().map(List::copyOf).toList());
+      }
+    } finally {
+      search.chosen.forEach(picks -> search.undo(picks, 0));
+    }
+    var pool = inventory.unusablePool(node);
+    if (pool.isPresent()) {
+      throw new Unallocatable("cannot allocate all claims: a resource pool is incomplete or invalid");
+    }
+    return Optional.empty();
+  }
+
+  /** On one node. */
+  private final class Search {
+    private final NodeFacts node;
+    private final List<Device> devices;
+    private final int stepsMax = Math.min(steps + NODE_STEPS_MAX, STEPS_MAX);
+    private final List<List<Pick>> chosen = claims.stream().<List<Pick>>map(_ -> new ArrayList<>()).toList();
+    private final IdentityHashMap<Request, Candidates> known = new IdentityHashMap<>();
+
+    /** What was open before the search took any. */
+    private final Set<Device> open;
+
+    Search(NodeFacts node) {
+      this.node = node;
+      this.devices = inventory.on(node);
+      this.open = devices.stream().filter(usage::isOpen).collect(Collectors.toSet());
+    }
+
+    /** Spares the search all permutations when several requests compete for too few devices. */
+    boolean hasEnough() {
+      var plain = needs.stream().map(Need::alternatives).filter(all -> all.size() == 1).map(List::getFirst)
+          .filter(request -> !request.isAdmin() && !request.isForAll()).toList();
+      var suitable = plain.stream().flatMap(request -> candidates(request).picks().stream()).map(Pick::device)
+          .collect(Collectors.toSet());
+      return suitable.size() >= plain.stream().mapToLong(Request::count).sum()
+          || suitable.stream().anyMatch(Device::isShareable)
+          || plain.stream().anyMatch(request -> candidates(request).failure().isPresent());
+    }
+
+    /** Satisfies this need and all later ones, or leaves everything as it was. */
+    boolean satisfy(int index) {
+      if (index == needs.size()) {
+        return true;
+      }
+      var need = needs.get(index);
+      for (var request : need.alternatives()) {
+        var candidates = candidates(request);
+        long count = request.isForAll() ? candidates.picks().size() : request.count();
+        if (count > 0 && count <= RESULTS_MAX - chosen.get(need.claim()).size()
+            && choose(index, candidates.picks(), 0, count)) {
+          return true;
+        }
+        if (candidates.failure().isPresent()) {
+          throw candidates.failure().get();
+        }
+      }
+      return false;
+    }
+
+    /** Tries combinations, not permutations: each further device comes from behind the one before. */
+    private boolean choose(int index, List<Pick> candidates, int from, long missing) {
+      if (missing == 0) {
+        return satisfy(index + 1);
+      }
+      int claim = needs.get(index).claim();
+      var picks = chosen.get(claim);
+      var constraints = claims.get(claim).path("spec").path("devices").path("constraints");
+      int before = picks.size();
+      for (int i = from; i + missing <= candidates.size(); i++) {
+        step();
+        var pick = candidates.get(i);
+        if (isFree(pick) && pick.goesWith(picks, constraints)) {
+          take(picks, pick);
+          if (choose(index, candidates, i + 1, missing - 1)) {
+            return true;
+          }
+          undo(picks, before);
+        }
+      }
+      return false;
+    }
+
+    private void step() {
+      if (++steps > stepsMax) {
+        throw new Unallocatable("gave up searching for devices: the claims allow too many combinations");
+      }
+    }
+
+    private boolean isFree(Pick pick) {
+      return pick.request().tolerates(pick.device()) && (pick.request().isAdmin()
+          || (usage.isOpen(pick.device()) && usage.hasRoom(pick.device(), pick.consumed())));
+    }
+
+    private void take(List<Pick> picks, Pick pick) {
+      picks.add(pick);
+      if (!pick.request().isAdmin()) {
+        usage.take(pick.device().id(), pick.device().isShareable(), pick.consumed());
+      }
+    }
+
+    void undo(List<Pick> picks, int size) {
+      while (picks.size() > size) {
+        var pick = picks.removeLast();
+        if (!pick.request().isAdmin()) {
+          usage.giveBack(pick.device().id(), pick.consumed());
+        }
+      }
+    }
+
+    private Candidates candidates(Request request) {
+      return known.computeIfAbsent(request, this::find);
+    }
+
+    /** A request for all devices also selects those that it cannot have, and so fails. */
+    private Candidates find(Request request) {
+      var pool = request.isForAll() ? inventory.unusablePool(node) : Optional.<String>empty();
+      if (pool.isPresent()) {
+        throw new Unallocatable("request " + request.name() + ": asks for all devices, but " + pool.get());
+      }
+      var picks = new ArrayList<Pick>();
+      try {
+        for (var device : devices) {
+          if ((request.isForAll() || ((request.isAdmin() || open.contains(device)) && request.tolerates(device)))
+              && request.selects(device, selectors, budget)) {
+            Pick.of(request, device).ifPresent(picks::add);
+          }
+        }
+      } catch (Unallocatable failure) {
+        return new Candidates(request.isForAll() ? List.of() : picks, Optional.of(failure));
+      }
+      return new Candidates(picks, Optional.empty());
+    }
+  }
+}

@@ -1,0 +1,160 @@
+package dev.keelson.orchestrator.scheduler.plugin.device;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.scheduler.snapshot.PodDemand;
+import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
+import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
+import dev.keelson.orchestrator.scheduler.snapshot.device.Reach;
+import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The ResourceClaims of a pod, as they are during one attempt to schedule it. */
+public final class PodClaims {
+  /** Consumers of one claim, as the API limits them. */
+  private static final int RESERVED_MAX = 256;
+
+  public static final String UNAVAILABLE = "resourceclaim not available on the node";
+  public static final String TOO_FEW = "cannot allocate all claims";
+
+  private final List<Allocated> allocated = new ArrayList<>();
+  private final List<ObjectNode> pending = new ArrayList<>();
+  private final Optional<Allocator> allocator;
+
+  /** Only the first is shown: the others may differ from node to node, and would make the message long. */
+  private Optional<String> failure = Optional.empty();
+
+  /**
+   * A claim to reserve for the pod.
+   *
+   * @param allocation to write; empty if the claim has one
+   */
+  public record Reservation(ObjectNode claim, Optional<ObjectNode> allocation) {}
+
+  private record Allocated(ObjectNode claim, Reach reach, boolean failed) {
+    boolean isAvailableOn(NodeFacts node) {
+      return !failed && reach.includes(node);
+    }
+  }
+
+  /** Throws an {@link Unallocatable} if the pod has to wait, whatever the node. */
+  PodClaims(PodInfo pod, DeviceObjects objects) {
+    for (var wanted : pod.demand().devices()) {
+      var claim = claim(pod, wanted, objects);
+      var status = claim.path("status");
+      if (status.has("allocation")) {
+        if (status.path("reservedFor").size() >= RESERVED_MAX && !isReservedFor(claim, pod)) {
+          throw new Unallocatable("resourceclaim in use");
+        }
+        allocated.add(new Allocated(claim, Reach.of(status.path("allocation")),
+            BindingConditions.of(claim) == BindingConditions.FAILED));
+      } else if (objects.isBeingAllocated(claim)) {
+        throw new Unallocatable("resource claim " + pod.id().namespace() + "/" + wanted.name()
+            + " is in the process of being allocated");
+      } else {
+        pending.add(claim);
+      }
+    }
+    allocator = pending.isEmpty() ? Optional.empty() : Optional.of(new Allocator(pending, objects));
+  }
+
+  private static ObjectNode claim(PodInfo pod, PodDemand.DeviceClaim wanted, DeviceObjects objects) {
+    if (wanted.name().isEmpty()) {
+      throw new Unallocatable("pod \"" + pod.id().path() + "\": ResourceClaim not created yet");
+    }
+    var claim = objects.resourceClaim(pod.id().namespace(), wanted.name()).orElseThrow(() ->
+        new Unallocatable("could not find ResourceClaim \"" + pod.id().namespace() + "/" + wanted.name() + "\""));
+    if (Metadata.isDeleting(claim)) {
+      throw new Unallocatable("resourceclaim \"" + wanted.name() + "\" is being deleted");
+    }
+    if (wanted.generated() && claim.path("metadata").path("ownerReferences").valueStream()
+        .noneMatch(owner -> owner.path("controller").asBoolean() && owner.path("uid").asText().equals(pod.uid()))) {
+      throw new Unallocatable("ResourceClaim " + pod.id().namespace() + "/" + wanted.name()
+          + " was not created for pod " + pod.id().path() + " (pod is not owner)");
+    }
+    return claim;
+  }
+
+  public static boolean isReservedFor(JsonNode claim, PodInfo pod) {
+    return claim.path("status").path("reservedFor").valueStream()
+        .anyMatch(consumer -> consumer.path("uid").asText().equals(pod.uid()));
+  }
+
+  /** Whether nothing but this pod would lose the claim's devices. */
+  public static boolean isOnlyFor(JsonNode claim, PodInfo pod) {
+    return claim.path("status").path("reservedFor").size() == (isReservedFor(claim, pod) ? 1 : 0);
+  }
+
+  /** What has to be written before the pod is bound to the node; empty if it does not fit there (any more). */
+  public static Optional<List<Reservation>> reservations(PodInfo pod, DeviceObjects objects, NodeFacts node) {
+    try {
+      return new PodClaims(pod, objects).reservations(node);
+    } catch (Unallocatable _) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<List<Reservation>> reservations(NodeFacts node) {
+    return picks(node).filter(_ -> isAvailableOn(node)).map(picks -> {
+      var all = new ArrayList<Reservation>();
+      allocated.forEach(each -> all.add(new Reservation(each.claim(), Optional.empty())));
+      for (int i = 0; i < pending.size(); i++) {
+        all.add(new Reservation(pending.get(i),
+            Optional.of(AllocationResult.of(pending.get(i), picks.get(i), node.name()))));
+      }
+      return all;
+    });
+  }
+
+  /**
+   * A claim to deallocate, so that the pod can get other devices.
+   *
+   * @param nodes that passed the filters before this plugin
+   */
+  public static Optional<ObjectNode> inTheWay(PodInfo pod, DeviceObjects objects, List<NodeFacts> nodes) {
+    try {
+      return new PodClaims(pod, objects).allocated.stream()
+          .filter(each -> isOnlyFor(each.claim(), pod) && !nodes.stream().allMatch(each::isAvailableOn))
+          .map(Allocated::claim).findFirst();
+    } catch (Unallocatable _) {
+      return Optional.empty();
+    }
+  }
+
+  private boolean isAvailableOn(NodeFacts node) {
+    return allocated.stream().allMatch(each -> each.isAvailableOn(node));
+  }
+
+  private Optional<List<List<Pick>>> picks(NodeFacts node) {
+    return allocator.isEmpty() ? Optional.of(List.of()) : allocator.get().on(node);
+  }
+
+  Optional<String> objection(NodeFacts node) {
+    if (!isAvailableOn(node)) {
+      return Optional.of(UNAVAILABLE);
+    }
+    try {
+      return picks(node).isPresent() ? Optional.empty() : Optional.of(TOO_FEW);
+    } catch (Unallocatable failed) {
+      failure = failure.or(() -> Optional.of(failed.reason()));
+      return failure;
+    }
+  }
+
+  boolean hasAlternatives() {
+    return allocator.filter(Allocator::hasAlternatives).isPresent();
+  }
+
+  /** The sum of the ranks of the alternatives that the node satisfies; empty if it does not fit. */
+  Optional<Integer> ranks(NodeFacts node) {
+    try {
+      return picks(node).map(claims -> claims.stream()
+          .flatMap(picks -> picks.stream().map(Pick::request).distinct()).mapToInt(Request::rank).sum());
+    } catch (Unallocatable _) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,13 @@
+/**
+ * Dynamic resource allocation: a pod runs where the devices of its ResourceClaims are available.
+ *
+ * <p>Enter at {@link dev.keelson.orchestrator.scheduler.plugin.device.DynamicResources}. {@link
+ * dev.keelson.orchestrator.scheduler.plugin.device.PodClaims} has the allocations for a pod on a node; the caller
+ * writes them. No state outlives an attempt to schedule a pod.
+ *
+ * <p>Must not know: where claims and slices are stored, the clock.
+ */
+@NullMarked
+package dev.keelson.orchestrator.scheduler.plugin.device;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,96 @@
+package dev.keelson.orchestrator.scheduler.snapshot.device;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
+import dev.keelson.orchestrator.value.Quantity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The devices that can be allocated: those of pools whose newest generation is complete and consistent. */
+public final class Inventory {
+  /** The key for what is not tied to one node by name. */
+  private static final String SEVERAL = "";
+
+  private final Map<DeviceId, Device> devices = new HashMap<>();
+  private final Map<Supply, Quantity> counters = new HashMap<>();
+  private final Map<String, List<Device>> byNode = new HashMap<>();
+  private final Map<String, List<UnusablePool>> unusable = new HashMap<>();
+
+  private record UnusablePool(Reach reach, String problem) {}
+
+  public Inventory(List<ObjectNode> slices) {
+    var pools = new TreeMap<String, List<JsonNode>>();
+    slices.stream().sorted(Comparator.comparing(Metadata::name)).map(slice -> slice.path("spec")).forEach(spec ->
+        pools.computeIfAbsent(spec.path("driver").asText() + "/" + spec.path("pool").path("name").asText(),
+            _ -> new ArrayList<>()).add(spec));
+    pools.forEach((name, specs) -> {
+      long newest = specs.stream().mapToLong(Inventory::generation).max().orElseThrow();
+      add(name, specs.stream().filter(spec -> generation(spec) == newest).toList());
+    });
+  }
+
+  private static long generation(JsonNode spec) {
+    return spec.path("pool").path("generation").asLong();
+  }
+
+  private void add(String pool, List<JsonNode> specs) {
+    var members = new ArrayList<Device>();
+    var shared = new HashMap<Supply, Quantity>();
+    var sets = new HashSet<String>();
+    boolean valid = true;
+    for (var spec : specs) {
+      spec.path("devices").forEach(device -> members.add(new Device(spec, device)));
+      for (var set : spec.path("sharedCounters")) {
+        valid &= sets.add(set.path("name").asText());
+        shared.putAll(Device.counters(spec, set.path("name").asText(), set));
+      }
+    }
+    valid &= members.stream().map(Device::id).distinct().count() == members.size()
+        && members.stream().allMatch(device -> shared.keySet().containsAll(device.counters().keySet()));
+    boolean complete = specs.size() == specs.getFirst().path("pool").path("resourceSliceCount").asLong();
+    if (complete && valid) {
+      counters.putAll(shared);
+      for (var device : members) {
+        devices.put(device.id(), device);
+        byNode.computeIfAbsent(device.reach().node(), _ -> new ArrayList<>()).add(device);
+      }
+      return;
+    }
+    var problem = "resource pool " + pool + (complete ? " is currently invalid" : " is currently being updated");
+    var ofSlices = specs.stream().filter(spec -> !spec.path("perDeviceNodeSelection").asBoolean()).map(Reach::of);
+    Stream.concat(ofSlices, members.stream().map(Device::reach)).distinct().forEach(reach ->
+        unusable.computeIfAbsent(reach.node(), _ -> new ArrayList<>()).add(new UnusablePool(reach, problem)));
+  }
+
+  /** In the order in which they are tried: those that need no preparation before binding first, local ones first. */
+  public List<Device> on(NodeFacts node) {
+    return near(byNode, node).filter(device -> device.reach().includes(node))
+        .sorted(Comparator.comparing(device -> !device.fields().path("bindingConditions").isEmpty())).toList();
+  }
+
+  /** Describes a pool of the node whose devices {@link #on} leaves out, if there is one. */
+  public Optional<String> unusablePool(NodeFacts node) {
+    return near(unusable, node).filter(pool -> pool.reach().includes(node)).map(UnusablePool::problem).findFirst();
+  }
+
+  private static <T> Stream<T> near(Map<String, List<T>> all, NodeFacts node) {
+    return Stream.of(node.name(), SEVERAL).flatMap(key -> all.getOrDefault(key, List.of()).stream());
+  }
+
+  Optional<Device> device(DeviceId id) {
+    return Optional.ofNullable(devices.get(id));
+  }
+
+  Quantity total(Supply counter) {
+    return counters.getOrDefault(counter, Quantity.ZERO);
+  }
+}

@@ -1,0 +1,28 @@
+package dev.keelson.orchestrator.scheduler.snapshot.device;
+
+import dev.keelson.orchestrator.cel.Budget;
+import dev.keelson.orchestrator.cel.DeviceSelector;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.WeakHashMap;
+
+/** Evaluates device selectors, and caches those that were used last with their results. */
+public final class Selectors {
+  private static final int CACHED_MAX = 64;
+
+  private final LinkedHashMap<String, Compiled> cache = new LinkedHashMap<>(CACHED_MAX, 1, true);
+
+  /** The results go with the inventory that their devices belong to. */
+  private record Compiled(DeviceSelector selector, Map<Device, Boolean> results) {}
+
+  /** Throws a {@link BadExpression} if the selector fails, or exceeds the budget. */
+  public boolean matches(String expression, Device device, Budget budget) {
+    var compiled = cache.computeIfAbsent(expression, _ -> new Compiled(new DeviceSelector(expression),
+        new WeakHashMap<>()));
+    if (cache.size() > CACHED_MAX) {
+      cache.pollFirstEntry();
+    }
+    return compiled.results().computeIfAbsent(device,
+        _ -> compiled.selector().matches(device.id().driver(), device.fields(), budget));
+  }
+}

@@ -1,0 +1,75 @@
+package dev.keelson.orchestrator.scheduler.snapshot.device;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.value.Quantity;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Which devices are allocated, and how much of their capacities and of their pools' counters. */
+public final class Usage {
+  private final Inventory inventory;
+  private final Map<DeviceId, Integer> users = new HashMap<>();
+  private final Set<DeviceId> exclusive = new HashSet<>();
+  private final Map<Supply, Quantity> used = new HashMap<>();
+
+  /** Admin access takes nothing away from others. */
+  public Usage(Inventory inventory, List<JsonNode> allocations) {
+    this.inventory = inventory;
+    for (var allocation : allocations) {
+      for (var result : allocation.path("devices").path("results")) {
+        if (!result.path("adminAccess").asBoolean()) {
+          var consumed = new HashMap<String, Quantity>();
+          result.path("consumedCapacity")
+              .forEachEntry((name, each) -> consumed.put(name, Quantity.parse(each.asText())));
+          take(DeviceId.of(result), result.hasNonNull("shareID"), consumed);
+        }
+      }
+    }
+  }
+
+  /** Whether the device can have another user, whatever that needs of its capacity. */
+  public boolean isOpen(Device device) {
+    if (users.containsKey(device.id())) {
+      return device.isShareable() && !exclusive.contains(device.id());
+    }
+    return device.counters().entrySet().stream()
+        .allMatch(counter -> fits(counter.getKey(), counter.getValue(), inventory.total(counter.getKey())));
+  }
+
+  /** Whether so much of the device's capacity is left. */
+  public boolean hasRoom(Device device, Map<String, Quantity> consumed) {
+    return consumed.entrySet().stream().allMatch(each -> fits(new Supply(device.id(), false, each.getKey()),
+        each.getValue(), Quantity.parse(device.fields().path("capacity").path(each.getKey()).path("value").asText())));
+  }
+
+  private boolean fits(Supply supply, Quantity more, Quantity total) {
+    return used.getOrDefault(supply, Quantity.ZERO).plus(more).compareTo(total) <= 0;
+  }
+
+  /** A device consumes its counters once, however many share it. */
+  public void take(DeviceId id, boolean shared, Map<String, Quantity> consumed) {
+    if (users.merge(id, 1, Integer::sum) == 1) {
+      counters(id).forEach((supply, amount) -> used.merge(supply, amount, Quantity::plus));
+    }
+    if (!shared) {
+      exclusive.add(id);
+    }
+    consumed.forEach((name, amount) -> used.merge(new Supply(id, false, name), amount, Quantity::plus));
+  }
+
+  /** Undoes {@link #take} of a device that was open. */
+  public void giveBack(DeviceId id, Map<String, Quantity> consumed) {
+    if (users.computeIfPresent(id, (_, count) -> count == 1 ? null : count - 1) == null) {
+      counters(id).forEach((supply, amount) -> used.merge(supply, amount, Quantity::minus));
+    }
+    exclusive.remove(id);
+    consumed.forEach((name, amount) -> used.merge(new Supply(id, false, name), amount, Quantity::minus));
+  }
+
+  private Map<Supply, Quantity> counters(DeviceId id) {
+    return inventory.device(id).map(Device::counters).orElse(Map.of());
+  }
+}

@@ -1,0 +1,12 @@
+/**
+ * The devices of ResourceSlices, and how much of them is allocated.
+ *
+ * <p>Enter at {@link dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects}. Devices and inventories are
+ * immutable; a {@code Usage} and the {@code Selectors} are owned by one thread.
+ *
+ * <p>Must not know: pods, plugins, clients, the clock.
+ */
+@NullMarked
+package dev.keelson.orchestrator.scheduler.snapshot.device;
+
+import org.jspecify.annotations.NullMarked;
