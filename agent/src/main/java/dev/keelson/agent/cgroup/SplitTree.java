@@ -157,6 +157,7 @@ record SplitTree(Map<String, Path> places) implements GroupTree {
     return new Memory(ControlFiles.number(group, "memory.usage_in_bytes"),
         figures.getOrDefault("total_inactive_file", 0L), figures.getOrDefault("total_rss", 0L),
         figures.getOrDefault("total_cache", 0L), figures.getOrDefault("total_pgfault", 0L),
-        figures.getOrDefault("total_pgmajfault", 0L), memoryLimit(group));
+        figures.getOrDefault("total_pgmajfault", 0L), memoryLimit(group),
+        figures.getOrDefault("total_swap", 0L));
   }
 }

@@ -143,7 +143,7 @@ record UnifiedTree(Path root) implements GroupTree {
         cpu.getOrDefault("throttled_usec", 0L) * NANOS_PER_MICRO);
     return Optional.of(new Usage(cpu.getOrDefault("usage_usec", 0L) * NANOS_PER_MICRO, memory(group), throttling,
         ControlFiles.number(group, "pids.current"),
-        ControlFiles.table(group, "memory.events").getOrDefault("oom_kill", 0L)));
+        ControlFiles.table(group, "memory.events").getOrDefault("oom_kill", 0L), Stalls.read(group)));
   }
 
   @Override
@@ -180,6 +180,7 @@ record UnifiedTree(Path root) implements GroupTree {
     var current = ControlFiles.text(group, "memory.current");
     return new Memory(current.isEmpty() ? anonymous + files : Long.parseLong(current),
         figures.getOrDefault("inactive_file", 0L), anonymous, files, figures.getOrDefault("pgfault", 0L),
-        figures.getOrDefault("pgmajfault", 0L), ControlFiles.number(group, "memory.max"));
+        figures.getOrDefault("pgmajfault", 0L), ControlFiles.number(group, "memory.max"),
+        ControlFiles.number(group, "memory.swap.current"));
   }
 }

@@ -1,12 +1,24 @@
 package dev.keelson.agent.cgroup;
 
+import java.util.Map;
+
 /**
  * The resource usage of a control group, including its children.
  *
  * @param cpuNanos since it was made
  * @param oomKills how often something in it was ended for want of memory
+ * @param stalls by resource: cpu, memory and io; only cgroup v2 has them
  */
-public record Usage(long cpuNanos, Memory memory, Throttling throttling, long pids, long oomKills) {
+public record Usage(
+    long cpuNanos, Memory memory, Throttling throttling, long pids, long oomKills, Map<String, Stalls> stalls) {
+  public Usage {
+    stalls = Map.copyOf(stalls);
+  }
+
+  public Usage(long cpuNanos, Memory memory, Throttling throttling, long pids, long oomKills) {
+    this(cpuNanos, memory, throttling, pids, oomKills, Map.of());
+  }
+
   /**
    * Its memory.
    *
@@ -16,7 +28,7 @@ public record Usage(long cpuNanos, Memory memory, Throttling throttling, long pi
    * @param limitBytes 0 without a limit
    */
   public record Memory(long usageBytes, long inactiveFileBytes, long rssBytes, long cacheBytes, long pageFaults,
-      long majorPageFaults, long limitBytes) {
+      long majorPageFaults, long limitBytes, long swapBytes) {
     /** What cannot be taken back. */
     public long workingSetBytes() {
       return Math.max(0, usageBytes - inactiveFileBytes);

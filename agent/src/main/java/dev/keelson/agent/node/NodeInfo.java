@@ -19,8 +19,13 @@ public record NodeInfo(String name, List<String> addresses, Map<String, String> 
    * @param runtime name and version as {@code containerd://1.6.20}
    * @param kubeletVersion the version of Kubernetes that this agent is as good as
    */
-  public record Machine(
-      String architecture, String kernelVersion, String osImage, String runtime, String kubeletVersion) {}
+  public record Machine(String architecture, String kernelVersion, String osImage, String runtime,
+      String kubeletVersion, long swapBytes) {
+    /** A machine without swap. */
+    public Machine(String architecture, String kernelVersion, String osImage, String runtime, String kubeletVersion) {
+      this(architecture, kernelVersion, osImage, runtime, kubeletVersion, 0);
+    }
+  }
 
   public NodeInfo {
     addresses = List.copyOf(addresses);

@@ -191,6 +191,8 @@ final class NodeKeeper {
     // Merged by their type, addresses of two IP families would become one.
     status.withArrayProperty("addresses").addObject().put("$patch", "replace");
     status.withObjectProperty("allocatable").setAll(ReportedResources.allocatablePatch(live, stored));
+    // Swap may have been turned off since an earlier agent reported it.
+    status.withObjectProperty("nodeInfo").putIfAbsent("swap", status.nullNode());
     body.set("status", status);
     client.patch(ResourceTypes.NODES, ObjectKey.of(live.info().name()), Patch.strategic(body).status());
     events.changed(changed);

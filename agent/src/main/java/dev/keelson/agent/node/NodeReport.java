@@ -75,10 +75,14 @@ final class NodeReport {
   private static ObjectNode info(LiveNode live) {
     var machine = live.info().machine();
     var ids = live.ids();
-    return JsonNodeFactory.instance.objectNode()
+    var info = JsonNodeFactory.instance.objectNode()
         .put("machineID", ids.machine()).put("systemUUID", ids.system()).put("bootID", ids.boot())
         .put("kernelVersion", machine.kernelVersion()).put("osImage", machine.osImage())
         .put("containerRuntimeVersion", machine.runtime()).put("kubeletVersion", machine.kubeletVersion())
         .put("kubeProxyVersion", "").put("operatingSystem", "linux").put("architecture", machine.architecture());
+    if (machine.swapBytes() > 0) {
+      info.putObject("swap").put("capacity", machine.swapBytes());
+    }
+    return info;
   }
 }

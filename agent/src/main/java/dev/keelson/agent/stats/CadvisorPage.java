@@ -1,11 +1,14 @@
 package dev.keelson.agent.stats;
 
 import dev.keelson.agent.cgroup.ContainerResources;
+import dev.keelson.agent.cgroup.Stalls;
 import dev.keelson.agent.cgroup.Usage;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -71,6 +74,23 @@ final class CadvisorPage {
       page.sample(memory.pageFaults(), and(labels, List.of("failure_type", "pgfault", "scope", "hierarchy")));
       page.sample(memory.majorPageFaults(), and(labels, List.of("failure_type", "pgmajfault", "scope", "hierarchy")));
     });
+    for (var resource : List.of("cpu", "memory", "io")) {
+      stalls(rows, resource, "stalled", "all tasks", Stalls::full);
+      stalls(rows, resource, "waiting", "some tasks", Stalls::some);
+    }
+  }
+
+  private void stalls(
+      Map<List<String>, Usage> rows, String resource, String kind, String who, Function<Stalls, Stalls.Share> share) {
+    var measured = rows.entrySet().stream().filter(row -> row.getValue().stalls().containsKey(resource)).toList();
+    if (!measured.isEmpty()) {
+      page.family("container_pressure_" + resource + "_" + kind + "_seconds_total", "counter",
+          "Total time in which " + who + " of the container waited for " + resource + ".");
+    }
+    for (var row : measured) {
+      var stalls = Objects.requireNonNull(row.getValue().stalls().get(resource));
+      page.sample(share.apply(stalls).totalMicros() / 1e6, row.getKey());
+    }
   }
 
   private void containers() {

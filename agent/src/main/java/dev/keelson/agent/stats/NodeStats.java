@@ -1,6 +1,7 @@
 package dev.keelson.agent.stats;
 
 import dev.keelson.agent.cgroup.Usage;
+import dev.keelson.agent.node.machine.Capacity;
 import java.time.Instant;
 import java.util.List;
 
@@ -9,4 +10,4 @@ import java.util.List;
  *
  * @param interfaces of the machine's own network
  */
-record NodeStats(String name, Instant startedAt, Usage usage, List<NetworkStats> interfaces) {}
+record NodeStats(String name, Instant startedAt, Usage usage, List<NetworkStats> interfaces, Capacity swap) {}

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 /** Reads this node's statistics from cgroups and /proc. Thread-safe. */
 public final class NodeStatsProvider implements StatsProvider {
   private static final Usage NOTHING =
-      new Usage(0, new Usage.Memory(0, 0, 0, 0, 0, 0, 0), new Usage.Throttling(0, 0, 0), 0, 0);
+      new Usage(0, new Usage.Memory(0, 0, 0, 0, 0, 0, 0, 0), new Usage.Throttling(0, 0, 0), 0, 0);
 
   private final About about;
   private final Gauge gauge;
@@ -83,7 +83,8 @@ public final class NodeStatsProvider implements StatsProvider {
 
   @Override
   public String resource() {
-    return page((now, readings) -> ResourcePage.write(now, cgroups.nodeUsage().orElse(NOTHING), readings));
+    return page((now, readings) ->
+        ResourcePage.write(now, cgroups.nodeUsage().orElse(NOTHING), gauge.swap().used(), readings));
   }
 
   @Override
@@ -105,7 +106,7 @@ public final class NodeStatsProvider implements StatsProvider {
         writtenByUid.put(readings.get(i).uid(), written.get(i));
       }
       var node = new NodeStats(about.name(), about.startedAt(), cgroups.nodeUsage().orElse(NOTHING),
-          NetworkStats.of(about.proc(), ProcessHandle.current().pid()));
+          NetworkStats.of(about.proc(), ProcessHandle.current().pid()), gauge.swap());
       rates.forgetOld(now);
       return new SummaryPage(rates, now, gauge.read()).write(node, readings, writtenByUid);
     });

@@ -2,6 +2,7 @@ package dev.keelson.agent.stats;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.cgroup.Stalls;
 import dev.keelson.agent.cgroup.Usage;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.node.machine.Capacity;
@@ -31,6 +32,9 @@ final class SummaryPage {
     var about = page.putObject("node").put("nodeName", node.name()).put("startTime", Times.seconds(node.startedAt()));
     about.set("cpu", cpu(CpuRates.NODE, node.usage(), node.startedAt()));
     about.set("memory", memory(node.usage()).put("availableBytes", capacity(Resource.MEMORY).available()));
+    about.putObject("swap").put("time", time).put("swapAvailableBytes", node.swap().available())
+        .put("swapUsageBytes", node.swap().used());
+    addIo(about, node.usage());
     about.set("network", network(node.interfaces()));
     about.set("fs", disk(Resource.DISK));
     about.putObject("runtime").set("imageFs", disk(Resource.IMAGE_DISK));
@@ -56,10 +60,14 @@ final class SummaryPage {
           .put("startTime", Times.seconds(container.startedAt()));
       entry.set("cpu", cpu(container.id(), container.usage(), container.startedAt()));
       entry.set("memory", memory(container.usage()));
+      entry.set("swap", swap(container.usage()));
+      addIo(entry, container.usage());
       entry.set("rootfs", used(diskUsage.containers().getOrDefault(container.name(), Footprint.NONE)));
     });
     about.set("cpu", cpu(pod.uid(), pod.usage(), started));
     about.set("memory", memory(pod.usage()));
+    about.set("swap", swap(pod.usage()));
+    addIo(about, pod.usage());
     if (!pod.interfaces().isEmpty()) {
       about.set("network", network(pod.interfaces()));
     }
@@ -69,20 +77,46 @@ final class SummaryPage {
   }
 
   private ObjectNode cpu(String id, Usage usage, Instant since) {
-    return JsonNodeFactory.instance.objectNode().put("time", time)
+    return withStalls(usage, "cpu")
         .put("usageNanoCores", rates.rate(id, usage.cpuNanos(), since, now))
         .put("usageCoreNanoSeconds", usage.cpuNanos());
   }
 
   private ObjectNode memory(Usage usage) {
     var memory = usage.memory();
-    var about = JsonNodeFactory.instance.objectNode().put("time", time);
+    var about = withStalls(usage, "memory");
     if (memory.limitBytes() > 0) {
       about.put("availableBytes", Math.max(0, memory.limitBytes() - memory.workingSetBytes()));
     }
     return about.put("usageBytes", memory.usageBytes()).put("workingSetBytes", memory.workingSetBytes())
         .put("rssBytes", memory.rssBytes()).put("pageFaults", memory.pageFaults())
         .put("majorPageFaults", memory.majorPageFaults());
+  }
+
+  private ObjectNode swap(Usage usage) {
+    return JsonNodeFactory.instance.objectNode().put("time", time).put("swapUsageBytes", usage.memory().swapBytes());
+  }
+
+  private void addIo(ObjectNode about, Usage usage) {
+    if (usage.stalls().containsKey("io")) {
+      about.set("io", withStalls(usage, "io"));
+    }
+  }
+
+  /** The beginning of a resource's statistics. */
+  private ObjectNode withStalls(Usage usage, String resource) {
+    var about = JsonNodeFactory.instance.objectNode().put("time", time);
+    var stalls = usage.stalls().get(resource);
+    if (stalls != null) {
+      about.putObject("psi").<ObjectNode>set("full", share(stalls.full())).set("some", share(stalls.some()));
+    }
+    return about;
+  }
+
+  /** As in kubelet, the total is in the kernel's microseconds. */
+  private static ObjectNode share(Stalls.Share share) {
+    return JsonNodeFactory.instance.objectNode().put("total", share.totalMicros())
+        .put("avg10", share.avg10()).put("avg60", share.avg60()).put("avg300", share.avg300());
   }
 
   /** The first interface is the default one, because it leads outside. */

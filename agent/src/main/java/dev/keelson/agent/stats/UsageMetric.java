@@ -28,6 +28,7 @@ record UsageMetric(String name, String type, String help, List<String> labels, T
           usage -> usage.memory().workingSetBytes()),
       gauge("container_memory_rss", "Size of RSS in bytes.", usage -> usage.memory().rssBytes()),
       gauge("container_memory_cache", "Number of bytes of page cache memory.", usage -> usage.memory().cacheBytes()),
+      gauge("container_memory_swap", "Container swap usage in bytes.", usage -> usage.memory().swapBytes()),
       counter("container_oom_events_total", "Count of out of memory events observed for the container",
           Usage::oomKills),
       gauge("container_threads", "Number of threads running inside the container", Usage::pids));

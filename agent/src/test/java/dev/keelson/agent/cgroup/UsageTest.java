@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Both versions tell the same in other files. */
 final class UsageTest {
   private static final Usage EXPECTED =
-      new Usage(5_000_000_000L, new Memory(1_000, 300, 200, 800, 7, 1, 0), new Throttling(10, 2, 3_000_000), 4, 1);
+      new Usage(5_000_000_000L, new Memory(1_000, 300, 200, 800, 7, 1, 0, 6), new Throttling(10, 2, 3_000_000), 4, 1);
 
   @TempDir
   private Path directory;
@@ -35,7 +35,7 @@ final class UsageTest {
     write("memory/g/memory.limit_in_bytes", "9223372036854771712");
     write("memory/g/memory.oom_control", "oom_kill_disable 0", "under_oom 0", "oom_kill 1");
     write("memory/g/memory.stat", "total_cache 800", "total_rss 200", "total_inactive_file 300", "total_pgfault 7",
-        "total_pgmajfault 1");
+        "total_pgmajfault 1", "total_swap 6");
     write("pids/g/pids.current", "4");
     write("blkio/g/blkio.throttle.io_service_bytes_recursive", "254:0 Read 4096", "254:0 Write 1", "254:16 Read 4",
         "Total 4101");
@@ -54,9 +54,19 @@ final class UsageTest {
   }
 
   @Test
+  void stalls_are_read_where_the_kernel_measures_them() throws IOException {
+    write("cpu.pressure", "some avg10=1.50 avg60=0.25 avg300=0.00 total=77");
+    write("io.pressure", "some avg10=0.00 avg60=0.00 avg300=0.00 total=0", "full avg10=1 avg60=2 avg300=3 total=4");
+    assertEquals(Map.of("cpu", new Stalls(new Stalls.Share(1.5, 0.25, 0, 77), Stalls.Share.NONE),
+        "io", new Stalls(Stalls.Share.NONE, new Stalls.Share(1, 2, 3, 4))),
+        new UnifiedTree(directory).usage("").orElseThrow().stalls());
+  }
+
+  @Test
   void of_the_second_version() throws IOException {
     write("g/cpu.stat", "usage_usec 5000000", "nr_periods 10", "nr_throttled 2", "throttled_usec 3000");
     write("g/memory.current", "1000");
+    write("g/memory.swap.current", "6");
     write("g/memory.max", "max");
     write("g/memory.stat", "anon 200", "file 800", "inactive_file 300", "pgfault 7", "pgmajfault 1");
     write("g/memory.events", "oom 1", "oom_kill 1");

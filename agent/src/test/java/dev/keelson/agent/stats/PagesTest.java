@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.agent.cgroup.Pods;
+import dev.keelson.agent.cgroup.Stalls;
 import dev.keelson.agent.cgroup.Transfers;
 import dev.keelson.agent.cgroup.Usage;
 import dev.keelson.agent.linux.Footprint;
@@ -30,7 +31,8 @@ final class PagesTest {
   private static final String GROUP = "/kubepods/burstable/podweb";
 
   private static Usage usage(long cpuNanos, long memory) {
-    return new Usage(cpuNanos, new Usage.Memory(memory, 24, 1, 2, 3, 4, 0), new Usage.Throttling(5, 6, 7), 8, 9);
+    return new Usage(cpuNanos, new Usage.Memory(memory, 24, 1, 2, 3, 4, 0, 11), new Usage.Throttling(5, 6, 7), 8, 9,
+        Map.of("io", new Stalls(new Stalls.Share(1.5, 2, 3, 2_500_000), new Stalls.Share(0, 0, 0, 500_000))));
   }
 
   private static PodStats pod() {
@@ -46,16 +48,19 @@ final class PagesTest {
 
   @Test
   void autoscalers_find_containers_pods_and_the_node() {
-    var page = ResourcePage.write(NOW, usage(9_000_000_000L, 4_120), List.of(pod()));
+    var page = ResourcePage.write(NOW, usage(9_000_000_000L, 4_120), 12, List.of(pod()));
     var samples = page.lines().filter(line -> !line.startsWith("#")).toList();
     assertEquals(List.of(
         "container_cpu_usage_seconds_total{container=\"c0\",namespace=\"ns\",pod=\"web\"} 1.5 1795298400000",
         "container_memory_working_set_bytes{container=\"c0\",namespace=\"ns\",pod=\"web\"} 1024 1795298400000",
         "container_start_time_seconds{container=\"c0\",namespace=\"ns\",pod=\"web\"} 1795298390 1795298400000",
+        "container_swap_usage_bytes{container=\"c0\",namespace=\"ns\",pod=\"web\"} 11 1795298400000",
         "node_cpu_usage_seconds_total 9 1795298400000",
         "node_memory_working_set_bytes 4096 1795298400000",
+        "node_swap_usage_bytes 12 1795298400000",
         "pod_cpu_usage_seconds_total{namespace=\"ns\",pod=\"web\"} 2 1795298400000",
         "pod_memory_working_set_bytes{namespace=\"ns\",pod=\"web\"} 2048 1795298400000",
+        "pod_swap_usage_bytes{namespace=\"ns\",pod=\"web\"} 11 1795298400000",
         "resource_scrape_error 0 1795298400000"), samples);
   }
 
@@ -69,6 +74,9 @@ final class PagesTest {
         "container_cpu_usage_seconds_total" + container + ",cpu=\"total\"} 1.5",
         "container_memory_working_set_bytes" + container + "} 1024",
         "container_cpu_cfs_throttled_periods_total" + container + "} 6",
+        "container_memory_swap" + container + "} 11",
+        "container_pressure_io_waiting_seconds_total" + container + "} 2.5",
+        "container_pressure_io_stalled_seconds_total" + container + "} 0.5",
         "container_spec_cpu_shares" + container + "} 256",
         "container_fs_writes_bytes_total" + container + "} 2",
         "container_memory_failures_total" + container + ",failure_type=\"pgmajfault\",scope=\"hierarchy\"} 4",
@@ -90,11 +98,15 @@ final class PagesTest {
   @Test
   void a_summary_has_the_node_and_its_pods() throws JsonProcessingException {
     var capacities = Map.of(Resource.DISK, new Capacity(60, 100), Resource.MEMORY, new Capacity(5, 10));
-    var node = new NodeStats("n1", NOW.minusSeconds(100), usage(1_000, 24), List.of());
+    var node = new NodeStats("n1", NOW.minusSeconds(100), usage(1_000, 24), List.of(), new Capacity(70, 100));
     var written = new PodDiskUsage(Map.of("c0", new Footprint(7, 1)), new Footprint(3, 1));
     var page = new ObjectMapper().readTree(
         new SummaryPage(new CpuRates(0), NOW, capacities).write(node, List.of(pod()), Map.of("web", written)));
     assertEquals("n1", page.at("/node/nodeName").asText());
+    assertEquals(30, page.at("/node/swap/swapUsageBytes").asLong());
+    assertEquals(11, page.at("/pods/0/containers/0/swap/swapUsageBytes").asLong());
+    assertEquals(1.5, page.at("/pods/0/io/psi/some/avg10").asDouble());
+    assertTrue(page.at("/pods/0/cpu/psi").isMissingNode());
     assertEquals(40, page.at("/node/fs/usedBytes").asLong());
     assertEquals("c0", page.at("/pods/0/containers/0/name").asText());
     assertEquals(1, page.at("/pods/0/containers").size());

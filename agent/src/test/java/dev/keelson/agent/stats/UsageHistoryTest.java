@@ -22,7 +22,7 @@ final class UsageHistoryTest {
       throw new IOException("no such file");
     }
     return Optional.of(
-        new Usage(cpuNanos, new Usage.Memory(900, 100, 0, 0, 0, 0, 0), new Usage.Throttling(0, 0, 0), 0, 0));
+        new Usage(cpuNanos, new Usage.Memory(900, 100, 0, 0, 0, 0, 0, 0), new Usage.Throttling(0, 0, 0), 0, 0));
   }
 
   private void work(int seconds, long nanoCores) {

@@ -28,6 +28,11 @@ public final class Gauge {
     this.images = images;
   }
 
+  /** Both amounts are 0 without swap. */
+  public Capacity swap() throws IOException {
+    return files.swap();
+  }
+
   public Map<Resource, Capacity> read() throws IOException {
     var capacities = new EnumMap<Resource, Capacity>(Resource.class);
     capacities.put(Resource.MEMORY, files.memory());

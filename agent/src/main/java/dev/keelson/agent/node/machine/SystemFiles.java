@@ -37,6 +37,13 @@ final class SystemFiles {
     return new Capacity(memory(file, table, "MemAvailable:"), memory(file, table, "MemTotal:"));
   }
 
+  Capacity swap() throws IOException {
+    var file = machinePaths.proc().resolve("meminfo");
+    var table = Files.readString(file);
+    return !table.contains("SwapTotal:") ? new Capacity(0, 0)
+        : new Capacity(memory(file, table, "SwapFree:"), memory(file, table, "SwapTotal:"));
+  }
+
   private static long memory(Path file, String table, String field) throws IOException {
     int at = table.indexOf(field);
     int end = table.indexOf(" kB", at);

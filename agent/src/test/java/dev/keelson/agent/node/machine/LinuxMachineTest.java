@@ -53,6 +53,9 @@ final class LinuxMachineTest {
     var form = machine.machine("containerd://1.6.20", "v1.32.0");
     assertEquals("Debian GNU/Linux 12 (bookworm)", form.osImage());
     assertEquals("6.18.44", form.kernelVersion());
+    assertEquals(0, form.swapBytes());
+    write("proc/meminfo", "SwapCached:  1 kB\nSwapTotal:  8 kB\nSwapFree:  3 kB\n");
+    assertEquals(8_192, machine.machine("containerd://1.6.20", "v1.32.0").swapBytes());
   }
 
   @Test
