@@ -35,6 +35,14 @@ abstract class RegistryCases {
     nodes.until("this is private/hub", "kubectl logs far-hub");
     nodes.until("this is private/tool", "kubectl logs far-tool");
     nodes.untilContains("pull access denied", "kubectl describe pod far-shut");
+    nodes.succeeds("""
+        node=$(kubectl get pod far-tool -o jsonpath='{.spec.nodeName}')
+        for secret in tool none; do
+          kubectl run near-$secret --restart=Never --image=registry.test/private/tool --image-pull-policy=Never \\
+            --overrides='{"spec": {"nodeName": "'$node'", "imagePullSecrets": [{"name": "'$secret'"}]}}'
+        done""");
+    nodes.until("this is private/tool", "kubectl logs near-tool");
+    nodes.untilContains("ErrImageNeverPull", "kubectl get pod near-none");
     assertEquals(List.of(), outside.requests().stream().filter(asked -> asked.contains("/pause/")).toList(),
         "what the machine has is not asked for outside");
   }

@@ -243,7 +243,7 @@ final class NodeAgent {
     return new RuntimeSettings(settings.data().resolve("pods"), LOGS, settings.name(), settings.addresses(),
         settings.cluster().dns(), settings.cluster().domain(), settings.cluster().resolvers(),
         machine.memoryBytes(), runtimeName,
-        settings.containers().options().seccompDefault());
+        settings.containers().options().seccompDefault(), settings.containers().options().verifiesPulls());
   }
 
   private PodDependencies equipment(Cri cri, Map<String, String> allocatable, PodCgroups cgroups) throws IOException {

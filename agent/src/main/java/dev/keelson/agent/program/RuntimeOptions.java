@@ -19,6 +19,8 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The agent's flags for containers, images and logs, with kubelet's names and defaults. */
 public final class RuntimeOptions {
+  private static final String VERIFY_PULLED = "NeverVerifyPreloadedImages";
+
   @Option(names = "--containerd-config-dir", paramLabel = "DIRECTORY",
       description = "Directory of *.toml files to merge into the configuration of the agent's own containerd, for"
           + " example runtimes for RuntimeClasses (default: ${DEFAULT-VALUE}, if it exists).")
@@ -27,6 +29,12 @@ public final class RuntimeOptions {
   @Option(names = "--seccomp-default",
       description = "Use the RuntimeDefault seccomp profile for containers that do not specify one (default: false).")
   private boolean seccompDefault;
+
+  @Option(names = "--image-pull-credentials-verification-policy", paramLabel = "POLICY",
+      converter = VerificationPolicy.class,
+      description = "With NeverVerify, any pod may use an image that another pod has pulled with a pull secret"
+          + " (default: ${DEFAULT-VALUE}).")
+  private String verification = VERIFY_PULLED;
 
   @Option(names = "--image-gc-high-threshold", paramLabel = "PERCENT", converter = Percent.class,
       description = "Disk usage at which unused images are removed; 100 turns this off (default: ${DEFAULT-VALUE}).")
@@ -86,6 +94,10 @@ public final class RuntimeOptions {
     return seccompDefault;
   }
 
+  boolean verifiesPulls() {
+    return verification.equals(VERIFY_PULLED);
+  }
+
   GarbageCollectionSettings collection(Path logs, Path reserve) {
     return new GarbageCollectionSettings(new LogRotation(Quantity.parse(logSize).value(), logFiles),
         new ImageDisk(imageHigh, imageLow), new ImageLifetime(imageAgeMin, imageAgeMax), logs, reserve);
@@ -93,11 +105,21 @@ public final class RuntimeOptions {
 
   /** Adds the values to the {@code kubeletconfig} of {@code /configz}. */
   void describe(ObjectNode configuration) {
-    configuration.put("seccompDefault", seccompDefault)
+    configuration.put("seccompDefault", seccompDefault).put("imagePullCredentialsVerificationPolicy", verification)
         .put("imageGCHighThresholdPercent", imageHigh).put("imageGCLowThresholdPercent", imageLow)
         .put("imageMinimumGCAge", GoDuration.format(imageAgeMin))
         .put("imageMaximumGCAge", GoDuration.format(imageAgeMax))
         .put("containerLogMaxSize", logSize).put("containerLogMaxFiles", logFiles);
+  }
+
+  static final class VerificationPolicy implements ITypeConverter<String> {
+    @Override
+    public String convert(String text) {
+      if (!text.equals(VERIFY_PULLED) && !text.equals("NeverVerify")) {
+        throw new TypeConversionException("give " + VERIFY_PULLED + " or NeverVerify");
+      }
+      return text;
+    }
   }
 
   static final class Percent implements ITypeConverter<Integer> {

@@ -19,6 +19,7 @@ import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.agent.runtime.image.ImageWork;
 import dev.keelson.agent.runtime.image.PullCredentials;
+import dev.keelson.agent.runtime.image.Pulls;
 import dev.keelson.orchestrator.object.Metadata;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -67,7 +68,8 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
     this.containers = new ContainerActions(
         new ContainerWork(podDependencies, settings, clock), podDependencies.prober(), before, signalSender, threads);
     this.resizes = new ResizeActions(new ResizeWork(podDependencies, settings), signalSender);
-    this.images = new ImageWork(podDependencies.cri(), new PullCredentials(podDependencies.objects()), clock);
+    this.images = new ImageWork(podDependencies.cri(), new Pulls(podDependencies.cri(),
+        new PullCredentials(podDependencies.objects()), settings.pullRecords(), settings.verifiesPulls()), clock);
   }
 
   @Override

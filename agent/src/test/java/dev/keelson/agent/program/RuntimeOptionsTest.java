@@ -29,6 +29,7 @@ final class RuntimeOptionsTest {
     parse().describe(configuration);
     assertEquals(FakeApi.json("{'seccompDefault': false, 'imageGCHighThresholdPercent': 85,"
         + " 'imageGCLowThresholdPercent': 80, 'imageMinimumGCAge': '2m0s', 'imageMaximumGCAge': '0s',"
+        + " 'imagePullCredentialsVerificationPolicy': 'NeverVerifyPreloadedImages',"
         + " 'containerLogMaxSize': '10Mi', 'containerLogMaxFiles': 5}"), configuration);
   }
 
@@ -37,10 +38,10 @@ final class RuntimeOptionsTest {
     var path = Path.of("/x");
     var options = parse("--seccomp-default=true", "--image-gc-high-threshold=70", "--image-gc-low-threshold=0",
         "--minimum-image-ttl-duration=0", "--image-maximum-gc-age=1h30m", "--container-log-max-size=1Ki",
-        "--container-log-max-files=2");
+        "--container-log-max-files=2", "--image-pull-credentials-verification-policy=NeverVerify");
     assertEquals(new GarbageCollectionSettings(new LogRotation(1_024, 2), new ImageDisk(70, 0),
         new ImageLifetime(Duration.ZERO, Duration.ofMinutes(90)), path, path), options.collection(path, path));
-    assertTrue(options.seccompDefault());
+    assertTrue(options.seccompDefault() && !options.verifiesPulls());
   }
 
   @ParameterizedTest
@@ -49,7 +50,7 @@ final class RuntimeOptionsTest {
       "--image-maximum-gc-age=1m, must be greater than --minimum-image-ttl-duration (2m0s)",
       "--minimum-image-ttl-duration=-1s, give a duration", "--container-log-max-size=10MB, 10Mi",
       "--container-log-max-size=10m, 10Mi", "--container-log-max-size=0, 10Mi",
-      "--container-log-max-files=1, at least 2"})
+      "--container-log-max-files=1, at least 2", "--image-pull-credentials-verification-policy=Always, NeverVerify"})
   void a_wrong_value_is_refused_with_the_remedy(String flag, String remedy) {
     var message = String.valueOf(assertThrows(RuntimeException.class, () -> parse(flag)).getMessage());
     assertTrue(message.contains(remedy) && message.contains(flag.substring(0, flag.indexOf('='))), message);

@@ -120,7 +120,7 @@ final class PodNodeTest {
   private RuntimeSettings settings() {
     return new RuntimeSettings(
         directory.resolve("pods"), directory.resolve("logs"), "n1", List.of("10.0.0.1"), "10.96.0.10",
-        "cluster.local", NodeResolvers.NONE, 1 << 30, "fake", false);
+        "cluster.local", NodeResolvers.NONE, 1 << 30, "fake", false, true);
   }
 
   private final class Events implements EventRecorder {

@@ -16,12 +16,18 @@ import java.util.List;
  * @param domain of the cluster
  * @param runtimeName as the container runtime calls itself; the ids of containers begin with it
  * @param seccompDefault whether containers without a seccomp profile get the runtime's default
+ * @param verifiesPulls whether a pod needs credentials for an image that another pod has pulled with credentials
  */
 public record RuntimeSettings(
     Path pods, Path logs, String nodeName, List<String> nodeAddresses, String dns, String domain,
-    NodeResolvers resolvers, long memoryBytes, String runtimeName, boolean seccompDefault) {
+    NodeResolvers resolvers, long memoryBytes, String runtimeName, boolean seccompDefault, boolean verifiesPulls) {
   public RuntimeSettings {
     nodeAddresses = List.copyOf(nodeAddresses);
+  }
+
+  /** The directory that records which credentials have pulled each image. */
+  public Path pullRecords() {
+    return pods.resolveSibling("image-pulls");
   }
 
   /** The directory with the logs of a pod's containers. */

@@ -7,24 +7,26 @@ import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
-import dev.keelson.agent.runtime.cri.proto.AuthConfig;
 import dev.keelson.agent.runtime.cri.proto.Image;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Pulls the images of containers and of the image volumes that they mount. Blocks. */
 public final class ImageWork {
   private final Cri cri;
-  private final PullCredentials credentials;
+  private final Pulls pulls;
   private final InstantSource clock;
 
-  public ImageWork(Cri cri, PullCredentials credentials, InstantSource clock) {
+  public ImageWork(Cri cri, Pulls pulls, InstantSource clock) {
     this.cri = cri;
-    this.credentials = credentials;
+    this.pulls = pulls;
     this.clock = clock;
   }
 
@@ -51,10 +53,11 @@ public final class ImageWork {
    */
   public void fetch(ObjectNode pod, ContainerSpec container, Consumer<Signal> signals,
       BiConsumer<String, String> events) throws InterruptedException {
+    var ranFrom = imageOfLastRun(pod, container);
     for (var source : volumes(pod, container)) {
       var image = source.path("reference").asText();
       try {
-        var pull = ensure(pod, image, source.path("pullPolicy").asText("IfNotPresent"),
+        var pull = ensure(pod, image, source.path("pullPolicy").asText("IfNotPresent"), _ -> !ranFrom.isEmpty(),
             () -> events.accept("Pulling", "Pulling image \"" + image + "\""));
         events.accept("Pulled", Signal.Pull.describe(image, pull));
       } catch (PullFailure failed) {
@@ -64,10 +67,19 @@ public final class ImageWork {
     }
     try {
       signals.accept(new Signal.ImagePulled(container.name(), ensure(pod, container.image(), container.pullPolicy(),
+          image -> image.getId().equals(ranFrom) || image.getRepoDigestsList().contains(ranFrom),
           () -> signals.accept(new Signal.PullStarted(container.name())))));
     } catch (PullFailure failed) {
       signals.accept(failed.signal(container, Optional.empty()));
     }
+  }
+
+  /** The {@code imageID} in the container's status; empty if it has never run. */
+  private static String imageOfLastRun(ObjectNode pod, ContainerSpec container) {
+    return Stream.of("initContainerStatuses", "containerStatuses")
+        .flatMap(list -> pod.path("status").path(list).valueStream())
+        .filter(status -> status.path("name").asText().equals(container.name()))
+        .map(status -> status.path("imageID").asText("")).findFirst().orElse("");
   }
 
   /** The sources of the image volumes that the container mounts. */
@@ -78,14 +90,18 @@ public final class ImageWork {
         .map(volume -> volume.path("image")).distinct().toList();
   }
 
-  /** Empty if no pull was needed. */
-  private Optional<Signal.Pull> ensure(ObjectNode pod, String image, String policy, Runnable pulling)
-      throws PullFailure, InterruptedException {
+  /**
+   * Empty if no pull was needed.
+   *
+   * @param usedBefore such an image is not verified again: a restart must not depend on the registry or on a Secret
+   */
+  private Optional<Signal.Pull> ensure(ObjectNode pod, String image, String policy, Predicate<Image> usedBefore,
+      Runnable pulling) throws PullFailure, InterruptedException {
     var objection = ImageName.objection(image);
     if (objection.isPresent()) {
       throw new PullFailure("InvalidImageName", objection.get());
     }
-    if (isPresent(image) && !policy.equals("Always")) {
+    if (!policy.equals("Always") && isUsable(pod, image, usedBefore)) {
       return Optional.empty();
     }
     if (policy.equals("Never")) {
@@ -95,32 +111,23 @@ public final class ImageWork {
     pulling.run();
     var began = clock.instant();
     try {
-      pull(image, credentials.of(pod, image));
-      var time = Duration.between(began, clock.instant());
-      return Optional.of(new Signal.Pull(time, cri.images().find(image).map(Image::getSize).orElse(0L)));
+      long bytes = pulls.pull(pod, image).getSize();
+      return Optional.of(new Signal.Pull(Duration.between(began, clock.instant()), bytes));
     } catch (CriFailure failed) {
       throw new PullFailure("ErrImagePull", failed.textWithCode());
+    } catch (IOException failed) {
+      throw new PullFailure("ErrImagePull", "failed to record the pull: " + failed);
     }
   }
 
-  private boolean isPresent(String image) throws PullFailure {
+  private boolean isUsable(ObjectNode pod, String name, Predicate<Image> usedBefore)
+      throws PullFailure, InterruptedException {
     try {
-      return cri.images().find(image).isPresent();
-    } catch (CriFailure failed) {
-      throw new PullFailure("ImageInspectError", "Failed to inspect image \"" + image + "\": " + failed.textWithCode());
+      var image = cri.images().find(name);
+      return image.isPresent() && (usedBefore.test(image.get()) || pulls.mayUse(pod, name, image.get()));
+    } catch (CriFailure | IOException failed) {
+      throw new PullFailure("ImageInspectError", "Failed to inspect image \"" + name + "\": "
+          + (failed instanceof CriFailure refused ? refused.textWithCode() : failed));
     }
-  }
-
-  /** With one after another, until the registry takes one. */
-  private void pull(String image, List<AuthConfig> known) throws CriFailure {
-    for (int i = 0; i < known.size() - 1; i++) {
-      try {
-        cri.images().pull(image, Optional.of(known.get(i)));
-        return;
-      } catch (CriFailure refused) {
-        // The next one may be right.
-      }
-    }
-    cri.images().pull(image, known.isEmpty() ? Optional.empty() : Optional.of(known.getLast()));
   }
 }

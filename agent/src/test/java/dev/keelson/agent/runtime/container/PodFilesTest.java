@@ -31,7 +31,7 @@ final class PodFilesTest {
     var pod = FakeApi.json("{'metadata': {'uid': 'u1'}, 'spec': {'containers': [{'name': 'c'}]}}");
     var files = new PodFiles(
         new RuntimeSettings(directory, directory, "n1", List.of("10.0.0.1"), "", "cluster.local", NodeResolvers.NONE,
-            1 << 30, "fake", false));
+            1 << 30, "fake", false, true));
     var said = files.lastWords(pod, pod.at("/spec/containers/0"), ContainerStatus.newBuilder()
         .setMetadata(ContainerMetadata.newBuilder().setName("c")).setExitCode(1).build());
     assertEquals(4_096, said.length());
@@ -43,7 +43,7 @@ final class PodFilesTest {
     var pod = FakeApi.json("{'metadata': {'uid': 'u1'}, 'spec': {'containers': [{'name': 'c'}]}}");
     var files = new PodFiles(
         new RuntimeSettings(directory, directory, "n1", List.of("10.0.0.1"), "", "cluster.local", NodeResolvers.NONE,
-            1 << 30, "fake", false));
+            1 << 30, "fake", false, true));
     for (int attempt = 0; attempt < 5; attempt++) {
       files.mounts(pod, pod.at("/spec/containers/0"), attempt, List.of());
     }

@@ -1,0 +1,76 @@
+package dev.keelson.agent.runtime.image;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.pod.ImageName;
+import dev.keelson.agent.runtime.cri.Cri;
+import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.agent.runtime.cri.proto.AuthConfig;
+import dev.keelson.agent.runtime.cri.proto.Image;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Pulls images with the credentials of pods, and decides which pods may use an image that is present. Blocks. */
+public final class Pulls {
+  private final Cri cri;
+  private final PullCredentials credentials;
+  private final PullRecords records;
+  private final boolean verifies;
+
+  /**
+   * Reads nothing yet.
+   *
+   * @param directory for the records of pulls, which are kept even if they are not verified
+   */
+  public Pulls(Cri cri, PullCredentials credentials, Path directory, boolean verifies) {
+    this.cri = cri;
+    this.credentials = credentials;
+    this.records = new PullRecords(directory);
+    this.verifies = verifies;
+  }
+
+  /** Whether the pod may use the image without asking its registry. */
+  boolean mayUse(ObjectNode pod, String name, Image image) throws IOException, InterruptedException {
+    return !verifies || records.isOpen(image) || records.allows(image, ImageName.of(name), credentials.of(pod, name));
+  }
+
+  Image pull(ObjectNode pod, String name) throws CriFailure, IOException, InterruptedException {
+    var known = credentials.of(pod, name);
+    if (known.isEmpty()) {
+      cri.images().pull(name, Optional.empty());
+      var image = pulled(name);
+      records.open(image, ImageName.of(name));
+      return image;
+    }
+    var marker = records.begin(ImageName.of(name), cri.images()::list);
+    AuthConfig accepted;
+    try {
+      accepted = pullWithAny(name, known);
+    } catch (CriFailure failed) {
+      records.fail(marker, cri.images().find(name));
+      throw failed;
+    }
+    var image = pulled(name);
+    records.finish(marker, image, accepted);
+    return image;
+  }
+
+  private Image pulled(String name) throws CriFailure, IOException {
+    return cri.images().find(name).orElseThrow(() -> new IOException("the image was removed right after its pull"));
+  }
+
+  /** Tries one after another, and returns those that the registry accepts. */
+  private AuthConfig pullWithAny(String name, List<AuthConfig> known) throws CriFailure {
+    for (var each : known.subList(0, known.size() - 1)) {
+      try {
+        cri.images().pull(name, Optional.of(each));
+        return each;
+      } catch (CriFailure refused) {
+        // The next one may be right.
+      }
+    }
+    cri.images().pull(name, Optional.of(known.getLast()));
+    return known.getLast();
+  }
+}
