@@ -19,6 +19,7 @@ import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.value.IpSyntax;
+import dev.keelson.orchestrator.zpages.FlagValues;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -218,7 +219,8 @@ public final class AgentCommand implements Callable<Integer> {
         Optional.ofNullable(runtime).map(socket -> Path.of(socket.replaceFirst("^unix://", ""))),
         new AgentSettings.Containers(pauseImage, ociRuntime, registries, dropIns, runtimeOptions), images,
         new AgentSettings.Cluster(credentials, servers, dns, domain, dnsOptions.resolvers(), proxyMode, chains()),
-        Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels, taints.parse(), limits(), cgroups);
+        Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels, taints.parse(), limits(), cgroups,
+        () -> FlagValues.of(this));
     var broken = new NodeAgent(settings, new NodeAccess(transport, everywhere), parts, life).run();
     throw new IOException("the agent cannot continue: " + broken, broken);
   }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Settings of an agent.
@@ -20,11 +21,12 @@ import java.util.Optional;
  * @param runtime the socket of a container runtime that somebody else looks after
  * @param imageDirectory contains image archives
  * @param manifests of static pods
+ * @param flags the values of all flags, without credentials
  */
 record AgentSettings(
     Path data, String name, List<String> addresses, int port, Optional<Path> runtime, Containers containers,
     Path imageDirectory, Cluster cluster, Optional<Path> manifests, Map<String, String> labels, List<Taint> taints,
-    Limits limits, CgroupFlags cgroups) {
+    Limits limits, CgroupFlags cgroups, Supplier<Map<String, String>> flags) {
   AgentSettings {
     addresses = List.copyOf(addresses);
   }

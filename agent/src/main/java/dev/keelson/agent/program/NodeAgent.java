@@ -331,7 +331,7 @@ final class NodeAgent {
     var credentials = new ServingIdentity(settings);
     var certificate = parts.add(credentials.certificate(client, life.flags().certificateRequests()));
     var serverSettings = new NodeServerSettings(settings.name(), credentials.listen(), certificate.initial(),
-        credentials.authorities(), Path.of("/var/log"), credentials.configuration(driver));
+        credentials.authorities(), Path.of("/var/log"), credentials.configuration(driver), settings.flags());
     var server = parts.add(
         NodeServer.open(serverSettings, client, pods, new CriStreams(cri), figures, SystemTime.CLOCK));
     certificate.start(server::present);

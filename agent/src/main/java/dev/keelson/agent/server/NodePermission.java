@@ -15,6 +15,8 @@ record NodePermission(String verb, List<String> subresources) {
       "logs", List.of("log"),
       "healthz", List.of("healthz", "proxy"),
       "configz", List.of("configz", "proxy"),
+      "flagz", List.of("configz", "proxy"),
+      "statusz", List.of("statusz", "proxy"),
       "pods", List.of("pods", "proxy"),
       "runningpods", List.of("pods", "proxy"));
 

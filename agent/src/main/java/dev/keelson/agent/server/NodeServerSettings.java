@@ -6,6 +6,8 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Settings of the node's HTTP server.
@@ -16,6 +18,7 @@ import java.util.List;
  * @param clientAuthorities who may name users ({@code --client-ca-file}); empty: tokens only
  * @param logs the directory behind {@code /logs/}
  * @param configuration what {@code /configz} shows
+ * @param flags what {@code /flagz} shows
  */
 public record NodeServerSettings(
     String nodeName,
@@ -23,7 +26,8 @@ public record NodeServerSettings(
     Identity identity,
     List<X509Certificate> clientAuthorities,
     Path logs,
-    ObjectNode configuration) {
+    ObjectNode configuration,
+    Supplier<Map<String, String>> flags) {
   /** kubelet's. */
   public static final int PORT = 10_250;
 

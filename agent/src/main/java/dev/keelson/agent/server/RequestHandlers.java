@@ -1,17 +1,21 @@
 package dev.keelson.agent.server;
 
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.zpages.ZPages;
 import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.metrics.Registry;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Set;
 
 /** The handlers of all requests, by the first part of their path. */
 final class RequestHandlers {
   /** Pages without paths below them. */
-  private static final Set<String> LEAVES = Set.of("healthz", "pods", "runningpods", "configz");
+  private static final Set<String> LEAVES = Set.of("healthz", "pods", "runningpods", "configz", "flagz", "statusz");
+  private static final List<String> DEBUGGING = List.of("/configz", "/flagz", "/healthz", "/metrics");
   /** The names of kubelet's health checks. */
   private static final Set<String> CHECKS = Set.of("ping", "log", "syncloop");
   private static final String JSON = "application/json";
@@ -24,12 +28,14 @@ final class RequestHandlers {
   private final LogDirectory directory;
   private final StreamHandlers streams;
   private final NodeMetrics metrics;
+  private final ZPages zpages;
 
   RequestHandlers(NodeServerSettings settings, NodePods nodePods, Streams streams, StatsProvider stats,
       InstantSource clock) {
     this.settings = settings;
     this.nodePods = nodePods;
     this.stats = stats;
+    this.zpages = new ZPages("kubelet", Release.LATEST, settings.flags(), clock);
     this.logs = new ContainerLogsHandler(nodePods, clock);
     this.directory = new LogDirectory(settings.logs());
     this.streams = new StreamHandlers(nodePods, streams, clock);
@@ -53,6 +59,8 @@ final class RequestHandlers {
       case "stats" -> stats(call, route);
       case "metrics" -> metrics(call, route);
       case "configz" -> reply(call, JSON, settings.configuration().toString());
+      case "flagz" -> reply(call, zpages.flagz(call.header("accept").orElse("")));
+      case "statusz" -> reply(call, zpages.statusz(call.header("accept").orElse(""), DEBUGGING));
       default -> throw notFound();
     }
   }
@@ -80,6 +88,10 @@ final class RequestHandlers {
 
   private static Refusal notFound() {
     return new Refusal(Reason.NOT_FOUND, "404 page not found");
+  }
+
+  private static void reply(HttpCall call, ZPages.Reply reply) {
+    call.respond(200, reply.type(), reply.body());
   }
 
   private static void reply(HttpCall call, String type, String text) {

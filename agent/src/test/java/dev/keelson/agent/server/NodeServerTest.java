@@ -75,7 +75,8 @@ final class NodeServerTest {
     Files.createSymbolicLink(directory.resolve("logs/out"), directory.resolve("pki/ca.key"));
     var settings = new NodeServerSettings("n", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
         keys.serving(),
-        keys.clientAuthorities(), directory.resolve("logs"), JSON.createObjectNode().put("a", "b"));
+        keys.clientAuthorities(), directory.resolve("logs"), JSON.createObjectNode().put("a", "b"),
+        () -> Map.of("port", "10250"));
     server = NodeServer.open(settings, new RestClient(new Reviews()), new NodePods() {
       @Override
       public Optional<NodePod> pod(String namespace, String name) {
@@ -264,6 +265,8 @@ final class NodeServerTest {
       assertEquals("404", ask(admin, unknown).substring(0, 3), unknown);
     }
     assertEquals("200 {\"a\":\"b\"}", ask(admin, "/configz"));
+    assertTrue(ask(admin, "/flagz").endsWith("\nport: 10250\n"));
+    assertTrue(ask(admin, "/statusz").startsWith("200 kubelet statusz\n"));
     assertEquals("200 {\"node\":{}}", ask(admin, "/stats/summary"));
     assertEquals("200 {\"samples\":[]}", ask(admin, "/stats/history"));
     assertEquals("404 404 page not found", ask(admin, "/nothing"));
