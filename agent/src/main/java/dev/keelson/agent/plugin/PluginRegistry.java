@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +42,7 @@ public final class PluginRegistry implements AutoCloseable {
     this.handlers = Map.copyOf(handlers);
   }
 
-  /** @param handlers by the type of plugin, such as {@code DRAPlugin} */
+  /** The keys of {@code handlers} are the types of plugins, such as {@code DRAPlugin}. */
   public static PluginRegistry start(PluginDirectories directories, Map<String, PluginHandler> handlers) {
     var registry = new PluginRegistry(directories, handlers);
     registry.worker.start();
@@ -73,7 +74,7 @@ public final class PluginRegistry implements AutoCloseable {
       var found = new HashSet<Socket>();
       scan(directories.registry(), DEPTH_MAX, watcher, found);
       sockets.keySet().stream().filter(socket -> !found.contains(socket)).toList()
-          .forEach(socket -> sockets.remove(socket).interrupt());
+          .forEach(socket -> Objects.requireNonNull(sockets.remove(socket)).interrupt());
       found.forEach(socket -> sockets.computeIfAbsent(socket,
           _ -> Thread.ofVirtual().name("plugin").start(new PluginSocket(socket.path(), handlers))));
       for (var key = watcher.take(); key != null; key = watcher.poll()) {

@@ -253,7 +253,7 @@ final class DevicesTest {
     }
     var notices = new ArrayList<String>();
     kubelet.remove(new OwnedFiles(new NativeLinux()), notices::add);
-    assertEquals(List.of(state), OwnedFiles.entries(state.getParent()));
+    assertEquals(List.of(state), OwnedFiles.entries(directory.resolve("k/plugins/gpu")));
     assertEquals(List.of(kubelet.registry().resolve("gpu.sock")), OwnedFiles.entries(kubelet.registry()));
     assertEquals(2, notices.size());
   }
