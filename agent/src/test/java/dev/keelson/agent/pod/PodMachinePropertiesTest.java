@@ -21,6 +21,8 @@ final class PodMachinePropertiesTest {
   private static final List<String> POLICIES = List.of("Always", "OnFailure", "Never");
   private static final List<String> REFUSALS =
       List.of("CreateContainerConfigError", "CreateContainerError", "RunContainerError");
+  private static final String RESTARTS_ALL = ", 'restartPolicyRules': [{'action': 'RestartAllContainers',"
+      + " 'exitCodes': {'operator': 'In', 'values': [1, 2, 128]}}]";
   private static final int RENEWING = 3;
   private static final int STEPS = 60;
   private static final int STEPS_TO_END_MAX = 20;
@@ -74,9 +76,10 @@ final class PodMachinePropertiesTest {
           random.nextBoolean() ? ", 'restartPolicy': 'Always', 'startupProbe': {}" : ""));
     }
     return ("{'restartPolicy': '%s', %s 'initContainers': [%s], 'ephemeralContainers': [%s], 'containers': ["
-        + "{'name': 'c', 'lifecycle': {'postStart': {}}}, {'name': 'd', 'readinessProbe': {}, 'startupProbe': {}}]}")
+        + "{'name': 'c', 'lifecycle': {'postStart': {}}}, {'name': 'd', 'readinessProbe': {}, 'startupProbe': {}%s}]}")
         .formatted(policy, mortal ? "'activeDeadlineSeconds': 100," : "",
-            String.join(",", inits), random.nextInt(4) == 0 ? "{'name': 'e'}" : "");
+            String.join(",", inits), random.nextInt(4) == 0 ? "{'name': 'e'}" : "",
+            random.nextInt(3) == 0 ? RESTARTS_ALL : "");
   }
 
   private static void disturb(Story story, List<String> open, RandomGenerator random) {
@@ -123,6 +126,7 @@ final class PodMachinePropertiesTest {
       case "fetch" -> story.receives(new Signal.ImagePulled(words[1], Optional.empty()));
       case "begin" -> begin(story, words[1]);
       case "clear" -> story.cleared();
+      case "kill" -> story.exits(words[1], 137);
       case "halt" -> story.exits(words[1], 143);
       default -> { }
     }
@@ -143,7 +147,10 @@ final class PodMachinePropertiesTest {
 
   private static void check(PodRun before, PodRun after) {
     boolean renewed = after.stage() instanceof Stage.Preparing && rank(before.stage()) <= RENEWING;
-    assertTrue(renewed || rank(after.stage()) >= rank(before.stage()), () -> before + " -> " + after);
+    boolean restarted = after.spec().mayRestartAll() && rank(before.stage()) <= RENEWING
+        && !(before.stage() instanceof Stage.Renewing);
+    assertTrue(renewed || restarted || rank(after.stage()) >= rank(before.stage()),
+        () -> before + " -> " + after);
     if (before.hasEnded()) {
       assertTrue(after.hasEnded() && before.containers().equals(after.containers()), () -> before + " -> " + after);
     }
