@@ -23,9 +23,12 @@ final class KeepAlive {
     this.timeoutNanos = timeout.toNanos();
   }
 
+  /** As in etcd, an interval or a timeout of zero turns the pings off. */
   void start() {
     received();
-    look(intervalNanos);
+    if (intervalNanos > 0 && timeoutNanos > 0) {
+      look(intervalNanos);
+    }
   }
 
   void stop() {
