@@ -18,8 +18,8 @@ import java.util.Optional;
 /** {@code backup}, {@code defrag}, {@code hashkv}, {@code migrate} and {@code version}. */
 final class DataCommands {
   private static final Flag DATA = Flag.text("data-dir", "", "data directory of a stopped member");
-  private static final String FIRST_NAMED = "3.6";
-  private static final String OLDEST = "3.5";
+  /** Oldest first. The files of the first one do not record their version. */
+  private static final List<String> VERSIONS = List.of("3.5", "3.6", "3.7");
 
   private DataCommands() {}
 
@@ -35,13 +35,13 @@ final class DataCommands {
             List.of("etcdutl hashkv backup.db", "etcdutl hashkv /var/lib/keelson/m1"), DataCommands::hash),
         new Command<>("migrate", "--data-dir {dir} --target-version {X.Y}",
             "Change the storage version of a data directory written by etcd",
-            List.of(DATA, Flag.text("target-version", "", "etcd version that will read the data: 3.5 or 3.6"),
+            List.of(DATA, Flag.text("target-version", "", "etcd version that will read the data: 3.5, 3.6 or 3.7"),
                 Flag.truth("force", "downgrade even though the WAL may contain entries of the newer version")),
             List.of("etcdutl migrate --data-dir /var/lib/etcd --target-version 3.6"), DataCommands::migrate),
         MigrateV2Command.command(),
         new Command<>("version", "", "Print version information", List.of(), List.of("etcdutl version"), job -> {
           job.terminal().out().println("etcdutl version: " + ServerVersion.SERVER);
-          job.terminal().out().println("API version: " + ServerVersion.CLUSTER_MAJOR_MINOR);
+          job.terminal().out().println("API version: " + ServerVersion.MINOR);
         }));
   }
 
@@ -55,7 +55,7 @@ final class DataCommands {
   private static void defragment(Job job) {
     var directory = required(job, "data-dir");
     try {
-      new StoppedMember(Path.of(directory)).defragment();
+      new StoppedMember(Path.of(directory)).defragment(job.lockTimeout());
     } catch (IOException | DirectoryException refused) {
       throw Failure.error("Failed to defragment etcd data[" + directory + "] (" + refused.getMessage() + ")");
     }
@@ -81,9 +81,8 @@ final class DataCommands {
     if (!target.matches("\\d+\\.\\d+")) {
       throw Failure.badArguments("wrong target version format, expected \"X.Y\", got " + GoQuote.quote(target));
     }
-    if (!target.equals(OLDEST) && !target.equals(FIRST_NAMED)) {
-      throw Failure.badArguments("target version \"" + target + "\" not supported. Give \"" + OLDEST + "\" or \""
-          + FIRST_NAMED + "\"");
+    if (!VERSIONS.contains(target)) {
+      throw Failure.badArguments("target version \"" + target + "\" not supported. Give \"3.5\", \"3.6\" or \"3.7\"");
     }
     if (stopped.isOurs()) {
       job.log("this is Keelson's data, which needs no migration", "data-dir", stopped.dataDirectory());
@@ -94,12 +93,13 @@ final class DataCommands {
       job.log("storage version up-to-date", "storage-version", current);
       return;
     }
-    boolean back = target.equals(OLDEST);
+    boolean back = !VERSIONS.contains(current) || VERSIONS.indexOf(target) < VERSIONS.indexOf(current);
     if (back && !job.arguments().truth("force")) {
       throw Failure.error("cannot downgrade storage: member/wal is not checked and may contain entries"
           + " that etcd " + target + " cannot read. Restore a snapshot with that version instead, or use --force");
     }
-    stopped.migrate(back ? Optional.empty() : Optional.of(target + ".0"));
+    stopped.migrate(
+        target.equals(VERSIONS.getFirst()) ? Optional.empty() : Optional.of(target + ".0"), job.lockTimeout());
     job.log("updated storage version", "new-storage-version", target + ".0");
   }
 }

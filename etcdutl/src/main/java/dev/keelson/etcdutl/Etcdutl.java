@@ -27,6 +27,8 @@ public final class Etcdutl {
   private static final Flag FORMAT =
       Flag.text("write-out", "simple", "output format: simple, table, json or fields").letter('w');
 
+  private static final Flag TIMEOUT = Flag.duration(
+      "timeout", "10s", "time to wait for a running etcd to release its database file (0: indefinitely)");
   private static final List<Command<Job>> COMMANDS =
       Stream.concat(DataCommands.all().stream(), SnapshotCommands.all().stream()).toList();
 
@@ -42,7 +44,7 @@ public final class Etcdutl {
   static int run(List<String> arguments, Terminal terminal) {
     boolean forEtcdctl = !arguments.isEmpty() && arguments.getFirst().equals(FOR_ETCDCTL);
     var words = forEtcdctl ? arguments.subList(1, arguments.size()) : arguments;
-    List<Flag> global = forEtcdctl ? GlobalFlags.ALL : List.of(FORMAT);
+    List<Flag> global = forEtcdctl ? GlobalFlags.ALL : List.of(FORMAT, TIMEOUT);
     var path = CommandPath.find(words, global, Etcdutl::complete);
     var name = String.join(" ", path.names());
     try {
@@ -103,12 +105,13 @@ public final class Etcdutl {
     out.println("          " + command.summary());
     command.examples().forEach(example -> out.println("Example:  " + example));
     out.println("");
-    Stream.concat(command.flags().stream(), Stream.of(FORMAT)).forEach(flag ->
+    Stream.concat(command.flags().stream(), Stream.of(FORMAT, TIMEOUT)).forEach(flag ->
         out.println("  " + "%-32s".formatted(flag.title()) + flag.help() + defaultOf(flag)));
   }
 
   private static String defaultOf(Flag flag) {
-    return flag.kind() == Flag.Kind.TEXT && !flag.initial().isEmpty() ? " (default: " + flag.initial() + ")" : "";
+    return (flag.kind() == Flag.Kind.TEXT || flag.kind() == Flag.Kind.DURATION) && !flag.initial().isEmpty()
+        ? " (default: " + flag.initial() + ")" : "";
   }
 
   private static int page(String group, String word, Terminal terminal) {

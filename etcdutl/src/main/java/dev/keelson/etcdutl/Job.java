@@ -5,6 +5,7 @@ import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.store.loop.SystemTime;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -23,6 +24,11 @@ record Job(Arguments arguments, Terminal terminal, boolean forEtcdctl) {
       throw Failure.badArguments(command + " requires exactly one argument");
     }
     return words.getFirst();
+  }
+
+  /** How long to wait for the lock on etcd's database. etcdctl has no flag for it, and does not wait. */
+  Duration lockTimeout() {
+    return forEtcdctl ? Duration.ofNanos(1) : arguments.duration("timeout");
   }
 
   /** The value of a flag, unless it is empty. */

@@ -2,6 +2,7 @@ package dev.keelson.store;
 
 import dev.keelson.store.command.RangeQuery;
 import dev.keelson.store.command.RangeResult;
+import dev.keelson.store.command.Refusal;
 import dev.keelson.store.model.KeyValue;
 import dev.keelson.store.model.Varint;
 import dev.keelson.store.mvcc.KeyOrderScan;
@@ -9,6 +10,7 @@ import dev.keelson.store.mvcc.KeySpace;
 import dev.keelson.store.mvcc.RangeExecutor;
 import dev.keelson.store.mvcc.ResultBudget;
 import java.util.ArrayList;
+import java.util.Optional;
 
 /** Answers range requests on an image: in memory up to a given size, larger ones as a cursor. */
 final class RangeReader {
@@ -16,11 +18,9 @@ final class RangeReader {
 
   static RangeAnswer answer(Image image, RangeQuery query, long heldBytesMax) {
     long current = image.state().revision();
-    if (query.revision() > 0) {
-      var refusal = RangeExecutor.refusal(query.revision(), current, image.state().compactedTo());
-      if (refusal.isPresent()) {
-        return new RangeAnswer.Refused(refusal.get());
-      }
+    var refusal = refusal(image, query);
+    if (refusal.isPresent()) {
+      return new RangeAnswer.Refused(refusal.get());
     }
     KeySpace keys = image.keysAt(query.revision());
     if (query.countOnly()) {
@@ -29,6 +29,35 @@ final class RangeReader {
     return RangeExecutor.inKeyOrder(query)
         ? inKeyOrder(image, keys, query, heldBytesMax)
         : SortedRange.answer(image, keys, query, heldBytesMax);
+  }
+
+  /** See {@link View#page}. */
+  static RangeAnswer page(Image image, RangeQuery query, long bytesMax) {
+    var refusal = refusal(image, query);
+    if (refusal.isPresent()) {
+      return new RangeAnswer.Refused(refusal.get());
+    }
+    var rows = new ArrayList<KeyValue>();
+    long wireBytes = 0;
+    try (var pass = new KeyOrderScan(image.keysAt(query.revision()), query, query.limit())) {
+      KeyValue kv = pass.next();
+      for (; kv != null; kv = pass.next()) {
+        KeyValue shown = RangeExecutor.shown(query, kv);
+        wireBytes += wireBytes(shown);
+        if (wireBytes > bytesMax && !rows.isEmpty()) {
+          break;
+        }
+        rows.add(shown);
+      }
+      boolean more = kv != null || pass.more();
+      return new RangeAnswer.Held(new RangeResult(image.state().revision(), rows, more, rows.size()));
+    }
+  }
+
+  private static Optional<Refusal> refusal(Image image, RangeQuery query) {
+    return query.revision() > 0
+        ? RangeExecutor.refusal(query.revision(), image.state().revision(), image.state().compactedTo())
+        : Optional.empty();
   }
 
   /**

@@ -11,10 +11,13 @@ import dev.keelson.store.command.Submission;
 import dev.keelson.store.disk.StoreDirectory;
 import dev.keelson.store.engine.Engine;
 import dev.keelson.store.model.Commit;
+import dev.keelson.store.model.DataFormat;
 import dev.keelson.store.model.KeyRange;
 import dev.keelson.store.model.StoreFailure;
 import dev.keelson.store.row.FormatRow;
 import dev.keelson.store.row.RowKey;
+import dev.keelson.store.v2.DowngradeMark;
+import dev.keelson.store.v2.Namespace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,6 +83,12 @@ public final class Store implements Applier, AutoCloseable {
   /** The data format in use. */
   public int format() {
     return (int) reading(image -> FormatRow.decode(requireNonNull(image.reading().get(FormatRow.rowKey()))));
+  }
+
+  /** Whether the format is held at what earlier releases read. A mark that came too late for that does not count. */
+  public boolean isDowngrading() {
+    return format() < DataFormat.THIRD
+        && tree().all(Namespace.CLUSTER).stream().anyMatch(node -> node.path().equals(DowngradeMark.PATH));
   }
 
   /** The v2 API's tree. */

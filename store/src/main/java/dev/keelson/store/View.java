@@ -61,6 +61,14 @@ public final class View implements AutoCloseable {
   }
 
   /**
+   * The first rows of a range in key order, held in memory: up to the query's limit and {@code bytesMax}, but at least
+   * one. Unlike {@link #range}, it counts only these rows, so its cost does not grow with the rest of the range.
+   */
+  public RangeAnswer page(RangeQuery query, long bytesMax) {
+    return RangeReader.page(image(), query, bytesMax);
+  }
+
+  /**
    * The first key of a range. Unlike {@link #range}, it does not count the others, so its cost is one seek.
    *
    * @param revision neither compacted nor in the future; 0 for the newest

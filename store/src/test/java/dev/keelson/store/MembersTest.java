@@ -7,6 +7,7 @@ import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Refusal;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.model.Member;
+import dev.keelson.store.v2.DowngradeMark;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -96,6 +97,17 @@ class MembersTest {
     driver.run(new Command.RaiseFormat(2, List.of(5L, 6L)));
     driver.reopen();
     assertEquals(3, driver.store().format());
+  }
+
+  @Test
+  void the_format_does_not_rise_while_a_downgrade_is_enabled() throws IOException {
+    var raise = new Command.RaiseFormat(3, List.of(5L));
+    driver.entry(new Command.Tree(DowngradeMark.set()), raise);
+    driver.reopen();
+    assertEquals(List.of(1, true), List.of(driver.store().format(), driver.store().isDowngrading()));
+
+    driver.entry(new Command.Tree(DowngradeMark.clear()), raise, new Command.Tree(DowngradeMark.set()));
+    assertEquals(List.of(3, false), List.of(driver.store().format(), driver.store().isDowngrading()));
   }
 
   @Test

@@ -15,6 +15,7 @@ import dev.keelson.acceptance.cluster.Ports;
 import dev.keelson.acceptance.cluster.Program;
 import dev.keelson.acceptance.cluster.Ran;
 import dev.keelson.acceptance.wire.Wire;
+import dev.keelson.api.proto.etcd.DowngradeRequest;
 import dev.keelson.api.proto.etcd.MemberAddRequest;
 import dev.keelson.api.proto.etcd.MemberListRequest;
 import dev.keelson.api.proto.etcd.PutRequest;
@@ -76,6 +77,7 @@ final class ReleasesIT {
         cluster.member(0).changeFlags(List.of("--max-learners=2", "--strict-reconfig-check=false"));
         replace(cluster, 0, current, load);
         addLearner(cluster.member(0), "http://127.0.0.1:" + Ports.free());
+        assertReleasesApplyADowngrade(cluster);
         replace(cluster, 1, current, load);
         replace(cluster, 2, current, load);
         for (int i = 1; i < 3; i++) {
@@ -92,6 +94,18 @@ final class ReleasesIT {
       cluster.member(2).restart();
       assertOlderReleasesStayOut(cluster);
       load.assertNothingLost(keys(cluster.member(1)));
+    }
+  }
+
+  /** Only m1 is upgraded. The others must go on applying the log. */
+  private static void assertReleasesApplyADowngrade(Cluster cluster) {
+    try (var wire = Wire.to(cluster.member(0))) {
+      var request = DowngradeRequest.newBuilder().setVersion("3.6");
+      Await.until("the cluster has the version of its oldest member", LIMIT, cluster::logs,
+          () -> wire.maintenance().downgrade(request.build()).getVersion().equals("3.6"));
+      var _ = wire.maintenance().downgrade(request.setAction(DowngradeRequest.DowngradeAction.ENABLE).build());
+      cluster.members().forEach(member -> put(member, "during-the-downgrade"));
+      var _ = wire.maintenance().downgrade(request.setAction(DowngradeRequest.DowngradeAction.CANCEL).build());
     }
   }
 

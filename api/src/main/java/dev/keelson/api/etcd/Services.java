@@ -4,6 +4,7 @@ import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.call.LeaderLoss;
 import dev.keelson.api.etcd.call.Limits;
 import dev.keelson.api.etcd.cluster.ClusterService;
+import dev.keelson.api.etcd.cluster.ClusterVersion;
 import dev.keelson.api.etcd.cluster.MemberChanges;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.health.HealthService;
@@ -43,8 +44,8 @@ final class Services implements AutoCloseable {
   private final SpaceMeter meter;
   private final HealthService health = new HealthService();
 
-  /** The objects that follow the commits and that services use. */
-  record Followers(WatchHub hub, LeaseKeeper leases) {}
+  /** The objects that follow the replicated state and that services use. */
+  record Followers(WatchHub hub, LeaseKeeper leases, ClusterVersion version) {}
 
   Services(
       Settings settings, Backend backend, MemberChanges changes, Followers followers, CallChecks callChecks,
@@ -69,8 +70,9 @@ final class Services implements AutoCloseable {
         LeaseService.define(backend, guard, leaderLoss, leases, followers.leases(), random::nextLong,
             callChecks.auth().interceptor()),
         WatchService.define(
-            followers.hub(), backend.headers(), leaderLoss, messageBytesMax, callChecks.auth().interceptor()),
-        MaintenanceService.define(backend, quota, timeout, directory),
+            followers.hub(), backend.headers(), leaderLoss, messageBytesMax, callChecks.auth().interceptor(),
+            backend.work().watches()),
+        MaintenanceService.define(backend, followers.version(), quota, timeout, directory),
         ClusterService.define(backend, changes),
         callChecks.auth().service(),
         health.bindService()));

@@ -1,7 +1,6 @@
 package dev.keelson.api.etcd;
 
 import dev.keelson.api.etcd.answer.Headers;
-import dev.keelson.api.etcd.answer.ServerVersion;
 import dev.keelson.api.etcd.auth.Accounts;
 import dev.keelson.api.etcd.auth.Auth;
 import dev.keelson.api.etcd.auth.Reservation;
@@ -15,6 +14,7 @@ import dev.keelson.api.etcd.call.RecoveryRequired;
 import dev.keelson.api.etcd.call.SlowTasks;
 import dev.keelson.api.etcd.call.TimedApplier;
 import dev.keelson.api.etcd.cluster.ClusterFormat;
+import dev.keelson.api.etcd.cluster.ClusterVersion;
 import dev.keelson.api.etcd.cluster.LearnerQueries;
 import dev.keelson.api.etcd.cluster.MemberChanges;
 import dev.keelson.api.etcd.cluster.MembershipUpdates;
@@ -123,7 +123,8 @@ final class Wiring {
 
   /** The store, the replica that applies entries to it, and all that listens to one of them. */
   private record Replicated(Store store, RatisReplica replica, TimedApplier applier, WatchHub hub, TreeHub treeHub,
-      LeaseKeeper keeper, MembershipUpdates members, Accounts accounts, AuthTree authTree, LeaderTracker leader) {}
+      LeaseKeeper keeper, MembershipUpdates members, Accounts accounts, AuthTree authTree, LeaderTracker leader,
+      ClusterVersion version) {}
 
   /** Nothing is applied, and nobody is notified, before {@link #startReplication}. */
   private Replicated build(Readers readers) throws IOException {
@@ -135,15 +136,16 @@ final class Wiring {
     var sizes = cacheMib == null ? StoreSettings.DEFAULT : StoreSettings.withCaches(cacheMib << 20);
     Store store = parts.add(Store.open(directory.store(), sizes, commits));
     var applier = new TimedApplier(store, time, work);
+    var version = new ClusterVersion(store, identity.memberId(), reports::newestFormat, time);
     RatisReplica replica = replica(store, new ReplicaDependencies(
-        applier, queries, leadership, exitCauses, peerPages(store, readers), secure.peers().map(tls -> tls)));
+        applier, queries, leadership, exitCauses, peerPages(store, version, readers), secure.peers().map(tls -> tls)));
 
     Loop expiry = loop("expiry");
     var all = new Replicated(store, replica, applier, watchHub(store, history),
         parts.add(new TreeHub(loop("tree"), store.tree())),
         new LeaseKeeper(expiry, time, leases(), store, replica, work),
         new MembershipUpdates(identity.memberId(), store, replica), new Accounts(store), new AuthTree(store.tree()),
-        new LeaderTracker(time, time));
+        new LeaderTracker(time, time), version);
     var sweeper = new TtlSweeper(expiry, time, time, store.tree(), replica, requestTimeout());
     List.of(all.hub, all.keeper, new TreeListeners(all.treeHub, sweeper), all.members, all.accounts, all.authTree)
         .forEach(commits::add);
@@ -175,9 +177,9 @@ final class Wiring {
         requestTimeout());
     Auth auth = parts.add(Auth.open(settings.auth(), reservation, all.accounts, backend, time));
     var callChecks = new CallChecks(auth, all.members::isLearner, new RecoveryRequired(all.replica));
-    var services = new Services(settings, backend, changes, new Services.Followers(all.hub, all.keeper),
+    var services = new Services(settings, backend, changes, new Services.Followers(all.hub, all.keeper, all.version),
         callChecks, directory.path(), loop("upkeep"));
-    Operations operations = operations(backend, all.applier, all.hub, services);
+    Operations operations = operations(backend, all, services);
     var ports = new Listeners(settings.client(), secure.clients(), operations, readers, parts);
     ports.forMetrics();
     HttpHandler v2 = v2(backend, changes, all.treeHub, all.leader, all.authTree, auth);
@@ -216,11 +218,12 @@ final class Wiring {
     }
   }
 
-  private Operations operations(Backend backend, TimedApplier applier, WatchHub hub, Services services) {
+  private Operations operations(Backend backend, Replicated all, Services services) {
     return new Operations(
         backend,
-        applier,
-        hub.counters(),
+        all.applier,
+        all.version,
+        all.hub.counters(),
         services.all(),
         settings.features().handlingTimes(),
         new Quota(settings.client().quotaBytes()).effectiveBytes());
@@ -258,9 +261,9 @@ final class Wiring {
     return new V2Api(backend, changes, tree, stats.pages(), authTree, auth);
   }
 
-  private PeerPages peerPages(Store store, Readers readers) {
+  private PeerPages peerPages(Store store, ClusterVersion version, Readers readers) {
     return reports.pages(
-        new MembersForPeers(store, readers, Long.toHexString(identity.clusterId()), ServerVersion.PAGE), readers);
+        new MembersForPeers(store, readers, Long.toHexString(identity.clusterId()), version), readers);
   }
 
   private Loop loop(String name) {
@@ -318,7 +321,7 @@ final class Wiring {
         replica,
         new Reads(replica, timeout, readers),
         parts.add(new SlowTasks()),
-        new Proposals(replica, timeout, settings.client().requestBytesMax()),
+        new Proposals(replica, timeout, settings.client().requestBytesMax(), work.requests()),
         new Headers(identity.clusterId(), identity.memberId(), () -> replica.status().term()),
         work);
   }

@@ -38,8 +38,17 @@ record JsonMember(RunningMember running, HttpClient http) implements AutoCloseab
     assertTrue(Stream.of(parts).allMatch(answer::contains), answer);
   }
 
+  String url() {
+    return "http://127.0.0.1:" + running.clientAddresses().getFirst().getPort();
+  }
+
+  /** Any page, also of another server. */
+  String get(String url) throws Exception {
+    return http.send(HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofString()).body();
+  }
+
   private String ask(String token, String call, String body) throws Exception {
-    var url = "http://127.0.0.1:" + running.clientAddresses().getFirst().getPort() + "/v3/" + call;
+    var url = url() + "/v3/" + call;
     var request = HttpRequest.newBuilder(URI.create(url)).POST(BodyPublishers.ofString(body.replace('\'', '"')));
     if (!token.isEmpty()) {
       request.header("Authorization", token);

@@ -173,7 +173,7 @@ class MemberTest {
   void status_tells_version_leader_and_a_size() {
     var status = maintenance.status(StatusRequest.getDefaultInstance());
 
-    assertEquals("3.6.12", status.getVersion());
+    assertEquals("3.7.1", status.getVersion());
     assertEquals(status.getHeader().getMemberId(), status.getLeader());
     assertTrue(status.getDbSize() > 0);
     assertEquals(2L << 30, status.getDbSizeQuota());

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,7 +110,7 @@ class MigrationTest {
       Files.setAttribute(database, "unix:gid", 4712);
     }
     var before = Files.readAttributes(database, "unix:uid,gid,mode");
-    new StoppedMember(home.resolve("3.5/stopped")).defragment();
+    new StoppedMember(home.resolve("3.5/stopped")).defragment(Duration.ZERO);
     assertEquals(before, Files.readAttributes(database, "unix:uid,gid,mode"));
   }
 

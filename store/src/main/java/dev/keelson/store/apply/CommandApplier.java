@@ -126,7 +126,7 @@ public final class CommandApplier implements AutoCloseable {
       case Command.RemoveMember(long id) -> MemberApplier.remove(draft, tree, id);
       case Command.PromoteMember(long id) -> MemberApplier.promote(draft, tree, id);
       case Command.ChangeMember change -> MemberApplier.change(draft, tree, change);
-      case Command.RaiseFormat raise -> FormatApplier.raise(draft, raise);
+      case Command.RaiseFormat raise -> FormatApplier.raise(draft, tree, raise);
       case Command.Tree(var change) -> new Reply.Tree(draft.revision(), tree.apply(change));
       case Command.Restore(var part) -> RestoreApplier.restore(draft, part);
       case Command.Auth(var change) -> auth.apply(draft, change);

@@ -5,16 +5,19 @@ import dev.keelson.store.command.Reply;
 import dev.keelson.store.row.FormatRow;
 import dev.keelson.store.row.MemberRow;
 import dev.keelson.store.row.RowKey;
+import dev.keelson.store.v2.DowngradeMark;
+import dev.keelson.store.v2.tree.TreeApplier;
 
 /** Raises the data format. */
 final class FormatApplier {
   private FormatApplier() {}
 
-  static Reply raise(Draft draft, Command.RaiseFormat raise) {
+  static Reply raise(Draft draft, TreeApplier tree, Command.RaiseFormat raise) {
     SmallRows rows = draft.smallRows();
     boolean confirmed = rows.all(RowKey.memberStart(), RowKey.memberEnd()).values().stream().map(MemberRow::decode)
         .allMatch(member -> member.name().isEmpty() || raise.readers().contains(member.id()));
-    if (confirmed && raise.format() > FormatRow.decode(rows.get(FormatRow.rowKey()).orElseThrow())) {
+    if (confirmed && !tree.exists(DowngradeMark.PATH)
+        && raise.format() > FormatRow.decode(rows.get(FormatRow.rowKey()).orElseThrow())) {
       rows.put(FormatRow.rowKey(), FormatRow.encode(raise.format()));
       draft.addEffect(new EntryEffects.FormatRaised());
     }

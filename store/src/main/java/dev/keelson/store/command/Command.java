@@ -103,7 +103,7 @@ public sealed interface Command {
 
   /**
    * Raises the data format. Ignored if the format is that high already, or if a member that has published itself is not
-   * among {@code readers}: it has joined since they were asked.
+   * among {@code readers}: it has joined since they were asked. Also ignored while a downgrade is enabled.
    *
    * @param readers ids of the members that have confirmed that they read this format
    */

@@ -5,7 +5,7 @@ package dev.keelson.store.v2;
  * ordinals are stored in rows.
  */
 public enum Namespace {
-  /** What etcd writes about its members. It is never read, but advances the index. */
+  /** What etcd writes about its members, which only advances the index, and the {@link DowngradeMark}. */
   CLUSTER,
   /** What {@code /v2/keys} serves. */
   KEYS,

@@ -71,6 +71,7 @@ public enum EtcdError {
 
   WRONG_DOWNGRADE_FORMAT(Status.Code.INVALID_ARGUMENT, "wrong downgrade target version format"),
   INVALID_DOWNGRADE_TARGET(Status.Code.INVALID_ARGUMENT, "invalid downgrade target version"),
+  DOWNGRADE_IN_PROGRESS(Status.Code.FAILED_PRECONDITION, "cluster has a downgrade job in progress"),
   NO_DOWNGRADE(Status.Code.FAILED_PRECONDITION, "no inflight downgrade job"),
 
   NO_LEADER(Status.Code.UNAVAILABLE, "no leader"),

@@ -2,16 +2,15 @@ package dev.keelson.api.etcd.answer;
 
 /** The etcd release whose behaviour this server has (kube-apiserver needs a semantic version ≥ 3.5.13). */
 public final class ServerVersion {
-  public static final String SERVER = "3.6.12";
-  public static final String CLUSTER = "3.6.0";
-  /** As the metric etcd_cluster_version has it. */
-  public static final String CLUSTER_MAJOR_MINOR = "3.6";
-
-  public static final String STORAGE = "3.6.0";
-
-  /** What {@code /version} shows. */
-  public static final String PAGE = "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s\",\"storage\":\"%s\"}"
-      .formatted(SERVER, CLUSTER, STORAGE);
+  public static final String SERVER = "3.7.1";
+  public static final String MINOR = "3.7";
+  /** What the releases before data format 3 report, and so the only target of a downgrade. */
+  public static final String PREVIOUS_MINOR = "3.6";
 
   private ServerVersion() {}
+
+  /** The storage version, as {@code X.Y.0}. */
+  public static String storage(boolean downgrading) {
+    return (downgrading ? PREVIOUS_MINOR : MINOR) + ".0";
+  }
 }

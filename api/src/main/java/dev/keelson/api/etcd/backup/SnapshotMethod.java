@@ -7,6 +7,7 @@ import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.proto.etcd.MaintenanceGrpc;
 import dev.keelson.api.proto.etcd.SnapshotRequest;
 import dev.keelson.api.proto.etcd.SnapshotResponse;
+import dev.keelson.store.Store;
 import dev.keelson.store.View;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -34,10 +35,12 @@ public final class SnapshotMethod {
   static final String PREFIX = "snapshot-";
 
   private final SnapshotSource source;
+  private final Store store;
   private final Path directory;
 
-  private SnapshotMethod(SnapshotSource source, Path directory) {
+  private SnapshotMethod(SnapshotSource source, Store store, Path directory) {
     this.source = source;
+    this.store = store;
     this.directory = directory;
   }
 
@@ -46,7 +49,8 @@ public final class SnapshotMethod {
       Backend backend, Duration timeout, Path directory) {
     sweep(directory);
     var method = new SnapshotMethod(
-        new SnapshotSource(backend.headers().memberId(), backend.store(), backend.replica(), timeout), directory);
+        new SnapshotSource(backend.headers().memberId(), backend.store(), backend.replica(), timeout),
+        backend.store(), directory);
     return ServerMethodDefinition.create(MaintenanceGrpc.getSnapshotMethod(), (call, _) -> {
       call.request(1);
       return method.new Sending(call);
@@ -74,6 +78,7 @@ public final class SnapshotMethod {
     private final ServerCall<SnapshotRequest, SnapshotResponse> call;
     private final Semaphore permits = new Semaphore(0);
     private @Nullable Thread thread;
+    private String storageVersion = "";
 
     Sending(ServerCall<SnapshotRequest, SnapshotResponse> call) {
       this.call = call;
@@ -105,6 +110,7 @@ public final class SnapshotMethod {
           try (View view = source.view()) {
             Backup.write(view, place);
           }
+          storageVersion = ServerVersion.storage(store.isDowngrading());
           call.sendHeaders(new Metadata());
           send(file);
         } finally {
@@ -138,7 +144,7 @@ public final class SnapshotMethod {
         permits.acquire();
       }
       call.sendMessage(SnapshotResponse.newBuilder()
-          .setBlob(ByteString.copyFrom(piece)).setRemainingBytes(remaining).setVersion(ServerVersion.STORAGE).build());
+          .setBlob(ByteString.copyFrom(piece)).setRemainingBytes(remaining).setVersion(storageVersion).build());
     }
   }
 

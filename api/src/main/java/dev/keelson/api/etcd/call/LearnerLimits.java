@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd.call;
 
 import dev.keelson.api.etcd.answer.EtcdError;
+import dev.keelson.api.proto.etcd.MaintenanceGrpc;
 import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.api.proto.etcd.StatusRequest;
 import dev.keelson.api.proto.health.HealthGrpc;
@@ -25,7 +26,8 @@ public final class LearnerLimits implements ServerInterceptor {
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     var method = call.getMethodDescriptor();
-    if (!isLearner.getAsBoolean() || HealthGrpc.SERVICE_NAME.equals(method.getServiceName())) {
+    if (!isLearner.getAsBoolean() || HealthGrpc.SERVICE_NAME.equals(method.getServiceName())
+        || method.getFullMethodName().equals(MaintenanceGrpc.getSnapshotMethod().getFullMethodName())) {
       return next.startCall(call, headers);
     }
     if (method.getType() != MethodType.UNARY) {

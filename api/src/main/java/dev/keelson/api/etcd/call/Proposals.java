@@ -2,6 +2,7 @@ package dev.keelson.api.etcd.call;
 
 import dev.keelson.api.etcd.answer.Errors;
 import dev.keelson.api.etcd.answer.EtcdError;
+import dev.keelson.api.etcd.metrics.RequestMetrics;
 import dev.keelson.raft.Replica;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Reply;
@@ -13,11 +14,13 @@ public final class Proposals {
   private final Replica replica;
   private final Duration timeout;
   private final int requestBytesMax;
+  private final RequestMetrics metrics;
 
-  public Proposals(Replica replica, Duration timeout, int requestBytesMax) {
+  public Proposals(Replica replica, Duration timeout, int requestBytesMax, RequestMetrics metrics) {
     this.replica = replica;
     this.timeout = timeout;
     this.requestBytesMax = requestBytesMax;
+    this.metrics = metrics;
   }
 
   /** For what a client asked: {@code requestBytes} is its message; etcd measures its log entry, a few bytes more. */
@@ -35,7 +38,7 @@ public final class Proposals {
 
   /** With refusals as values, for callers with other error messages. */
   public CompletableFuture<Reply> reply(Command command) {
-    return replica.propose(command, timeout);
+    return metrics.timed(command, () -> replica.propose(command, timeout));
   }
 
   private static Reply accepted(Reply reply) {

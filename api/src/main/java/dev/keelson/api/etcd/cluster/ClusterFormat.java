@@ -63,6 +63,10 @@ public final class ClusterFormat {
     if (inUse() >= format) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
+    if (backend.store().isDowngrading()) {
+      return CompletableFuture.completedFuture(Optional.of("a downgrade is enabled, which rules out data format "
+          + format + "; run 'etcdctl downgrade cancel' first"));
+    }
     List<Answer> answers = members().stream()
         .map(member -> CompletableFuture.supplyAsync(() -> ask(member, format), Thread::startVirtualThread)).toList()
         .stream().map(CompletableFuture::join).toList();

@@ -55,7 +55,7 @@ final class Answers {
     };
   }
 
-  private static dev.keelson.api.proto.mvcc.KeyValue keyValue(KeyValue kv) {
+  static dev.keelson.api.proto.mvcc.KeyValue keyValue(KeyValue kv) {
     return dev.keelson.api.proto.mvcc.KeyValue.newBuilder()
         .setKey(wrap(kv.key()))
         .setCreateRevision(kv.createRevision())

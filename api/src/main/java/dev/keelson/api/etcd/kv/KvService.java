@@ -11,7 +11,7 @@ import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.serving.grpc.message.WireMessage;
 import io.grpc.ServerServiceDefinition;
 
-/** {@code etcdserverpb.KV}. RangeStream is not implemented: clients fall back to Range, as with etcd 3.6. */
+/** {@code etcdserverpb.KV}. */
 public final class KvService {
   private KvService() {}
 
@@ -21,6 +21,7 @@ public final class KvService {
     var deletionCheck = new DeletionCheck(backend, space);
     return ServerServiceDefinition.builder(KVGrpc.SERVICE_NAME)
         .addMethod(Unary.wire(KVGrpc.getRangeMethod(), ranges(backend)))
+        .addMethod(RangeStream.define(backend))
         .addMethod(Unary.method(KVGrpc.getPutMethod(), new Put(space, proposals, headers)))
         .addMethod(Unary.method(KVGrpc.getDeleteRangeMethod(), new DeleteRange(deletionCheck, proposals, headers)))
         .addMethod(Unary.method(KVGrpc.getTxnMethod(),
@@ -34,7 +35,7 @@ public final class KvService {
     var range = new Range(backend.store(), backend.reads(), backend.headers());
     return request -> {
       backend.work().ranged();
-      return range.answer(request);
+      return backend.work().requests().timed("Range", () -> range.answer(request));
     };
   }
 }

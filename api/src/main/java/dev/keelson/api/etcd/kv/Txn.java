@@ -48,7 +48,7 @@ final class Txn implements Verb<TxnRequest, TxnResponse> {
   private CompletableFuture<Reply> run(TxnRequest request, Command.Txn txn) {
     if (all(request, RequestOp::hasRequestRange)) {
       boolean serializable = all(request, operation -> operation.getRequestRange().getSerializable());
-      return backend.reads().read(serializable, () -> read(txn));
+      return backend.work().requests().timed("ReadonlyTxn", () -> backend.reads().read(serializable, () -> read(txn)));
     }
     return deletionCheck.of(txn).thenCompose(_ -> backend.proposals().submit(txn, request.getSerializedSize()));
   }

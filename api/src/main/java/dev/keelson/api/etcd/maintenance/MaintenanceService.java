@@ -4,6 +4,7 @@ import dev.keelson.api.etcd.backup.SnapshotMethod;
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.call.SlowTasks;
 import dev.keelson.api.etcd.call.Unary;
+import dev.keelson.api.etcd.cluster.ClusterVersion;
 import dev.keelson.api.etcd.quota.Quota;
 import dev.keelson.api.proto.etcd.DefragmentResponse;
 import dev.keelson.api.proto.etcd.MaintenanceGrpc;
@@ -23,7 +24,8 @@ public final class MaintenanceService {
    * @param timeout how long a leader transfer may take
    * @param directory for snapshots on their way
    */
-  public static ServerServiceDefinition define(Backend backend, Quota quota, Duration timeout, Path directory) {
+  public static ServerServiceDefinition define(
+      Backend backend, ClusterVersion version, Quota quota, Duration timeout, Path directory) {
     Store store = backend.store();
     var hashes = new Hashes(store, backend.slowTasks(), backend.headers());
     return ServerServiceDefinition.builder(MaintenanceGrpc.SERVICE_NAME)
@@ -37,7 +39,7 @@ public final class MaintenanceService {
             _ -> defragment(store, backend.slowTasks())))
         .addMethod(Unary.method(MaintenanceGrpc.getMoveLeaderMethod(),
             new MoveLeader(store, backend.replica(), timeout)))
-        .addMethod(Unary.method(MaintenanceGrpc.getDowngradeMethod(), new Downgrade()))
+        .addMethod(Unary.method(MaintenanceGrpc.getDowngradeMethod(), new Downgrade(backend, version)))
         .addMethod(SnapshotMethod.define(backend, timeout, directory))
         .build();
   }

@@ -32,10 +32,11 @@ final class StatusVerb implements Verb<StatusRequest, StatusResponse> {
   @Override
   public CompletableFuture<StatusResponse> answer(StatusRequest request) {
     RaftStatus raft = replica.status();
+    boolean downgrading = store.isDowngrading();
     var response = StatusResponse.newBuilder()
         .setHeader(headers.at(store.revision()))
         .setVersion(ServerVersion.SERVER)
-        .setStorageVersion(ServerVersion.STORAGE)
+        .setStorageVersion(ServerVersion.storage(downgrading))
         .setDbSize(store.sizeBytes())
         .setDbSizeInUse(store.sizeInUseBytes())
         .setDbSizeQuota(quota.effectiveBytes())
@@ -43,7 +44,8 @@ final class StatusVerb implements Verb<StatusRequest, StatusResponse> {
         .setRaftTerm(raft.term())
         .setRaftIndex(raft.commitIndex())
         .setRaftAppliedIndex(raft.appliedIndex())
-        .setDowngradeInfo(DowngradeInfo.getDefaultInstance());
+        .setDowngradeInfo(DowngradeInfo.newBuilder().setEnabled(downgrading)
+            .setTargetVersion(downgrading ? ServerVersion.PREVIOUS_MINOR + ".0" : ""));
     if (raft.leaderId() == 0) {
       response.addErrors(EtcdError.NO_LEADER.text());
     }

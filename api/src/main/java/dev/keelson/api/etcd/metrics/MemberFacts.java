@@ -1,4 +1,6 @@
 package dev.keelson.api.etcd.metrics;
 
-/** Facts that do not change while a member runs. */
-public record MemberFacts(long memberId, String serverVersion, String clusterVersion, long quotaBytes) {}
+import java.util.function.Supplier;
+
+/** What a member reports about itself, besides its counters. */
+public record MemberFacts(long memberId, String serverVersion, Supplier<String> clusterVersion, long quotaBytes) {}

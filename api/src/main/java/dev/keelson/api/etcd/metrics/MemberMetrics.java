@@ -44,7 +44,7 @@ public final class MemberMetrics {
   private List<Family> server() {
     return List.of(
         Family.info("etcd_server_version", "Which version is running.", "server_version", facts::serverVersion),
-        Family.info("etcd_cluster_version", "Which version is running.", "cluster_version", facts::clusterVersion),
+        Family.info("etcd_cluster_version", "Which version is running.", "cluster_version", facts.clusterVersion()),
         Family.info(
             "etcd_server_id",
             "Server or member ID in hexadecimal format.",

@@ -7,6 +7,7 @@ import dev.keelson.store.command.Reply;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /**
  * Counts the commands and reads of this member, like etcd's metrics of its key space and leases. Any thread.
@@ -25,6 +26,16 @@ public final class WorkMetrics {
 
   /** etcd's buckets: from 1 s to 97 days. */
   private final Timings leaseTtls = Timings.doubling(1, 24);
+  private final RequestMetrics requests = new RequestMetrics();
+  private final WatchMetrics watches = new WatchMetrics();
+
+  public RequestMetrics requests() {
+    return requests;
+  }
+
+  public WatchMetrics watches() {
+    return watches;
+  }
 
   /** A command of the log has been applied. */
   public void applied(Command command, Reply reply) {
@@ -62,7 +73,12 @@ public final class WorkMetrics {
   }
 
   public List<Family> families() {
+    return Stream.concat(counters().stream(), watches.families().stream()).toList();
+  }
+
+  private List<Family> counters() {
     return List.of(
+        requests.family(),
         Family.counter("etcd_mvcc_put_total", "Total number of puts seen by this member.", puts::sum),
         Family.counter("etcd_mvcc_delete_total", "Total number of deletes seen by this member.", deletes::sum),
         Family.counter("etcd_mvcc_range_total", "Total number of ranges seen by this member.", ranges::sum),

@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd.offline;
 
+import dev.keelson.store.loop.SystemTime;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -7,12 +8,16 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /** The lock of a running etcd on its database: flock(2), which Java's own file locks do not use. */
 final class DatabaseLock implements AutoCloseable {
   private static final int READ_WRITE = 2; // O_RDWR
   private static final int EXCLUSIVE_NOW = 2 | 4; // LOCK_EX | LOCK_NB
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(50);
 
   private final int descriptor;
 
@@ -20,8 +25,27 @@ final class DatabaseLock implements AutoCloseable {
     this.descriptor = descriptor;
   }
 
-  /** Fails if another process has it, which would continue to write to the deleted file. */
-  static DatabaseLock take(Path file) throws IOException {
+  /**
+   * Waits for the lock. Without it, a running etcd would continue to write to the deleted file.
+   *
+   * @param timeout zero waits indefinitely
+   */
+  static DatabaseLock take(Path file, Duration timeout) throws IOException {
+    var time = new SystemTime();
+    long start = time.monotonicNanos();
+    while (true) {
+      var lock = tryTake(file); // opened anew each time, because the holder may replace the file
+      if (lock.isPresent()) {
+        return lock.get();
+      }
+      if (!timeout.isZero() && time.monotonicNanos() - start >= timeout.toNanos()) {
+        throw new IOException(file + " is in use by a running etcd; stop it first");
+      }
+      LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+    }
+  }
+
+  private static Optional<DatabaseLock> tryTake(Path file) throws IOException {
     int descriptor;
     try (Arena arena = Arena.ofConfined()) {
       descriptor = call("open", List.of(ValueLayout.ADDRESS, ValueLayout.JAVA_INT),
@@ -33,9 +57,9 @@ final class DatabaseLock implements AutoCloseable {
     var lock = new DatabaseLock(descriptor);
     if (call("flock", List.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT), descriptor, EXCLUSIVE_NOW) != 0) {
       lock.close();
-      throw new IOException(file + " is in use by a running etcd; stop it first");
+      return Optional.empty();
     }
-    return lock;
+    return Optional.of(lock);
   }
 
   @SuppressWarnings("restricted") // the launcher allows it

@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,9 +35,9 @@ record Rewrite(Set<String> emptied, Map<String, Optional<Bytes>> meta) {
     meta = Map.copyOf(meta);
   }
 
-  /** In its own place, which has the old one or the new one at any time. Fails while an etcd has it open. */
-  void inPlace(Path file) throws IOException {
-    try (var _ = DatabaseLock.take(file)) {
+  /** In its own place, which has the old one or the new one at any time. Waits while an etcd has it open. */
+  void inPlace(Path file, Duration lockTimeout) throws IOException {
+    try (var _ = DatabaseLock.take(file, lockTimeout)) {
       Path draft = file.resolveSibling(file.getFileName() + ".tmp");
       Files.deleteIfExists(draft);
       copy(file, draft);

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,15 +38,19 @@ public record StoppedMember(Path dataDirectory) {
     public void replaced(long revision, long compactedTo) {}
   };
 
-  /** Gives the space of what was removed back to the disk. */
-  public void defragment() throws IOException, DirectoryException {
+  /**
+   * Gives the space of what was removed back to the disk.
+   *
+   * @param lockTimeout how long to wait for a running etcd to exit; zero waits indefinitely
+   */
+  public void defragment(Duration lockTimeout) throws IOException, DirectoryException {
     if (isOurs()) {
       try (DataDirectory directory = DataDirectory.open(dataDirectory);
           Store store = open(directory)) {
         store.compactFiles();
       }
     } else {
-      Rewrite.NOTHING.inPlace(database());
+      Rewrite.NOTHING.inPlace(database(), lockTimeout);
     }
   }
 
@@ -96,9 +101,9 @@ public record StoppedMember(Path dataDirectory) {
    * Changes the storage version of an etcd database. The version is recorded since 3.6, and must be absent for earlier
    * releases.
    */
-  public void migrate(Optional<String> version) throws IOException {
+  public void migrate(Optional<String> version, Duration lockTimeout) throws IOException {
     new Rewrite(Set.of(), Map.of("storageVersion",
-        version.map(text -> Bytes.wrap(text.getBytes(StandardCharsets.UTF_8))))).inPlace(database());
+        version.map(text -> Bytes.wrap(text.getBytes(StandardCharsets.UTF_8))))).inPlace(database(), lockTimeout);
   }
 
   /** Whether it is in our format; else only etcd's files count. */

@@ -4,6 +4,7 @@ import dev.keelson.api.etcd.answer.ServerVersion;
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.call.Reads;
 import dev.keelson.api.etcd.call.TimedApplier;
+import dev.keelson.api.etcd.cluster.ClusterVersion;
 import dev.keelson.api.etcd.config.ClientSettings;
 import dev.keelson.api.etcd.metrics.GrpcMetrics;
 import dev.keelson.api.etcd.metrics.HealthMetrics;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 /** The pages of one member for operators: health, version, metrics. */
 public final class Operations {
   private final Backend backend;
+  private final ClusterVersion version;
   private final Checks checks;
   private final HealthMetrics health = new HealthMetrics();
   private final GrpcMetrics grpc;
@@ -34,15 +36,17 @@ public final class Operations {
   public Operations(
       Backend backend,
       TimedApplier applier,
+      ClusterVersion version,
       WatchCounters watch,
       List<ServerServiceDefinition> services,
       boolean handlingTimes,
       long quotaBytes) {
     this.backend = backend;
+    this.version = version;
     this.checks = new Checks(backend.headers().memberId(), backend.store(), backend.replica(), backend.reads());
     this.grpc = new GrpcMetrics(services, handlingTimes);
     var facts = new MemberFacts(
-        backend.headers().memberId(), ServerVersion.SERVER, ServerVersion.CLUSTER_MAJOR_MINOR, quotaBytes);
+        backend.headers().memberId(), ServerVersion.SERVER, version::lastMinor, quotaBytes);
     WorkCounters workCounters = workCounters(backend.reads(), applier);
     var member = new MemberMetrics(backend.store(), backend.replica(), watch, facts, workCounters);
     this.registry = new Registry(
@@ -74,7 +78,7 @@ public final class Operations {
    */
   public HttpHandler clientPages(Map<String, HttpHandler> apis, ClientSettings.Pages web) {
     return OpsHandler.forClients(
-        checks, health, registry, backend.replica(), backend.headers().memberId(), apis, web);
+        checks, health, registry, backend, version, apis, web);
   }
 
   /** What the URLs of {@code --listen-metrics-urls} answer. */

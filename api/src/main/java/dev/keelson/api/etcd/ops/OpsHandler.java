@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd.ops;
 
-import dev.keelson.api.etcd.answer.ServerVersion;
+import dev.keelson.api.etcd.call.Backend;
+import dev.keelson.api.etcd.cluster.ClusterVersion;
 import dev.keelson.api.etcd.config.ClientSettings;
 import dev.keelson.api.etcd.metrics.HealthMetrics;
 import dev.keelson.api.etcd.page.Cors;
@@ -8,7 +9,6 @@ import dev.keelson.api.etcd.page.KnownHosts;
 import dev.keelson.api.etcd.page.Page;
 import dev.keelson.api.etcd.page.Texts;
 import dev.keelson.api.etcd.page.TidyPaths;
-import dev.keelson.raft.Replica;
 import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.http.HttpHandler;
 import dev.keelson.serving.metrics.Registry;
@@ -29,11 +29,11 @@ final class OpsHandler implements HttpHandler {
 
   /** All pages of a client URL. */
   static HttpHandler forClients(
-      Checks checks, HealthMetrics health, Registry registry, Replica replica, long memberId,
+      Checks checks, HealthMetrics health, Registry registry, Backend backend, ClusterVersion version,
       Map<String, HttpHandler> apis, ClientSettings.Pages web) {
     var pages = monitoring(checks, health, registry);
-    pages.put("/version", Texts.getOnly(OpsHandler::version));
-    pages.put("/debug/vars", new DebugVars(replica, memberId, FileDescriptors::limit));
+    pages.put("/version", Texts.getOnly(call -> version(call, version.page())));
+    pages.put("/debug/vars", new DebugVars(backend.replica(), backend.headers().memberId(), FileDescriptors::limit));
     return new KnownHosts(web.hosts(), new Cors(web.origins(), new TidyPaths(new OpsHandler(pages, apis))));
   }
 
@@ -87,7 +87,14 @@ final class OpsHandler implements HttpHandler {
     });
   }
 
-  private static void version(HttpCall call) {
-    call.respond(200, "application/json", Texts.bytes(ServerVersion.PAGE));
+  private static void version(HttpCall call, CompletableFuture<String> page) {
+    var _ = page.handle((body, broken) -> {
+      if (broken == null) {
+        call.respond(200, "application/json", Texts.bytes(body));
+      } else {
+        Texts.error(call, 500, "failed to determine the cluster version: " + Checks.text(broken));
+      }
+      return call;
+    });
   }
 }

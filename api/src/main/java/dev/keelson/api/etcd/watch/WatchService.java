@@ -2,6 +2,7 @@ package dev.keelson.api.etcd.watch;
 
 import dev.keelson.api.etcd.answer.Headers;
 import dev.keelson.api.etcd.call.LeaderLoss;
+import dev.keelson.api.etcd.metrics.WatchMetrics;
 import dev.keelson.api.proto.etcd.WatchGrpc;
 import dev.keelson.api.proto.etcd.WatchRequest;
 import dev.keelson.serving.grpc.message.WireMarshaller;
@@ -29,14 +30,17 @@ public final class WatchService {
   private final LeaderLoss leaderLoss;
   private final int messageBytesMax;
   private final WatchAuthorizer admission;
+  private final WatchMetrics metrics;
 
   private WatchService(
-      WatchHub hub, Headers headers, LeaderLoss leaderLoss, int messageBytesMax, WatchAuthorizer admission) {
+      WatchHub hub, Headers headers, LeaderLoss leaderLoss, int messageBytesMax, WatchAuthorizer admission,
+      WatchMetrics metrics) {
     this.hub = hub;
     this.headers = new HeaderBytes(headers);
     this.leaderLoss = leaderLoss;
     this.messageBytesMax = messageBytesMax;
     this.admission = admission;
+    this.metrics = metrics;
   }
 
   /**
@@ -46,8 +50,9 @@ public final class WatchService {
    *     largest gRPC message that the server takes in
    */
   public static ServerServiceDefinition define(
-      WatchHub hub, Headers headers, LeaderLoss leaderLoss, int messageBytesMax, WatchAuthorizer admission) {
-    var service = new WatchService(hub, headers, leaderLoss, messageBytesMax, admission);
+      WatchHub hub, Headers headers, LeaderLoss leaderLoss, int messageBytesMax, WatchAuthorizer admission,
+      WatchMetrics metrics) {
+    var service = new WatchService(hub, headers, leaderLoss, messageBytesMax, admission, metrics);
     return ServerServiceDefinition.builder(WatchGrpc.SERVICE_NAME)
         .addMethod(ServerMethodDefinition.create(METHOD, service::start))
         .build();
@@ -57,7 +62,8 @@ public final class WatchService {
     call.sendHeaders(new Metadata());
     call.request(1);
     var stream = new WatchStream(
-        call, hub, new ResponseWriter(headers, messageBytesMax), admission.of(metadata, call.getAttributes()));
+        call, hub, new ResponseWriter(headers, messageBytesMax), admission.of(metadata, call.getAttributes()),
+        metrics);
     var requests = new Requests(stream, hub, leaderLoss);
     leaderLoss.add(metadata, requests.leaderLost());
     return requests;

@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd.watch;
 
 import dev.keelson.api.etcd.answer.EtcdError;
+import dev.keelson.api.etcd.metrics.WatchMetrics;
 import dev.keelson.api.proto.etcd.WatchCreateRequest;
 import dev.keelson.api.proto.etcd.WatchRequest;
 import dev.keelson.serving.grpc.message.WireMessage;
@@ -28,6 +29,7 @@ final class WatchStream implements WatchSink {
   private final WatchHub hub;
   private final ResponseWriter responses;
   private final Function<KeyRange, Optional<String>> objections;
+  private final WatchMetrics metrics;
   private final WatchIds ids = new WatchIds();
 
   /** Set when a response had to wait. The thread that can continue clears it and notifies the hub. */
@@ -38,11 +40,12 @@ final class WatchStream implements WatchSink {
   /** @param objections why this client may not watch some keys */
   WatchStream(
       ServerCall<WatchRequest, WireMessage> call, WatchHub hub, ResponseWriter responses,
-      Function<KeyRange, Optional<String>> objections) {
+      Function<KeyRange, Optional<String>> objections, WatchMetrics metrics) {
     this.call = call;
     this.hub = hub;
     this.responses = responses;
     this.objections = objections;
+    this.metrics = metrics;
   }
 
   void take(WatchRequest request, long revision) {
@@ -85,7 +88,7 @@ final class WatchStream implements WatchSink {
 
   @Override
   public void created(long watchId, long revision) {
-    call.sendMessage(responses.created(watchId, revision));
+    sendControl(responses.created(watchId, revision));
   }
 
   @Override
@@ -93,11 +96,13 @@ final class WatchStream implements WatchSink {
     if (!isReady()) {
       return false;
     }
+    long start = metrics.now();
     if (ids.fragments(watchId)) {
       responses.fragments(watchId, revision, batch).forEach(call::sendMessage);
     } else {
       call.sendMessage(responses.events(watchId, revision, batch));
     }
+    metrics.sentEvents(start, batch.events().size());
     return true;
   }
 
@@ -105,27 +110,35 @@ final class WatchStream implements WatchSink {
   @Override
   public void progress(long watchId, long revision) {
     if (call.isReady()) {
+      long start = metrics.now();
       call.sendMessage(responses.progress(watchId, revision));
+      metrics.sentProgress(start);
     }
   }
 
   @Override
   public void compacted(long watchId, long compactedTo) {
     ids.release(watchId);
-    call.sendMessage(responses.compacted(watchId, compactedTo));
+    sendControl(responses.compacted(watchId, compactedTo));
   }
 
   @Override
   public void cancelled(long watchId, long revision) {
     ids.release(watchId);
-    call.sendMessage(responses.cancelled(watchId, revision));
+    sendControl(responses.cancelled(watchId, revision));
+  }
+
+  private void sendControl(WireMessage response) {
+    long start = metrics.now();
+    call.sendMessage(response);
+    metrics.sentControl(start);
   }
 
   private void create(WatchCreateRequest request, long revision) {
     Optional<String> refusal =
         objections.apply(CreateCheck.range(request)).or(() -> CreateCheck.refusal(request, ids));
     if (refusal.isPresent()) {
-      call.sendMessage(responses.refused(refusal.get(), revision));
+      sendControl(responses.refused(refusal.get(), revision));
       return;
     }
     long id = request.getWatchId() == 0 ? ids.free() : request.getWatchId();

@@ -15,6 +15,7 @@ import dev.keelson.api.etcd.call.Reads;
 import dev.keelson.api.etcd.call.SingleReplica;
 import dev.keelson.api.etcd.call.SlowTasks;
 import dev.keelson.api.etcd.local.LocalKv;
+import dev.keelson.api.etcd.metrics.RequestMetrics;
 import dev.keelson.api.etcd.metrics.WorkMetrics;
 import dev.keelson.api.etcd.quota.Quota;
 import dev.keelson.api.etcd.quota.Space;
@@ -76,7 +77,8 @@ class DeletionCheckTest {
     store = Store.open(directory.resolve("store"), StoreSettings.DEFAULT, NOBODY);
     var replica = new SingleReplica(store, _ -> new CompletableFuture<>());
     var backend = new Backend(store, replica, new Reads(replica, TIMEOUT, Runnable::run), slowTasks,
-        new Proposals(replica, TIMEOUT, 1 << 20), new Headers(7, 8, () -> 3), new WorkMetrics());
+        new Proposals(replica, TIMEOUT, 1 << 20, new RequestMetrics()),
+        new Headers(7, 8, () -> 3), new WorkMetrics());
     var space = new SpaceGuard(new Quota(-1), () -> new Space(1L << 30, freeBytes.get()), () -> 0, () -> true,
         () -> CompletableFuture.completedFuture(null));
     service = KvService.define(backend, space, 128);

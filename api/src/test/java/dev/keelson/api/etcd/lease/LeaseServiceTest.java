@@ -81,7 +81,7 @@ class LeaseServiceTest {
         replica,
         new Reads(replica, TIMEOUT, Runnable::run),
         slowTasks,
-        new Proposals(replica, TIMEOUT, 1 << 20),
+        new Proposals(replica, TIMEOUT, 1 << 20, work.requests()),
         new Headers(7, 8, () -> 3),
         work);
     var space = new SpaceGuard(

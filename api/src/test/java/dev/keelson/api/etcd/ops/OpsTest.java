@@ -11,6 +11,8 @@ import dev.keelson.api.etcd.call.Proposals;
 import dev.keelson.api.etcd.call.Reads;
 import dev.keelson.api.etcd.call.SlowTasks;
 import dev.keelson.api.etcd.call.TimedApplier;
+import dev.keelson.api.etcd.cluster.ClusterFormat;
+import dev.keelson.api.etcd.cluster.ClusterVersion;
 import dev.keelson.api.etcd.config.ClientSettings;
 import dev.keelson.api.etcd.metrics.WorkMetrics;
 import dev.keelson.serving.grpc.Echo;
@@ -120,7 +122,7 @@ class OpsTest {
   @Test
   void the_version_is_the_one_we_announce() throws Exception {
     var answer = get(member(new FixedLeaderReplica(MEMBER)), "/version");
-    assertPage(200, "{\"etcdserver\":\"3.6.12\",\"etcdcluster\":\"3.6.0\",\"storage\":\"3.6.0\"}", answer);
+    assertPage(200, "{\"etcdserver\":\"3.7.1\",\"etcdcluster\":\"3.7.0\",\"storage\":\"3.7.0\"}", answer);
     assertEquals("application/json", header(answer, "content-type"));
   }
 
@@ -165,7 +167,7 @@ class OpsTest {
         "etcd_server_leader_changes_seen_total 3",
         "etcd_server_health_failures 1",
         "etcd_server_id{server_id=\"bac7\"} 1",
-        "etcd_server_version{server_version=\"3.6.12\"} 1",
+        "etcd_server_version{server_version=\"3.7.1\"} 1",
         "etcd_server_quota_backend_bytes 2147483648",
         "etcd_debugging_server_alarms{alarm_type=\"NOSPACE\",server_id=\"bac7\"} 1",
         "etcd_debugging_mvcc_current_revision 1",
@@ -200,12 +202,13 @@ class OpsTest {
         replica,
         new Reads(replica, Duration.ofSeconds(1), Runnable::run),
         kept(new SlowTasks()),
-        new Proposals(replica, Duration.ofSeconds(1), 1_000),
+        new Proposals(replica, Duration.ofSeconds(1), 1_000, work.requests()),
         new Headers(1, MEMBER, () -> 2),
         work);
     var services = List.of(Echo.unary());
     var applier = new TimedApplier(store, new SystemTime(), work);
-    var operations = new Operations(backend, applier, hub.counters(), services, true, 2L << 30);
+    var version = new ClusterVersion(store, MEMBER, _ -> ClusterFormat.NEWEST, new SystemTime());
+    var operations = new Operations(backend, applier, version, hub.counters(), services, true, 2L << 30);
     return kept(new GrpcTestServer(
         HttpServerLimits.DEFAULT, operations.calls(), operations.clientPages(Map.of(), PAGES), services.getFirst()));
   }

@@ -66,6 +66,18 @@ class QuotaTest {
     assertEquals(357 + 258, Cost.of(TxnRequest.newBuilder().addSuccess(nested).addSuccess(small).build()));
   }
 
+  /** etcd before 3.7.1 counted nothing for a nested transaction, so it passed a full quota. */
+  @Test
+  void a_put_in_nested_transactions_does_not_pass_a_full_quota() {
+    var txn = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(put(100))).build();
+    for (int depth = 0; depth < 3; depth++) {
+      txn = TxnRequest.newBuilder().addFailure(RequestOp.newBuilder().setRequestTxn(txn)).build();
+    }
+
+    assertEquals(Cost.of(put(100)), Cost.of(txn));
+    assertFalse(new Quota(1).allows(Cost.of(txn), new Space(1, Long.MAX_VALUE)));
+  }
+
   @Test
   void the_alarm_is_raised_once() {
     var raised = new AtomicInteger();

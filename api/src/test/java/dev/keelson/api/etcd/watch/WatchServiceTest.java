@@ -12,6 +12,7 @@ import dev.keelson.api.etcd.answer.Headers;
 import dev.keelson.api.etcd.call.CapturedCall;
 import dev.keelson.api.etcd.call.DirectLoop;
 import dev.keelson.api.etcd.call.LeaderLoss;
+import dev.keelson.api.etcd.metrics.WatchMetrics;
 import dev.keelson.api.proto.etcd.ResponseHeader;
 import dev.keelson.api.proto.etcd.WatchCancelRequest;
 import dev.keelson.api.proto.etcd.WatchCreateRequest;
@@ -48,7 +49,8 @@ class WatchServiceTest {
   private final Headers headers = new Headers(7, 8, () -> 3);
   private boolean leaderKnown = true;
   private final ServerServiceDefinition service = WatchService.define(
-      hub, headers, new LeaderLoss(loop, () -> leaderKnown, ELECTION_TIMEOUT), MESSAGE_BYTES_MAX, WatchAuthorizer.ALL);
+      hub, headers, new LeaderLoss(loop, () -> leaderKnown, ELECTION_TIMEOUT), MESSAGE_BYTES_MAX, WatchAuthorizer.ALL,
+      new WatchMetrics());
   private long revision = 1;
 
   @Test

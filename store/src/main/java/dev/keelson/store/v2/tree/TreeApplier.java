@@ -3,6 +3,7 @@ package dev.keelson.store.v2.tree;
 import dev.keelson.store.engine.Batch;
 import dev.keelson.store.engine.Reading;
 import dev.keelson.store.v2.TreeCommand;
+import dev.keelson.store.v2.TreePath;
 import dev.keelson.store.v2.TreeReply;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,11 @@ public final class TreeApplier {
     };
     current.tally().count(command, reply);
     return reply;
+  }
+
+  /** Whether a node exists, with the changes of the current entry. Counts as no get. */
+  public boolean exists(TreePath path) {
+    return current().nodes().find(path) instanceof LookupResult.Found;
   }
 
   /** A get that etcd makes of its own tree while it applies a command, and that this store has no use for. */

@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd.v2.members;
 
+import dev.keelson.api.etcd.cluster.ClusterVersion;
 import dev.keelson.api.etcd.member.RunningCluster;
 import dev.keelson.api.etcd.v2.text.Answers;
 import dev.keelson.api.etcd.v2.text.Json;
@@ -27,15 +28,14 @@ public final class MembersForPeers implements PeerPages {
   private final Store store;
   private final Executor readers;
   private final String clusterId;
-  private final String version;
+  private final ClusterVersion version;
 
   /**
    * For one member.
    *
    * @param clusterId in hexadecimal
-   * @param version the page
    */
-  public MembersForPeers(Store store, Executor readers, String clusterId, String version) {
+  public MembersForPeers(Store store, Executor readers, String clusterId, ClusterVersion version) {
     this.store = store;
     this.readers = readers;
     this.clusterId = clusterId;
@@ -52,7 +52,7 @@ public final class MembersForPeers implements PeerPages {
     }
     return path.equals("/members")
         ? CompletableFuture.supplyAsync(this::members, readers)
-        : CompletableFuture.completedFuture(json(Bytes.utf8(version), Map.of()));
+        : version.page().thenApply(page -> json(Bytes.utf8(page), Map.of()));
   }
 
   private Page members() {

@@ -1,0 +1,100 @@
+package dev.keelson.api.etcd.cluster;
+
+import dev.keelson.api.etcd.answer.ServerVersion;
+import dev.keelson.store.Store;
+import dev.keelson.store.View;
+import dev.keelson.store.loop.Time;
+import dev.keelson.store.model.DataFormat;
+import dev.keelson.store.model.Member;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster version: the oldest etcd version among the members, or the target of a downgrade. It is not in the log,
+ * because earlier releases could not apply such an entry, so members are queried when it is needed. Any thread.
+ */
+public final class ClusterVersion {
+  private static final Duration ANSWERS_VALID = Duration.ofSeconds(5);
+  /** A member that takes longer counts with its last answer. */
+  private static final long WAIT_MILLIS = 500;
+
+  private final Store store;
+  private final long memberId;
+  private final ClusterFormat.Query query;
+  private final Time time;
+  /** The members whose last answer came from an earlier release. */
+  private final Set<Long> older = ConcurrentHashMap.newKeySet();
+  private @Nullable CompletableFuture<Void> round;
+  private long roundNanos;
+
+  public ClusterVersion(Store store, long memberId, ClusterFormat.Query query, Time time) {
+    this.store = store;
+    this.memberId = memberId;
+    this.query = query;
+    this.time = time;
+  }
+
+  /** As {@code X.Y}. Completes within half a second. */
+  public CompletableFuture<String> minor() {
+    if (store.format() >= DataFormat.THIRD) { // no earlier release can be a member
+      return CompletableFuture.completedFuture(ServerVersion.MINOR);
+    }
+    return round().thenApply(_ -> byLastAnswers());
+  }
+
+  /** Like {@link #minor}, but does not wait for the members: their answers count for the next call. */
+  public String lastMinor() {
+    return minor().getNow(byLastAnswers());
+  }
+
+  private String byLastAnswers() {
+    return older.isEmpty() && !store.isDowngrading() ? ServerVersion.MINOR : ServerVersion.PREVIOUS_MINOR;
+  }
+
+  /** The page {@code /version}. */
+  public CompletableFuture<String> page() {
+    return minor().thenApply(minor -> "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s.0\",\"storage\":\"%s\"}"
+        .formatted(ServerVersion.SERVER, minor, ServerVersion.storage(store.isDowngrading())));
+  }
+
+  private synchronized CompletableFuture<Void> round() {
+    long now = time.monotonicNanos();
+    if (round == null || now - roundNanos > ANSWERS_VALID.toNanos()) {
+      roundNanos = now;
+      round = CompletableFuture.supplyAsync(this::others, Thread::startVirtualThread).thenCompose(this::askAll)
+          .completeOnTimeout(null, WAIT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+    return round;
+  }
+
+  private List<Member> others() {
+    try (View view = store.view()) {
+      return view.members().stream().filter(member -> member.id() != memberId && !member.name().isEmpty()).toList();
+    }
+  }
+
+  private CompletableFuture<Void> askAll(List<Member> members) {
+    older.retainAll(members.stream().map(Member::id).toList());
+    return CompletableFuture.allOf(members.stream()
+        .map(member -> CompletableFuture.runAsync(() -> ask(member), Thread::startVirtualThread))
+        .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private void ask(Member member) {
+    try {
+      if (query.newestFormat(member) < DataFormat.THIRD) {
+        older.add(member.id());
+      } else {
+        older.remove(member.id());
+      }
+    } catch (IOException _) {
+      // Its last answer stays.
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package dev.keelson.api.etcd.metrics;
+
+import dev.keelson.meter.Timings;
+import dev.keelson.serving.metrics.Family;
+import dev.keelson.store.loop.SystemTime;
+import java.util.List;
+
+/** The time that the watch loop takes to encode and queue responses, under the names of etcd's send loop. */
+public final class WatchMetrics {
+  private static final String PREFIX = "etcd_debugging_server_watch_send_loop_";
+
+  private final SystemTime time = new SystemTime();
+  private final Timings batches = Timings.ofDisk();
+  private final Timings perEvent = Timings.ofDisk();
+  private final Timings control = Timings.ofDisk();
+  private final Timings progress = Timings.ofDisk();
+
+  /** The value to pass as {@code start}. */
+  public long now() {
+    return time.monotonicNanos();
+  }
+
+  public void sentEvents(long start, int events) {
+    long nanos = now() - start;
+    batches.add(nanos);
+    perEvent.add(nanos / Math.max(1, events));
+  }
+
+  /** For a response that creates, refuses or cancels a watcher. */
+  public void sentControl(long start) {
+    control.add(now() - start);
+  }
+
+  public void sentProgress(long start) {
+    progress.add(now() - start);
+  }
+
+  List<Family> families() {
+    return List.of(
+        Family.histogram(PREFIX + "watch_stream_duration_seconds",
+            "Time to send a watch response with events.", batches::histogram),
+        Family.histogram(PREFIX + "watch_stream_duration_per_event_seconds",
+            "Time to send a watch response, divided by its number of events.", perEvent::histogram),
+        Family.histogram(PREFIX + "control_stream_duration_seconds",
+            "Time to send a response that creates or cancels a watcher.", control::histogram),
+        Family.histogram(PREFIX + "progress_duration_seconds",
+            "Time to send a progress notification.", progress::histogram));
+  }
+}
