@@ -24,7 +24,8 @@ final class CommandTable {
   /** In the order of the alphabet, as they are listed. */
   static final List<String> PATHS = List.of(
       "alarm disarm", "alarm list", "auth disable", "auth enable", "auth status", "check datascale", "check perf",
-      "compaction", "completion bash", "completion zsh", "defrag", "del", "elect", "endpoint hashkv",
+      "compaction", "completion bash", "completion zsh", "defrag", "del", "downgrade cancel", "downgrade enable",
+      "downgrade validate", "elect", "endpoint hashkv",
       "endpoint health", "endpoint status", "get", "lease grant", "lease keep-alive", "lease list", "lease revoke",
       "lease timetolive", "lock", "make-mirror", "member add", "member list", "member promote", "member remove",
       "member update", "migrate", "move-leader", "put", "role add", "role delete", "role get", "role grant-permission",
@@ -35,8 +36,8 @@ final class CommandTable {
   /** cobra's. */
   private static final int SIMILAR_EDITS_MAX = 2;
 
-  private static final Set<String> GROUPS =
-      Set.of("alarm", "auth", "check", "completion", "endpoint", "lease", "member", "role", "snapshot", "user");
+  private static final Set<String> GROUPS = Set.of(
+      "alarm", "auth", "check", "completion", "downgrade", "endpoint", "lease", "member", "role", "snapshot", "user");
 
   private CommandTable() {}
 
@@ -45,7 +46,7 @@ final class CommandTable {
       case "put", "get", "del", "txn", "compaction" -> KeyCommands.find(path);
       case "lease" -> LeaseCommands.find(path);
       case "watch" -> path.equals("watch") ? WatchCommand.command() : null;
-      case "endpoint", "member", "alarm", "defrag", "migrate", "move-leader", "snapshot" ->
+      case "endpoint", "member", "alarm", "defrag", "downgrade", "migrate", "move-leader", "snapshot" ->
           ClusterCommands.find(path);
       case "auth", "user", "role" -> AuthCommands.find(path);
       case "lock", "elect" -> RecipeCommands.find(path);

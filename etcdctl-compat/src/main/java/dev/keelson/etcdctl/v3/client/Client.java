@@ -53,6 +53,11 @@ public final class Client implements AutoCloseable {
     received = everythingReceived;
   }
 
+  /** Sends a token that the caller has obtained, instead of logging in. */
+  public void useToken(String token) {
+    extra = List.of(new HeaderField("token", token));
+  }
+
   /** Gets a token for the user of the settings, if there is one. A cluster without users needs none. */
   public void logIn(Deadline deadline) throws RpcException, InterruptedException {
     var login = settings.login();
@@ -61,8 +66,7 @@ public final class Client implements AutoCloseable {
     }
     var request = AuthenticateRequest.newBuilder().setName(login.name()).setPassword(login.password()).build();
     try {
-      var token = call(Rpcs.authenticate(), request, deadline, false).getToken();
-      extra = List.of(new HeaderField("token", token));
+      useToken(call(Rpcs.authenticate(), request, deadline, false).getToken());
     } catch (RpcException refused) {
       if (!refused.status().text().equals("etcdserver: authentication is not enabled")) {
         throw refused;

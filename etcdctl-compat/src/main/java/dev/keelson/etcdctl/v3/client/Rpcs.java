@@ -44,6 +44,8 @@ import dev.keelson.api.proto.etcd.DefragmentRequest;
 import dev.keelson.api.proto.etcd.DefragmentResponse;
 import dev.keelson.api.proto.etcd.DeleteRangeRequest;
 import dev.keelson.api.proto.etcd.DeleteRangeResponse;
+import dev.keelson.api.proto.etcd.DowngradeRequest;
+import dev.keelson.api.proto.etcd.DowngradeResponse;
 import dev.keelson.api.proto.etcd.HashKVRequest;
 import dev.keelson.api.proto.etcd.HashKVResponse;
 import dev.keelson.api.proto.etcd.LeaseGrantRequest;
@@ -72,6 +74,7 @@ import dev.keelson.api.proto.etcd.PutRequest;
 import dev.keelson.api.proto.etcd.PutResponse;
 import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.api.proto.etcd.RangeResponse;
+import dev.keelson.api.proto.etcd.RangeStreamResponse;
 import dev.keelson.api.proto.etcd.SnapshotRequest;
 import dev.keelson.api.proto.etcd.SnapshotResponse;
 import dev.keelson.api.proto.etcd.StatusRequest;
@@ -88,6 +91,10 @@ public final class Rpcs {
 
   public static Rpc<RangeRequest, RangeResponse> range() {
     return rpc("KV/Range", RangeResponse.parser());
+  }
+
+  public static Rpc<RangeRequest, RangeStreamResponse> rangeStream() {
+    return rpc("KV/RangeStream", RangeStreamResponse.parser());
   }
 
   public static Rpc<PutRequest, PutResponse> put() {
@@ -172,6 +179,10 @@ public final class Rpcs {
 
   public static Rpc<MoveLeaderRequest, MoveLeaderResponse> moveLeader() {
     return rpc("Maintenance/MoveLeader", MoveLeaderResponse.parser());
+  }
+
+  public static Rpc<DowngradeRequest, DowngradeResponse> downgrade() {
+    return rpc("Maintenance/Downgrade", DowngradeResponse.parser());
   }
 
   public static Rpc<AuthEnableRequest, AuthEnableResponse> authEnable() {

@@ -32,6 +32,14 @@ public final class ClusterCommands {
           path, "", "List the active alarms", List.of(), List.of("etcdctl alarm list"), AlarmCommands::list);
       case "alarm disarm" -> new Command<>(
           path, "", "Clear the active alarms", List.of(), List.of("etcdctl alarm disarm"), AlarmCommands::disarm);
+      case "downgrade validate" -> new Command<>(
+          path, "<TARGET_VERSION>", "Check whether the cluster can be downgraded", List.of(),
+          List.of("etcdctl downgrade validate 3.6"), DowngradeCommands::validate);
+      case "downgrade enable" -> new Command<>(
+          path, "<TARGET_VERSION>", "Keep the cluster's data readable for the previous version", List.of(),
+          List.of("etcdctl downgrade enable 3.6"), DowngradeCommands::enable);
+      case "downgrade cancel" -> new Command<>(
+          path, "", "Cancel the downgrade", List.of(), List.of("etcdctl downgrade cancel"), DowngradeCommands::cancel);
       case "move-leader" -> new Command<>(
           path, "<transferee-member-id>", "Make another member the leader", List.of(),
           List.of("etcdctl --endpoints=127.0.0.1:2379,127.0.0.1:22379 move-leader 8211f1d0f64f3269"),

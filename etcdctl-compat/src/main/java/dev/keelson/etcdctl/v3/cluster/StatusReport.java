@@ -9,6 +9,7 @@ import dev.keelson.etcdctl.v3.report.Report;
 import dev.keelson.etcdctl.v3.report.Reporter;
 import dev.keelson.etcdctl.v3.report.Table;
 import dev.keelson.etcdctl.v3.report.Text;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Prints the status of members. */
@@ -36,15 +37,31 @@ record StatusReport(List<Entry> entries) implements Report {
 
   @Override
   public void simple(Text text) {
-    entries.forEach(entry -> text.line(String.join(", ", entry.row())));
+    entries.forEach(entry -> text.line(String.join(", ", row(entry))));
   }
 
   @Override
   public Table table() {
-    return new Table(
-        List.of("endpoint", "ID", "version", "db size", "is leader", "is learner", "raft term", "raft index",
-            "raft applied index", "errors"),
-        entries.stream().map(Entry::row).toList());
+    var titles = new ArrayList<>(List.of("endpoint", "ID", "version", "db size", "is leader", "is learner", "raft term",
+        "raft index", "raft applied index", "errors"));
+    if (isDowngrading()) {
+      titles.addAll(List.of("downgrade target version", "downgrade enabled"));
+    }
+    return new Table(titles, entries.stream().map(this::row).toList());
+  }
+
+  /** The columns of a downgrade appear only during one, because scripts expect the columns of etcdctl 3.4. */
+  private boolean isDowngrading() {
+    return entries.stream().anyMatch(entry -> entry.status().getDowngradeInfo().getEnabled());
+  }
+
+  private List<String> row(Entry entry) {
+    var row = new ArrayList<>(entry.row());
+    if (isDowngrading()) {
+      var downgrade = entry.status().getDowngradeInfo();
+      row.addAll(List.of(downgrade.getTargetVersion(), Boolean.toString(downgrade.getEnabled())));
+    }
+    return row;
   }
 
   @Override
@@ -60,8 +77,12 @@ record StatusReport(List<Entry> entries) implements Report {
           .raw("RaftTerm", Long.toUnsignedString(status.getRaftTerm()))
           .raw("RaftAppliedIndex", Long.toUnsignedString(status.getRaftAppliedIndex()))
           .raw("Errors", "[" + String.join(" ", status.getErrorsList()) + "]")
-          .quoted("Endpoint", entry.endpoint())
-          .gap();
+          .quoted("Endpoint", entry.endpoint());
+      if (status.getDowngradeInfo().getEnabled()) {
+        fields.quoted("DowngradeTargetVersion", status.getDowngradeInfo().getTargetVersion())
+            .truth("DowngradeEnabled", true);
+      }
+      fields.gap();
     }
   }
 
@@ -70,8 +91,8 @@ record StatusReport(List<Entry> entries) implements Report {
     json.list(entries, entry -> json.object(() -> {
       json.name("Endpoint").string(entry.endpoint()).name("Status");
       // Scripts compare this with the output of 3.4, which does not have the newer fields.
-      json.message(
-          entry.status().toBuilder().clearStorageVersion().clearDbSizeQuota().clearDowngradeInfo().build());
+      json.message(entry.status().getDowngradeInfo().getEnabled() ? entry.status()
+          : entry.status().toBuilder().clearStorageVersion().clearDbSizeQuota().clearDowngradeInfo().build());
     }));
   }
 

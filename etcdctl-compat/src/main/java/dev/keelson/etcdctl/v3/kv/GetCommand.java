@@ -3,14 +3,18 @@ package dev.keelson.etcdctl.v3.kv;
 import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.api.proto.etcd.RangeRequest.SortOrder;
 import dev.keelson.api.proto.etcd.RangeRequest.SortTarget;
+import dev.keelson.api.proto.etcd.RangeResponse;
 import dev.keelson.etcdctl.command.Arguments;
 import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.Flag;
+import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.terminal.ExitCode;
 import dev.keelson.etcdctl.terminal.Failure;
+import dev.keelson.etcdctl.v3.client.ErrorText;
 import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.session.Session;
 import dev.keelson.gotext.GoQuote;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -35,14 +39,17 @@ final class GetCommand {
   private GetCommand() {}
 
   static Command<Session> command() {
+    var flags = new ArrayList<>(FLAGS); // a get within a transaction cannot be streamed
+    flags.add(Flag.truth("stream", "receive the keys in chunks, with RangeStream (no sorting or revision filters)"));
     return new Command<>(
-        "get", "[options] <key> [range_end]", "Read a key, or the keys from <key> up to but excluding range_end", FLAGS,
+        "get", "[options] <key> [range_end]", "Read a key, or the keys from <key> up to but excluding range_end", flags,
         List.of("etcdctl get /colour/sky", "etcdctl get --prefix /colour/ --rev=2 -w json"), GetCommand::run);
   }
 
   private static void run(Session session) throws InterruptedException {
     var arguments = session.arguments();
-    var answer = session.ask(Rpcs.range(), request(arguments));
+    var request = request(arguments);
+    var answer = arguments.truth("stream") ? streamed(session, request) : session.ask(Rpcs.range(), request);
     var reporter = session.reporter();
     if (arguments.truth("count-only") && !reporter.isFields()) {
       throw Failure.badArguments("--count-only is only for `--write-out=fields`");
@@ -52,6 +59,22 @@ final class GetCommand {
       throw Failure.badArguments("print-value-only is only for `--write-out=simple`");
     }
     session.report(new RangeReport(answer, valuesOnly));
+  }
+
+  /** Merges the chunks, so that a stream that fails prints nothing. */
+  private static RangeResponse streamed(Session session, RangeRequest request) throws InterruptedException {
+    var client = session.client();
+    var deadline = session.deadline();
+    try (var call = client.open(Rpcs.rangeStream(), false, deadline)) {
+      call.send(request, true, deadline);
+      var whole = RangeResponse.newBuilder();
+      for (var chunk = call.receive(deadline); chunk != null; chunk = call.receive(deadline)) {
+        whole.mergeFrom(chunk.getRangeResponse());
+      }
+      return whole.build();
+    } catch (RpcException refused) {
+      throw Failure.error(ErrorText.of(refused.status()));
+    }
   }
 
   static RangeRequest request(Arguments arguments) {

@@ -51,7 +51,9 @@ final class EnvironmentFlags {
 
   /** For {@code --debug}: every flag under its variable's name. */
   void show(Arguments arguments) {
-    GlobalFlags.ALL.stream().sorted(Comparator.comparing(Flag::name)).forEach(flag -> terminal.complain(
+    // The token is a secret, and is not in the output of etcdctl 3.4.
+    var shown = GlobalFlags.ALL.stream().filter(flag -> !flag.name().equals("auth-jwt-token"));
+    shown.sorted(Comparator.comparing(Flag::name)).forEach(flag -> terminal.complain(
         variable(flag) + "=" + (flag.kind() == Flag.Kind.TEXTS
             ? "[" + String.join(",", arguments.texts(flag.name())) + "]"
             : arguments.text(flag.name()))));

@@ -17,6 +17,7 @@ public final class GlobalFlags {
       Flag.number("max-recv-bytes", 0, "maximum response size in bytes (0: no limit)"),
       Flag.text("user", "", "user[:password]; prompts for the password if it is omitted"),
       Flag.text("password", "", "password, if --user does not include it"),
+      Flag.text("auth-jwt-token", "", "authentication token to send, instead of --user and --password"),
       Flag.text("cacert", "", "CA certificate file for verifying servers"),
       Flag.text("cert", "", "TLS client certificate file"),
       Flag.text("key", "", "private key file for --cert"),

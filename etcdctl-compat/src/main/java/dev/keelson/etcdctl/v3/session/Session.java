@@ -61,13 +61,31 @@ public final class Session implements AutoCloseable {
       if (endpoints.isEmpty()) {
         throw new Failure(ExitCode.BAD_CONNECTION, "etcdclient: no available endpoints");
       }
+      var token = token();
       var made = new Client(settings(endpoints), new RetryLog(terminal, SecureRandom::new), terminal.time());
+      if (!token.isEmpty()) {
+        made.useToken(token);
+      }
       made.resume(terminal.environment().getOrDefault(RECEIVED, ""));
       reporter();
       client = made;
       logIn(made);
     }
     return client;
+  }
+
+  private String token() {
+    var token = arguments.text("auth-jwt-token").strip();
+    if (token.isEmpty()) {
+      return token;
+    }
+    if (!arguments.text("user").isEmpty() || !arguments.text("password").isEmpty()) {
+      throw Failure.badArguments("--auth-jwt-token cannot be combined with --user or --password");
+    }
+    if (!token.matches("[ -~]+")) {
+      throw Failure.badArguments("--auth-jwt-token must contain only printable ASCII characters");
+    }
+    return token;
   }
 
   private void logIn(Client made) throws InterruptedException {
