@@ -33,7 +33,7 @@ record Boot(Identity identity, ReplicaSettings.Start start) {
     Optional<Identity> known = directory.identity();
     if (known.isPresent()) {
       LOG.info("the server is already initialized as member before, starting as etcd member");
-      if (settings.cluster().registry().isPresent()) {
+      if (settings.cluster().registers()) {
         LOG.warn("discovery token is ignored since cluster already initialized; valid logs are found");
       }
       return new Boot(known.get(), settings.cluster().forced() || directory.isLeavingOthers() ? Start.ALONE
@@ -42,7 +42,7 @@ record Boot(Identity identity, ReplicaSettings.Start start) {
     requireWholeDatabase(settings, directory);
     boolean alone = settings.cluster().forced() && directory.etcdDatabase().isPresent();
     if (settings.cluster().joins() && !alone) {
-      if (settings.cluster().registry().isPresent()) {
+      if (settings.cluster().registers()) {
         throw new DirectoryException("discovery URL should not be set when joining existing initial cluster: list its"
             + " members in --initial-cluster");
       }
@@ -81,6 +81,9 @@ record Boot(Identity identity, ReplicaSettings.Start start) {
     ClusterSettings cluster = settings.cluster();
     if (cluster.registry().isPresent()) {
       return listed(settings).registered(cluster.registry().get().url(), cluster.registry().get().proxy());
+    }
+    if (cluster.discoveryCluster().isPresent()) {
+      return listed(settings).registered(cluster.discoveryCluster().get());
     }
     return cluster.discovery().isPresent()
         ? Bootstrap.discovered(

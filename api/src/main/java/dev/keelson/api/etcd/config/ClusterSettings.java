@@ -11,12 +11,14 @@ import java.util.Optional;
  * @param clientUrls by which clients reach this member
  * @param discovery where the members are found instead of in {@code initial}
  * @param registry where they register to be found
+ * @param discoveryCluster the same for discovery through the v3 API
  * @param joins true for {@code --initial-cluster-state existing}
  * @param forced true for {@code --force-new-cluster}
  */
 public record ClusterSettings(
     List<String> peerUrls, List<String> clientUrls, InitialCluster initial, Optional<Discovery> discovery,
-    Optional<DiscoveryUrl> registry, String token, boolean joins, boolean forced) {
+    Optional<DiscoveryUrl> registry, Optional<DiscoveryCluster> discoveryCluster, String token, boolean joins,
+    boolean forced) {
   /** The flags that select how the members of a new cluster are found. */
   private static final List<String> SOURCES = List.of("initial-cluster", "discovery", "discovery-srv");
 
@@ -34,6 +36,11 @@ public record ClusterSettings(
       throw new ConfigException("multiple discovery or bootstrap flags are set. Choose one of \"initial-cluster\","
           + " \"discovery\" or \"discovery-srv\"");
     }
+    var discoveryCluster = DiscoveryCluster.read(values);
+    if (discoveryCluster.isPresent() && SOURCES.stream().anyMatch(source -> !values.text(source).isEmpty())) {
+      throw new ConfigException("multiple discovery or bootstrap flags are set. Choose one of \"initial-cluster\","
+          + " \"discovery\", \"discovery-endpoints\" or \"discovery-srv\"");
+    }
     List<String> peerUrls = Urls.advertised(values, "initial-advertise-peer-urls");
     return new ClusterSettings(
         peerUrls,
@@ -41,9 +48,16 @@ public record ClusterSettings(
         InitialCluster.read(values, ownName, peerUrls),
         discovery(values),
         DiscoveryUrl.read(values),
-        values.text(values.text("discovery").isEmpty() ? "initial-cluster-token" : "discovery"),
+        discoveryCluster,
+        discoveryCluster.map(DiscoveryCluster::token)
+            .orElse(values.text(values.text("discovery").isEmpty() ? "initial-cluster-token" : "discovery")),
         values.choice("initial-cluster-state", List.of("new", "existing")).equals("existing"),
         values.bool("force-new-cluster"));
+  }
+
+  /** Whether new members register with a discovery service. */
+  public boolean registers() {
+    return registry.isPresent() || discoveryCluster.isPresent();
   }
 
   private static Optional<Discovery> discovery(Values values) {

@@ -89,7 +89,7 @@ final class CommandLineFlags {
         .abbreviateSynopsis(true)
         .sortOptions(false)
         .description(
-            "Start an etcd-compatible server. For the TCP proxy, see 'etcd gateway --help'.",
+            "Start an etcd-compatible server. For proxies, see 'etcd gateway --help' and 'etcd grpc-proxy --help'.",
             "Every flag can also be set as an environment variable, such as ETCD_DATA_DIR for --data-dir.",
             "A <list> is comma-separated. A <duration> has a unit, such as 500ms, 10s or 1h30m.");
     int order = 0;

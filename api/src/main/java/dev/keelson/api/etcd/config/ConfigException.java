@@ -17,7 +17,7 @@ public final class ConfigException extends Exception {
     this.exitCode = exitCode;
   }
 
-  ConfigException(String message) {
+  public ConfigException(String message) {
     this(BAD_VALUES, message);
   }
 

@@ -112,6 +112,7 @@ public record Settings(
     values.check().forEach(flag -> notices.add("the flag --" + flag + NO_EFFECT));
     FeatureGates gates = FeatureGates.read(values);
     gates.idle().forEach(gate -> notices.add("the feature gate " + gate + NO_EFFECT));
+    gates.unknown().forEach(gate -> notices.add("the feature gate " + gate + " is unknown and is ignored"));
     MemberSettings member = MemberSettings.read(values);
     return new Settings(
         member,

@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd.config;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -62,6 +63,11 @@ public record TlsSettings(
         values.list("client-cert-allowed-hostname")));
   }
 
+  /** For another program's listener, from values under the names of a member's flags. */
+  public static TlsSettings ofClients(Map<String, String> flags) throws ConfigException {
+    return ofClients(new Values(flags, GivenFlags.Source.COMMAND_LINE));
+  }
+
   static TlsSettings ofPeers(Values values) throws ConfigException {
     Pair own = pair(values, "peer-cert-file", "peer-key-file");
     Pair asClient = pair(values, "peer-client-cert-file", "peer-client-key-file");
@@ -86,7 +92,7 @@ public record TlsSettings(
     return new TlsSettings(prefix, own, asClient, clients, makes ? years : 0, dialect(values));
   }
 
-  private static Pair pair(Values values, String certificate, String key) throws ConfigException {
+  static Pair pair(Values values, String certificate, String key) throws ConfigException {
     var pair = new Pair(values.text(certificate), values.text(key));
     if (pair.certificate().isEmpty() != pair.key().isEmpty()) {
       throw new ConfigException("KeyFile and CertFile must both be present[key: " + pair.key() + ", cert: "

@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd.member;
 
+import dev.keelson.api.etcd.config.DiscoveryCluster;
 import dev.keelson.discovery.Discovery;
 import dev.keelson.store.model.Member;
 import java.io.IOException;
@@ -59,10 +60,22 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
    * enough.
    */
   public Bootstrap registered(URI directory, Proxy proxy) throws DirectoryException {
+    return registered(new DiscoveryKeys(directory, proxy));
+  }
+
+  /** The same through the v3 API. */
+  public Bootstrap registered(DiscoveryCluster cluster) throws DirectoryException {
+    try (var keys = DiscoveryV3Keys.open(cluster)) {
+      return registered(keys);
+    } catch (IOException unusable) {
+      throw new DirectoryException("cannot connect to --discovery-endpoints: " + unusable.getMessage());
+    }
+  }
+
+  private Bootstrap registered(DiscoveryRegistry registry) throws DirectoryException {
     var memberId = Long.toHexString(alone().identity().memberId());
     var self = ownPeerUrls.stream().map(url -> ownName + "=" + url).collect(Collectors.joining(","));
-    return new Bootstrap(ownName, ownPeerUrls,
-        new DiscoveryService(new DiscoveryKeys(directory, proxy), memberId).join(self), token);
+    return new Bootstrap(ownName, ownPeerUrls, new DiscoveryService(registry, memberId).join(self), token);
   }
 
   /** Derives the ids, or says why this description cannot be right. */

@@ -14,16 +14,10 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A directory in the v2 keys of another etcd. Calls block. An {@link IOException} means that the other etcd does not
- * answer now; what it refuses for good is a {@link Refusal}.
- */
-record DiscoveryKeys(URI directory, Proxy proxy) {
-  static final int KEY_NOT_FOUND = 100;
-  static final int KEY_EXISTS = 105;
+/** A directory in the v2 keys of another etcd. */
+record DiscoveryKeys(URI directory, Proxy proxy) implements DiscoveryRegistry {
   private static final int INDEX_CLEARED = 401;
   /** Not one of etcd's error codes: the response is not from the v2 keys API. */
   private static final int NO_KEYS = 0;
@@ -36,45 +30,31 @@ record DiscoveryKeys(URI directory, Proxy proxy) {
   /** After this time the directory is read again, because the connection may have been lost silently. */
   private static final Duration CHANGE_MAX = Duration.ofMinutes(1);
 
-  /** The last part of a key, and its value. */
-  record Entry(String name, String value, long createdIndex) {}
-
-  /**
-   * What a directory contains.
-   *
-   * @param entries without hidden ones, in the order in which they were created
-   * @param index of the last change that is included
-   */
-  record Listing(List<Entry> entries, long index) {}
-
-  /** The etcd answers with an error, in etcd's words. */
-  static final class Refusal extends Exception {
-    private static final long serialVersionUID = 1L;
-    private final int code;
-
-    private Refusal(int code, String text) {
-      super(text);
-      this.code = code;
-    }
-
-    int code() {
-      return code;
-    }
-  }
-
   private record Answer(JsonNode body, long index) {}
 
-  String read(String key) throws IOException, Refusal {
+  @Override
+  public String location() {
+    return directory.toString();
+  }
+
+  @Override
+  public String identifier() {
+    return "URL";
+  }
+
+  @Override
+  public String read(String key) throws IOException, Refusal {
     return ask("GET", "/" + key, "", ANSWER_MAX).body.path("node").path("value").asText();
   }
 
-  /** Fails with {@link #KEY_EXISTS} if the key exists. */
-  void create(String key, String value) throws IOException, Refusal {
+  @Override
+  public void create(String key, String value) throws IOException, Refusal {
     var _ = ask("PUT", "/" + key + "?prevExist=false",
         "value=" + URLEncoder.encode(value, StandardCharsets.UTF_8), ANSWER_MAX);
   }
 
-  Listing list() throws IOException, Refusal {
+  @Override
+  public Listing list() throws IOException, Refusal {
     var answer = ask("GET", "?quorum=true", "", ANSWER_MAX);
     return new Listing(answer.body.path("node").path("nodes").valueStream().map(DiscoveryKeys::entry)
         .filter(entry -> !entry.name().startsWith("_"))
@@ -86,14 +66,14 @@ record DiscoveryKeys(URI directory, Proxy proxy) {
         node.path("createdIndex").asLong());
   }
 
-  /** Returns when something below the directory has changed after {@code index} (0: from now on), or after a while. */
-  void awaitChange(long index) throws IOException, Refusal {
+  @Override
+  public void awaitChange(long index) throws IOException, Refusal {
     try {
       var _ = ask("GET", "?wait=true&recursive=true" + (index > 0 ? "&waitIndex=" + (index + 1) : ""), "", CHANGE_MAX);
     } catch (SocketTimeoutException quiet) {
       // There was no change.
     } catch (Refusal refused) {
-      switch (refused.code) {
+      switch (refused.code()) {
         case INDEX_CLEARED -> {}
         case NO_KEYS -> throw new IOException("the watch on the discovery service ended", refused);
         default -> throw refused;

@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.member;
 
-import dev.keelson.api.etcd.member.DiscoveryKeys.Entry;
-import dev.keelson.api.etcd.member.DiscoveryKeys.Listing;
-import dev.keelson.api.etcd.member.DiscoveryKeys.Refusal;
+import dev.keelson.api.etcd.member.DiscoveryRegistry.Entry;
+import dev.keelson.api.etcd.member.DiscoveryRegistry.Listing;
+import dev.keelson.api.etcd.member.DiscoveryRegistry.Refusal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -13,15 +13,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the members of a new cluster register to find each other, as etcd does it with {@code --discovery}. The
- * directory has a key for each member, with its name and peer URLs, and {@code _config/size} with their number.
+ * Where the members of a new cluster register to find each other, as etcd does it. The registry has a key for each
+ * member, with its name and peer URLs, and {@code _config/size} with their number.
  *
  * @param memberId in hexadecimal: the key of this member
  */
-record DiscoveryService(DiscoveryKeys keys, String memberId) {
+record DiscoveryService(DiscoveryRegistry keys, String memberId) {
   private static final Logger LOG = LoggerFactory.getLogger(DiscoveryService.class);
   private static final int DOUBLINGS_MAX = 8;
-  private static final String ANOTHER = "; use a new discovery URL for each new cluster";
 
   /**
    * Registers this member, and waits until there are enough of them. Blocks.
@@ -37,7 +36,7 @@ record DiscoveryService(DiscoveryKeys keys, String memberId) {
       var members = retried(() -> members(size));
       while (members.entries().size() < size) {
         var known = members;
-        LOG.atInfo().addKeyValue("discovery-url", keys.directory())
+        LOG.atInfo().addKeyValue("discovery-url", keys.location())
             .addKeyValue("found-peers", known.entries().size())
             .addKeyValue("needed-peers", size - known.entries().size())
             .log("found peers from discovery server; waiting for more");
@@ -46,7 +45,7 @@ record DiscoveryService(DiscoveryKeys keys, String memberId) {
           return members(size);
         });
       }
-      LOG.atInfo().addKeyValue("discovery-url", keys.directory()).addKeyValue("found-peers", size)
+      LOG.atInfo().addKeyValue("discovery-url", keys.location()).addKeyValue("found-peers", size)
           .log("found all needed peers from discovery server");
       return cluster(members.entries(), size);
     } catch (Refusal refused) {
@@ -58,7 +57,11 @@ record DiscoveryService(DiscoveryKeys keys, String memberId) {
   }
 
   private DirectoryException failed(String why, String remedy) {
-    return new DirectoryException("failed to join discovery cluster (" + why + ") at " + keys.directory() + remedy);
+    return new DirectoryException("failed to join discovery cluster (" + why + ") at " + keys.location() + remedy);
+  }
+
+  private String another() {
+    return "; use a new discovery " + keys.identifier() + " for each new cluster";
   }
 
   private int size() throws DirectoryException, Refusal, InterruptedException {
@@ -70,9 +73,9 @@ record DiscoveryService(DiscoveryKeys keys, String memberId) {
     } catch (NumberFormatException _) {
       // A size that is not a number is treated like 0, which is invalid.
     } catch (Refusal refused) {
-      if (refused.code() == DiscoveryKeys.KEY_NOT_FOUND) {
+      if (refused.code() == DiscoveryRegistry.KEY_NOT_FOUND) {
         throw failed("discovery: size key not found",
-            "; first set the key _config/size under that URL to the number of members");
+            "; first set the key _config/size under that " + keys.identifier() + " to the number of members");
       }
       throw refused;
     }
@@ -83,7 +86,7 @@ record DiscoveryService(DiscoveryKeys keys, String memberId) {
     try {
       keys.create(memberId, self);
     } catch (Refusal refused) {
-      if (refused.code() == DiscoveryKeys.KEY_EXISTS) {
+      if (refused.code() == DiscoveryRegistry.KEY_EXISTS) {
         throw failed("discovery: found duplicate id", "; a member with these --initial-advertise-peer-urls is already"
             + " registered: give each member its own URLs; if it was this member, start it with its previous"
             + " --data-dir, or use a new discovery URL for a new cluster");
@@ -99,7 +102,7 @@ record DiscoveryService(DiscoveryKeys keys, String memberId) {
     var found = keys.list();
     var first = found.entries().subList(0, Math.min(size, found.entries().size()));
     if (first.size() == size && !isIn(first)) {
-      throw failed("discovery: cluster is full", ANOTHER);
+      throw failed("discovery: cluster is full", another());
     }
     return new Listing(first, found.index());
   }
@@ -114,13 +117,13 @@ record DiscoveryService(DiscoveryKeys keys, String memberId) {
       for (var pair : entry.value().split(",", -1)) {
         int equals = pair.indexOf('=');
         if (equals <= 0) {
-          throw failed("discovery: invalid URL", ANOTHER);
+          throw failed("discovery: invalid URL", another());
         }
         members.merge(pair.substring(0, equals), List.of(pair.substring(equals + 1)), DiscoveryService::both);
       }
     }
     if (members.size() != size) {
-      throw failed("discovery: found duplicate name", ": give each member a unique --name" + ANOTHER);
+      throw failed("discovery: found duplicate name", ": give each member a unique --name" + another());
     }
     return members;
   }
@@ -142,7 +145,7 @@ record DiscoveryService(DiscoveryKeys keys, String memberId) {
         return question.ask();
       } catch (IOException silent) {
         var pause = Duration.ofSeconds(1L << Math.min(tries, DOUBLINGS_MAX));
-        LOG.atWarn().addKeyValue("url", keys.directory()).addKeyValue("reason", String.valueOf(silent.getMessage()))
+        LOG.atWarn().addKeyValue("url", keys.location()).addKeyValue("reason", String.valueOf(silent.getMessage()))
             .addKeyValue("backoff", pause.toSeconds() + "s").log("retry connecting to discovery service");
         Thread.sleep(pause);
       }

@@ -42,7 +42,7 @@ final class PeerVerifier extends X509ExtendedTrustManager {
   }
 
   /** Empty when there is none. */
-  private static String commonName(X509Certificate certificate) throws CertificateException {
+  static String commonName(X509Certificate certificate) throws CertificateException {
     try {
       return new LdapName(certificate.getSubjectX500Principal().getName()).getRdns().stream()
           .filter(part -> part.getType().equalsIgnoreCase("CN"))

@@ -130,10 +130,33 @@ class SettingsTest {
 
   @Test
   void what_is_not_built_is_refused_rather_than_forgotten() {
-    var refused = assertThrows(ConfigException.class, () -> start("--discovery-token=1"));
+    var refused = assertThrows(ConfigException.class, () -> start("--enable-v2v3=1"));
 
-    assertEquals("cannot start with --discovery-token=1: this feature is not supported; remove the setting to start.",
+    assertEquals("cannot start with --enable-v2v3=1: this feature is not supported; remove the setting to start.",
         refused.getMessage());
+  }
+
+  @Test
+  void gates_that_are_always_on_need_no_notice_and_unknown_ones_get_their_own() throws ConfigException {
+    assertEquals(List.of(), start("--feature-gates=FastLeaseKeepAlive=true").notices());
+    assertEquals(List.of("the feature gate FastLeaseKeepAlive is accepted for compatibility and has no effect",
+        "the feature gate Fast is unknown and is ignored"),
+        start("--feature-gates=FastLeaseKeepAlive=false,Fast=true").notices());
+  }
+
+  @Test
+  void v3_discovery_needs_a_token_and_endpoints_and_no_other_source() throws ConfigException {
+    var cluster = start("--discovery-token=t", "--discovery-endpoints=a:1,http://b:2", "--discovery-cacert=ca.pem",
+        "--discovery-user=ann:a:b").cluster();
+    var discovery = cluster.discoveryCluster().orElseThrow();
+
+    assertEquals("t", cluster.token());
+    assertEquals("[https://a:1, http://b:2]", discovery.remote().endpoints().toString());
+    assertEquals(List.of("ann", "a:b"), List.of(discovery.user(), discovery.password()));
+    assertThrows(ConfigException.class, () -> start("--discovery-token=t"));
+    assertThrows(ConfigException.class, () -> start("--discovery-token=t", "--discovery-endpoints=a"));
+    assertThrows(ConfigException.class,
+        () -> start("--discovery-token=t", "--discovery-endpoints=a:1", "--discovery-srv=example.test"));
   }
 
   @Test
