@@ -4,6 +4,7 @@ import dev.keelson.api.etcd.answer.ServerVersion;
 import dev.keelson.api.etcd.config.ConfigException;
 import dev.keelson.api.etcd.config.LogSettings;
 import dev.keelson.api.etcd.config.Settings;
+import dev.keelson.api.etcd.grpcproxy.GrpcProxyCommand;
 import dev.keelson.api.etcd.proxy.GatewayCommand;
 import dev.keelson.discovery.NameCache;
 import dev.keelson.serving.log.Logs;
@@ -24,6 +25,9 @@ public final class Main {
       if (args.length > 0 && args[0].equals("gateway")) {
         System.exit(gateway(List.of(args).subList(1, args.length)));
       }
+      if (args.length > 0 && args[0].equals("grpc-proxy")) {
+        System.exit(GrpcProxyCommand.run(List.of(args).subList(1, args.length), Main::announceProxy));
+      }
       switch (Settings.read(List.of(args), System.getenv())) {
         case Settings.Request.Help(String text) -> System.out.print(text);
         case Settings.Request.Version _ -> System.out.print(version());
@@ -42,6 +46,10 @@ public final class Main {
     return GatewayCommand.run(words);
   }
 
+  private static void announceProxy() {
+    new Supervisor(System.getenv()).ready();
+  }
+
   private static void serve(Settings settings, List<String> arguments) {
     LogSettings log = settings.log();
     Logs.start(log.level(), log.outputs(), log.json());
@@ -51,12 +59,12 @@ public final class Main {
     new Program(settings).run();
   }
 
-  /** {@code --discovery-password=x}, or the word behind it. */
+  /** {@code --discovery-password=x}, or the word behind it. {@code --discovery-user} may include a password too. */
   static List<String> withoutPasswords(List<String> arguments) {
     var shown = new ArrayList<String>();
     boolean secret = false;
     for (String word : arguments) {
-      boolean names = word.startsWith("-") && word.contains("password");
+      boolean names = word.startsWith("-") && (word.contains("password") || word.contains("discovery-user"));
       shown.add(names ? word.replaceFirst("=.*", "=***") : secret ? "***" : word);
       secret = names && !word.contains("=");
     }

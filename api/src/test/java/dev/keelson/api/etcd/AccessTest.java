@@ -3,19 +3,31 @@ package dev.keelson.api.etcd;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
+import dev.keelson.api.etcd.client.MemberChannels;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.gateway.EquivalentGrpcCall;
+import dev.keelson.api.etcd.grpcproxy.GrpcProxy;
+import dev.keelson.api.proto.etcd.KVGrpc;
 import dev.keelson.api.proto.etcd.LeaseGrpc;
 import dev.keelson.api.proto.etcd.LeaseKeepAliveRequest;
+import dev.keelson.api.proto.etcd.RangeRequest;
+import dev.keelson.api.proto.etcd.WatchCreateRequest;
+import dev.keelson.api.proto.etcd.WatchGrpc;
+import dev.keelson.api.proto.etcd.WatchRequest;
 import dev.keelson.api.proto.health.HealthCheckRequest;
 import dev.keelson.api.proto.health.HealthCheckResponse;
 import dev.keelson.api.proto.health.HealthGrpc;
 import dev.keelson.serving.http.Keys;
 import dev.keelson.serving.lifecycle.Closer;
+import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
@@ -39,6 +51,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -163,6 +176,7 @@ class AccessTest {
       kv/compaction | {"revision":"999999"} | root
       watch | {"create_request":{"key":"YQ=="}} | rita root
       watch | {"create_request":{"key":"Yg=="}} | root
+      watch | {"create_request":{"key":"YQ==","range_end":"AA=="}} | root
       lease/grant | {"TTL":"60"} | ann rita root
       lease/revoke | {"ID":"4711"} | ann rita root
       lease/keepalive | {"ID":"4711"} | ann rita root
@@ -234,6 +248,58 @@ class AccessTest {
       """)
   void locks_and_elections_need_the_rights_to_their_keys(String call, String body, String allowed) throws Exception {
     assertEquals(allowed, past(call, body));
+  }
+
+  /** etcd before 3.7.1 took the end of "all keys from here on" for no end, and checked only the first key. */
+  @Test
+  void a_permission_for_one_key_allows_no_watch_of_the_keys_after_it() throws Exception {
+    for (var step : List.of("user/add {\"name\":\"otto\",\"password\":\"pw\"}", "role/add {\"name\":\"o\"}",
+        "role/grant {\"name\":\"o\",\"perm\":{\"key\":\"bw==\"}}", "user/grant {\"user\":\"otto\",\"role\":\"o\"}")) {
+      var words = step.split(" ", 2);
+      assertEquals(200, ask("POST", "/v3/auth/" + words[0], token("root"), words[1]).statusCode(), step);
+    }
+
+    assertTrue(isPast(begin("/v3/watch", token("otto"), "{\"create_request\":{\"key\":\"bw==\"}}")));
+    assertTrue(begin("/v3/watch", token("otto"), "{\"create_request\":{\"key\":\"bw==\",\"range_end\":\"AA==\"}}")
+        .contains("permission denied"));
+  }
+
+  @Test
+  void a_streamed_range_needs_the_permission_for_all_its_keys() throws Exception {
+    var kv = KVGrpc.newBlockingStub(plain.channel()).withInterceptors(withToken("rita"));
+    var range = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("a"));
+
+    assertTrue(kv.rangeStream(range.setRangeEnd(ByteString.copyFromUtf8("b")).build()).hasNext());
+    assertDenied(() -> kv.rangeStream(range.setRangeEnd(ByteString.copyFromUtf8("c")).build()).hasNext());
+  }
+
+  @Test
+  void the_proxy_gives_no_user_what_it_has_cached_or_watches_for_another() throws Exception {
+    try (var proxy = GrpcProxy.start(List.of("start", "--listen-addr=127.0.0.1:0", "--endpoints=" + url));
+        var line = new Line(NettyChannelBuilder.forAddress(proxy.address()).usePlaintext())) {
+      var kv = KVGrpc.newBlockingStub(line.channel());
+      var range = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("al")).setSerializable(true).build();
+      var ofAnn = kv.withInterceptors(withToken("ann"));
+      assertEquals(1, kv.withInterceptors(withToken("rita")).range(range).getCount());
+      assertDenied(() -> ofAnn.range(range));
+
+      var create = WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder().setKey(range.getKey()));
+      for (var user : List.of("rita", "ann")) {
+        var watch = WatchGrpc.newBlockingV2Stub(line.channel()).withInterceptors(withToken(user)).watch();
+        assertTrue(watch.write(create.build()));
+        assertEquals(user.equals("ann"), requireNonNull(watch.read()).getCanceled());
+      }
+    }
+  }
+
+  private static ClientInterceptor withToken(String user) throws IOException, InterruptedException {
+    var headers = new Metadata();
+    headers.put(MemberChannels.TOKEN, token(user));
+    return MetadataUtils.newAttachHeadersInterceptor(headers);
+  }
+
+  private static void assertDenied(Executable call) {
+    assertEquals(Status.Code.PERMISSION_DENIED, assertThrows(StatusRuntimeException.class, call).getStatus().getCode());
   }
 
   /** The same whichever way they come: by JSON or gRPC with a token, by gRPC with a certificate. */

@@ -1,0 +1,99 @@
+package dev.keelson.api.etcd.grpcproxy;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.google.protobuf.ByteString;
+import dev.keelson.api.etcd.answer.EtcdError;
+import dev.keelson.api.etcd.client.MemberChannels;
+import dev.keelson.api.etcd.page.Page;
+import dev.keelson.api.etcd.page.Texts;
+import dev.keelson.api.proto.etcd.KVGrpc;
+import dev.keelson.api.proto.etcd.RangeRequest;
+import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.HttpHandler;
+import dev.keelson.serving.metrics.Registry;
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+
+/**
+ * The proxy's HTTP pages. As in etcd, {@code /metrics} is that of a member, and the proxy's own metrics are at {@code
+ * /proxy/metrics}.
+ */
+record ProxyPages(Channel members, List<URI> endpoints, SSLContext tls, Registry registry, Executor blocking)
+    implements HttpHandler {
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+  private static final int METRICS_TIMEOUT_MILLIS = 5_000;
+  private static final int METRICS_BYTES_MAX = 8 << 20;
+
+  @Override
+  public void handle(HttpCall call) {
+    Page page = switch (call.path()) {
+      case "/health", "/proxy/health" -> Texts.getOnly(this::health);
+      case "/metrics" -> this::memberMetrics;
+      case "/proxy/metrics" -> own -> own.respond(200, Registry.CONTENT_TYPE, registry.page());
+      default -> Texts::notFound;
+    };
+    try {
+      blocking.execute(() -> page.answer(call));
+    } catch (StatusRuntimeException overloaded) {
+      Texts.error(call, 503, "too many requests");
+    }
+  }
+
+  /** A member that refuses the read for want of a login is healthy. */
+  private void health(HttpCall call) {
+    String reason = "";
+    try {
+      var _ = KVGrpc.newBlockingStub(members).withDeadlineAfter(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
+          .range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).setCountOnly(true).build());
+    } catch (StatusRuntimeException failed) {
+      if (failed.getStatus().getCode() != Status.Code.PERMISSION_DENIED
+          && !EtcdError.USER_EMPTY.text().equals(failed.getStatus().getDescription())) {
+        reason = "GET ERROR:" + MemberChannels.reason(failed.getStatus());
+      }
+    }
+    String body = JsonNodeFactory.instance.objectNode()
+        .put("health", Boolean.toString(reason.isEmpty())).put("reason", reason).toString();
+    if (reason.isEmpty()) {
+      Texts.ok(call, body);
+    } else {
+      Texts.error(call, 503, body);
+    }
+  }
+
+  /** Of the first endpoint that responds, so that successive scrapes see the same counters. */
+  private void memberMetrics(HttpCall call) {
+    var failures = new StringJoiner("; ");
+    for (URI endpoint : endpoints) {
+      try {
+        call.respond(200, Registry.CONTENT_TYPE, fetch(endpoint.resolve("/metrics")));
+        return;
+      } catch (IOException failed) {
+        failures.add(endpoint + ": " + failed.getMessage());
+      }
+    }
+    Texts.error(call, 502, "failed to get the metrics of a member: " + failures);
+  }
+
+  private byte[] fetch(URI url) throws IOException {
+    var connection = url.toURL().openConnection(Proxy.NO_PROXY);
+    if (connection instanceof HttpsURLConnection secure) {
+      secure.setSSLSocketFactory(tls.getSocketFactory());
+    }
+    connection.setConnectTimeout((int) TIMEOUT.toMillis());
+    connection.setReadTimeout(METRICS_TIMEOUT_MILLIS);
+    try (var body = connection.getInputStream()) {
+      return body.readNBytes(METRICS_BYTES_MAX);
+    }
+  }
+}
