@@ -46,6 +46,8 @@ public final class BuiltInKinds implements Kinds {
     switch (resource.kind() + "/" + subresource) {
       case "CertificateSigningRequest/approval" -> StatusUpdates.approval(object, old, now.get());
       case "CertificateSigningRequest/status" -> StatusUpdates.signingRequest(object, old, now.get());
+      case "Deployment/status", "ReplicaSet/status" -> OffFeatures.dropOfReplicaStatus(object, old, release);
+      case "VolumeAttachment/status" -> OffFeatures.dropOfAttachmentStatus(object, old, release);
       case "PersistentVolume/status" -> StatusUpdates.persistentVolume(object, old, now.get());
       case "ResourceClaim/status" -> DeviceKinds.claimStatus(object, old, release);
       case "Pod/status" -> PodStrategy.status(object, old, release);
@@ -58,8 +60,9 @@ public final class BuiltInKinds implements Kinds {
   @Override
   public List<FieldError> checkCreate(Resource resource, ObjectNode object) {
     var kind = BuiltInKind.of(resource);
-    return and(rules.create(kind.rules(), resource.namespaced(), object),
+    var errors = and(rules.create(kind.rules(), resource.namespaced(), object),
         beyondRules(resource, object, MissingNode.getInstance()));
+    return and(errors, rules.addresses(resource.kind(), "", object, MissingNode.getInstance()));
   }
 
   /** New events say more of themselves than those of the core group, which they are stored as. */
@@ -74,7 +77,7 @@ public final class BuiltInKinds implements Kinds {
   @Override
   public List<FieldError> checkUpdate(Resource resource, String subresource, ObjectNode object, ObjectNode old) {
     var kind = BuiltInKind.of(resource);
-    return switch (subresource) {
+    List<FieldError> errors = switch (subresource) {
       case "" -> and(rules.update(kind.rules(), object, old), beyondRules(resource, object, old));
       case "status" -> rules.status(kind.rules(), object, old);
       case "approval" -> rules.approval(object, old);
@@ -82,6 +85,7 @@ public final class BuiltInKinds implements Kinds {
       case "resize" -> rules.resize(object, old);
       default -> List.of();
     };
+    return and(errors, rules.addresses(resource.kind(), subresource, object, old));
   }
 
   @Override

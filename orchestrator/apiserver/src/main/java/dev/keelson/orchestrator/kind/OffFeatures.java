@@ -20,6 +20,35 @@ final class OffFeatures {
     }
   }
 
+  /** Of CSI drivers. 1.32 keeps all of these fields, as earlier versions of Keelson did. */
+  static void dropOfDriver(JsonNode driver, JsonNode old, Release release) {
+    if (release == Release.V1_32) {
+      return;
+    }
+    drop(driver.path("spec"), old.path("spec"), "preventPodSchedulingIfMissing"); // VolumeLimitScaling
+    if (!release.has(Feature.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT)) {
+      drop(driver.path("spec"), old.path("spec"), "nodeAllocatableUpdatePeriodSeconds");
+    }
+    if (!release.has(Feature.CSI_SERVICE_ACCOUNT_TOKEN_SECRETS)) {
+      drop(driver.path("spec"), old.path("spec"), "serviceAccountTokenInSecrets");
+    }
+  }
+
+  /** Of the status of VolumeAttachments; 1.32 keeps the field as with drivers. */
+  static void dropOfAttachmentStatus(JsonNode attachment, JsonNode old, Release release) {
+    if (release != Release.V1_32 && !release.has(Feature.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT)) {
+      List.of("/status/attachError", "/status/detachError")
+          .forEach(error -> drop(attachment.at(error), old.at(error), "errorCode"));
+    }
+  }
+
+  /** Of the status of Deployments and ReplicaSets. */
+  static void dropOfReplicaStatus(JsonNode owner, JsonNode old, Release release) {
+    if (!release.has(Feature.DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS)) {
+      drop(owner.path("status"), old.path("status"), "terminatingReplicas");
+    }
+  }
+
   /** MaxUnavailableStatefulSet, and those of its pods. */
   static void dropOfStatefulSet(ObjectNode set, JsonNode old, Release release) {
     var rolling = "/spec/updateStrategy/rollingUpdate";

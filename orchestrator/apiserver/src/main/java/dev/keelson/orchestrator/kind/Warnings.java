@@ -7,7 +7,9 @@ import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.value.Names;
+import dev.keelson.orchestrator.warning.AddressWarnings;
 import dev.keelson.orchestrator.warning.Findings;
+import dev.keelson.orchestrator.warning.NetworkWarnings;
 import dev.keelson.orchestrator.warning.PodWarnings;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +32,20 @@ final class Warnings {
     // Updates of pods are frequent, and seldom come from people.
     if (old.isMissingNode() || (!resource.kind().equals("Pod") && isNewSpec(object, old))) {
       PodTemplates.of(resource).ifPresent(template -> PodWarnings.find(template.apply(value), found));
+    }
+    network(resource.kind(), value, old.isMissingNode(), found);
+  }
+
+  private static void network(String kind, FieldValue object, boolean isNew, Findings found) {
+    if (kind.equals("Service")) {
+      NetworkWarnings.ofService(object, found);
+    } else if (isNew && kind.equals("EndpointSlice")) {
+      NetworkWarnings.ofNewSlice(object, found);
+    } else if (isNew && kind.equals("Ingress")) {
+      NetworkWarnings.ofNewIngress(object, found);
+    }
+    if (!kind.equals("Service") && (isNew || !kind.equals("Pod"))) {
+      AddressWarnings.find(kind, object, found);
     }
   }
 

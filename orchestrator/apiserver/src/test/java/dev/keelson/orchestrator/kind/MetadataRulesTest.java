@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.kind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.keelson.orchestrator.release.Release;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,7 +92,8 @@ final class MetadataRulesTest {
     assertEquals("metadata.name: Invalid value: \"1a\": a DNS-1035 label must consist of lower case alphanumeric"
         + " characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g."
         + " 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')",
-        RuleErrors.namespaced("", "Service").created("{metadata: {name: 1a}, spec: {ports: [{port: 1}]}}"));
+        RuleErrors.namespaced("", "Service").in(Release.V1_32)
+            .created("{metadata: {name: 1a}, spec: {ports: [{port: 1}]}}"));
     assertEquals("metadata.name: Invalid value: \"a.b\": must not contain dots",
         RuleErrors.cluster("", "Namespace").created("{metadata: {name: a.b}}"));
   }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.kind;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.orchestrator.release.Release;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,8 @@ final class ObjectRulesTest {
     var owner = "spec: {parentRef: {resource: services, namespace: default, name: web}}";
     assertEquals("", addresses.created("{metadata: {name: 10.0.0.1}, " + owner + "}"));
     assertEquals("metadata.name: Invalid value: \"FD00::1\": must be a canonical format IP address",
+        addresses.in(Release.V1_32).created("{metadata: {name: 'FD00::1'}, " + owner + "}"));
+    assertEquals("metadata.name: Invalid value: \"FD00::1\": must be in canonical form (\"fd00::1\")",
         addresses.created("{metadata: {name: 'FD00::1'}, " + owner + "}"));
     assertEquals("spec.parentRef: Required value", addresses.created("{metadata: {name: 10.0.0.1}}"));
   }

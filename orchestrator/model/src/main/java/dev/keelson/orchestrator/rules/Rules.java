@@ -1,16 +1,20 @@
 package dev.keelson.orchestrator.rules;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.access.AccessRules;
 import dev.keelson.orchestrator.rules.check.Change;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.rules.check.Metadata;
+import dev.keelson.orchestrator.rules.network.StrictAddresses;
 import dev.keelson.orchestrator.rules.pod.PodChanges;
 import dev.keelson.orchestrator.rules.pod.PodResizes;
 import dev.keelson.orchestrator.rules.pod.Pods;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.value.NameRule;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +38,7 @@ public final class Rules {
   public List<FieldError> create(KindRules rules, boolean namespaced, ObjectNode object) {
     var errors = new ArrayList<FieldError>();
     var value = FieldValue.of(object, errors, release);
-    Metadata.created(value.at("metadata"), rules.names(), namespaced);
+    Metadata.created(value.at("metadata"), names(rules), namespaced);
     finalizers(rules, value);
     rules.check().on(value);
     return errors;
@@ -69,6 +73,31 @@ public final class Rules {
   /** Of a certificate request that is approved or denied through its subresource. */
   public List<FieldError> approval(ObjectNode request, ObjectNode old) {
     return changed(request, old, AccessRules::decided);
+  }
+
+  /**
+   * Of the spelling of IP addresses and CIDRs, in any built-in kind.
+   *
+   * @param subresource empty for the object itself
+   * @param old missing at creation
+   */
+  public List<FieldError> addresses(String kind, String subresource, JsonNode object, JsonNode old) {
+    var errors = new ArrayList<FieldError>();
+    var value = FieldValue.of(object, errors, release);
+    switch (subresource) {
+      case "" -> StrictAddresses.check(kind, value, value.with(old));
+      case "status" -> StrictAddresses.checkStatus(kind, value, value.with(old));
+      default -> { }
+    }
+    return errors;
+  }
+
+  private NameRule names(KindRules rules) {
+    return switch (rules.names()) {
+      case OLD_LABEL -> release.has(Feature.RELAXED_SERVICE_NAME_VALIDATION) ? NameRule.LABEL : NameRule.OLD_LABEL;
+      case ADDRESS -> release.atLeast(Release.V1_33) ? NameRule.STRICT_ADDRESS : NameRule.ADDRESS;
+      default -> rules.names();
+    };
   }
 
   private static void finalizers(KindRules rules, FieldValue object) {

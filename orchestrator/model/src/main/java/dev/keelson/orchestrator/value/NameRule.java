@@ -10,7 +10,10 @@ public enum NameRule {
   OLD_LABEL,
   PATH_SEGMENT,
   /** An IP address as it is usually written. */
-  ADDRESS;
+  ADDRESS,
+
+  /** The same, with the messages of Kubernetes 1.33. */
+  STRICT_ADDRESS;
 
   public List<String> problems(String name) {
     return switch (this) {
@@ -19,6 +22,8 @@ public enum NameRule {
       case OLD_LABEL -> Names.oldLabel(name);
       case PATH_SEGMENT -> Names.pathSegment(name);
       case ADDRESS -> IpSyntax.canonical(name);
+      case STRICT_ADDRESS ->
+          IpSyntax.parse(name).isPresent() ? IpForms.nonCanonicalAddress(name) : IpSyntax.address(name);
     };
   }
 

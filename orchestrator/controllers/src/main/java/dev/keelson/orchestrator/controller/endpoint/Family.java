@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.value.IpForms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,16 +33,16 @@ enum Family {
     return families.isEmpty() ? List.of(IPV4) : families;
   }
 
-  /** The pod's address of this kind. */
+  /** The pod's address of this kind, in the canonical form that EndpointSlices require. */
   Optional<String> address(JsonNode pod) {
     var status = pod.path("status");
     for (var each : status.path("podIPs")) {
       var address = each.path("ip").asText("");
       if (!address.isEmpty() && of(address) == this) {
-        return Optional.of(address);
+        return Optional.of(IpForms.canonical(address));
       }
     }
     var only = status.path("podIP").asText("");
-    return only.isEmpty() || of(only) != this ? Optional.empty() : Optional.of(only);
+    return only.isEmpty() || of(only) != this ? Optional.empty() : Optional.of(IpForms.canonical(only));
   }
 }

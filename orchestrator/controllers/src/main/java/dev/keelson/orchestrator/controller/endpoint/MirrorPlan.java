@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.controller.endpoint;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.value.IpForms;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +45,7 @@ final class MirrorPlan {
   }
 
   private static void add(List<ObjectNode> into, JsonNode address, Family family, boolean ready) {
-    var ip = address.path("ip").asText("");
+    var ip = IpForms.canonical(address.path("ip").asText(""));
     if (Family.of(ip) != family || into.size() >= ADDRESSES_PER_SUBSET_MAX) {
       return;
     }

@@ -1,20 +1,26 @@
 package dev.keelson.orchestrator.rules.network;
 
+import static dev.keelson.orchestrator.release.Release.V1_33;
+
 import dev.keelson.orchestrator.rules.check.Addresses;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.rules.pod.Ports;
+import dev.keelson.orchestrator.value.IpForms;
 import dev.keelson.orchestrator.value.IpSyntax;
+import dev.keelson.orchestrator.value.Labels;
 import dev.keelson.orchestrator.value.Names;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Validates endpoints and endpoint slices. */
 final class Endpoints {
   private static final int ENDPOINTS_MAX = 1_000;
   private static final int PORTS_MAX = 20_000;
   private static final int ADDRESSES_MAX = 100;
+  private static final int HINTS_MAX = 8;
   private static final Set<String> ADDRESS_TYPES = Set.of("FQDN", "IPv4", "IPv6");
 
   private Endpoints() {}
@@ -83,6 +89,10 @@ final class Endpoints {
       Values.label(endpoint.at("hostname"));
     }
     Values.labels(endpoint.at("deprecatedTopology"));
+    if (endpoint.release().atLeast(V1_33)) {
+      hints(endpoint.at("hints", "forZones"), Labels::value);
+      hints(endpoint.at("hints", "forNodes"), Names::subdomain);
+    }
   }
 
   private static void address(FieldValue address, String type) {
@@ -92,7 +102,9 @@ final class Endpoints {
     }
     Addresses.ip(address);
     var parsed = IpSyntax.parse(address.text());
-    if (parsed.isPresent() && IpSyntax.isV6(address.text()) != type.equals("IPv6")) {
+    // StrictAddresses reports an IPv4-mapped address in an IPv6 slice.
+    boolean reported = type.equals("IPv6") && IpForms.isMapped(address.text()) && address.release().atLeast(V1_33);
+    if (parsed.isPresent() && !reported && IpSyntax.isV6(address.text()) != type.equals("IPv6")) {
       address.invalid("must be an " + type + " address");
     }
     Addresses.notSpecial(address);
@@ -121,5 +133,20 @@ final class Endpoints {
 
   static void sliceChanged(FieldValue slice, FieldValue old) {
     List.of("addressType").forEach(field -> Values.unchanged(slice.at(field), old.at(field)));
+  }
+
+  private static void hints(FieldValue hints, Function<String, List<String>> problems) {
+    if (hints.size() > HINTS_MAX) {
+      hints.tooMany(HINTS_MAX);
+      return;
+    }
+    var names = new HashSet<String>();
+    for (var hint : hints.items()) {
+      var name = hint.at("name");
+      if (!names.add(name.text())) {
+        name.duplicate();
+      }
+      name.invalid(problems.apply(name.text()));
+    }
   }
 }

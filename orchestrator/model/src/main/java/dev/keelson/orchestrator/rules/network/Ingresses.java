@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.rules.network;
 
+import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.DomainPaths;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
@@ -110,6 +111,8 @@ final class Ingresses {
   private static void service(FieldValue service) {
     if (service.at("name").blank()) {
       service.at("name").required("");
+    } else if (service.enabled(Feature.RELAXED_SERVICE_NAME_VALIDATION)) {
+      Values.label(service.at("name"));
     } else {
       service.at("name").invalid(Names.oldLabel(service.at("name").text()));
     }

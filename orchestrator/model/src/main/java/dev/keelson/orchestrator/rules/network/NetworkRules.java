@@ -18,8 +18,7 @@ public final class NetworkRules {
   public static final KindRules NETWORK_POLICY = KindRules.of(Policies::check);
   public static final KindRules IP_ADDRESS = KindRules.of(ServiceAddresses::address, (address, old) ->
       Values.unchanged(address.at("spec", "parentRef"), old.at("spec", "parentRef"))).named(NameRule.ADDRESS);
-  public static final KindRules SERVICE_CIDR = KindRules.of(ServiceAddresses::networks, (networks, old) ->
-      Values.unchanged(networks.at("spec", "cidrs"), old.at("spec", "cidrs")));
+  public static final KindRules SERVICE_CIDR = KindRules.of(ServiceAddresses::networks, ServiceAddresses::changed);
 
   private NetworkRules() {}
 }

@@ -1,7 +1,11 @@
 package dev.keelson.orchestrator.rules.network;
 
+import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.Addresses;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.value.IpForms;
+import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.orchestrator.value.Names;
 
 /** Validates the addresses that services have, and the networks that they are from. */
@@ -36,11 +40,32 @@ final class ServiceAddresses {
     } else if (networks.size() > NETWORKS_MAX) {
       networks.invalid("may only hold up to 2 values");
     } else {
-      networks.items().forEach(Addresses::network);
+      networks.items().forEach(ServiceAddresses::network);
       if (networks.size() == NETWORKS_MAX
           && networks.at(0).text().contains(":") == networks.at(1).text().contains(":")) {
         networks.invalid("may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64");
       }
+    }
+  }
+
+  private static void network(FieldValue cidr) {
+    Addresses.network(cidr);
+    if (cidr.enabled(Feature.MULTI_CIDR_SERVICE_ALLOCATOR) && IpSyntax.network(cidr.text()).isEmpty()) {
+      cidr.invalid(IpForms.nonCanonicalNetwork(cidr.text()));
+    }
+  }
+
+  /** Since 1.33, a range of the second family may be added. */
+  static void changed(FieldValue object, FieldValue old) {
+    var cidrs = object.at("spec", "cidrs");
+    var before = old.at("spec", "cidrs");
+    boolean comparable = cidrs.size() == before.size() || (before.size() == 1 && cidrs.size() == NETWORKS_MAX);
+    if (comparable && object.enabled(Feature.MULTI_CIDR_SERVICE_ALLOCATOR)) {
+      for (int i = 0; i < before.size(); i++) {
+        Values.unchanged(cidrs.at(i), before.at(i));
+      }
+    } else {
+      Values.unchanged(cidrs, before);
     }
   }
 }
