@@ -105,7 +105,7 @@ final class AutoscalerSync {
     var failures = new ArrayList<Metrics.Unreadable>();
     rows.forEach(row -> {
       try {
-        readings.add(metrics.read(row, scale));
+        readings.add(metrics.read(row, scale, Tolerance.of(autoscaler)));
       } catch (Metrics.Unreadable failure) {
         event(EventType.WARNING, failure.reason(), failure.text());
         failures.add(failure);

@@ -66,23 +66,23 @@ final class Metrics {
    *
    * @throws Unreadable when it cannot be
    */
-  Reading read(JsonNode metric, Scale scale) {
+  Reading read(JsonNode metric, Scale scale, Tolerance tolerance) {
     return switch (metric.path("type").asText()) {
-      case "Resource" -> use(metric.path("resource"), "", scale);
-      case "ContainerResource" -> use(
-          metric.path("containerResource"), metric.path("containerResource").path("container").asText(), scale);
-      case "Pods" -> others.ofPods(metric.path("pods"), scale);
-      case "Object" -> others.ofObject(metric.path("object"), scale);
-      default -> others.external(metric.path("external"), scale);
+      case "Resource" -> use(metric.path("resource"), "", scale, tolerance);
+      case "ContainerResource" -> use(metric.path("containerResource"),
+          metric.path("containerResource").path("container").asText(), scale, tolerance);
+      case "Pods" -> others.ofPods(metric.path("pods"), scale, tolerance);
+      case "Object" -> others.ofObject(metric.path("object"), scale, tolerance);
+      default -> others.external(metric.path("external"), scale, tolerance);
     };
   }
 
-  private Reading use(JsonNode source, String container, Scale scale) {
+  private Reading use(JsonNode source, String container, Scale scale, Tolerance tolerance) {
     var resource = source.path("name").asText();
     var target = target(source.path("target"));
     try {
       var use = measured.of(scale.key().namespace(), scale.selector(), resource, container);
-      var proposal = new UsagePlan(resource, container, target)
+      var proposal = new UsagePlan(resource, container, target, tolerance)
           .propose(scale.wanted(), scale.pods(pods), use, clock.instant());
       return new Reading(proposal.replicas(), name(resource, container, target), status(source, container, target,
           proposal));

@@ -32,11 +32,11 @@ final class OtherMetrics {
     this.clock = clock;
   }
 
-  Reading ofPods(JsonNode source, Scale scale) {
+  Reading ofPods(JsonNode source, Scale scale, Tolerance tolerance) {
     var metric = new Metric("Pods", source);
     try {
       var measured = servers.ofPods(scale.key().namespace(), scale.selector(), metric.name(), metric.selector());
-      var proposal = new UsagePlan("", "", new Target.Average(metric.target("averageValue")))
+      var proposal = new UsagePlan("", "", new Target.Average(metric.target("averageValue")), tolerance)
           .propose(scale.wanted(), scale.pods(pods), measured, clock.instant());
       return new Reading(proposal.replicas(), "pods metric " + metric.name(),
           metric.status("averageValue", proposal.averageMilli()));
@@ -46,12 +46,13 @@ final class OtherMetrics {
     }
   }
 
-  Reading ofObject(JsonNode source, Scale scale) {
+  Reading ofObject(JsonNode source, Scale scale, Tolerance tolerance) {
     var metric = new Metric("Object", source);
     var object = source.path("describedObject");
     try {
       long value = servers.ofObject(scale.key().namespace(), path(object), metric.name(), metric.selector());
-      var reading = reading(metric, value, scale, object.path("kind").asText() + " metric " + metric.name());
+      var reading = reading(metric, value, scale, tolerance,
+          object.path("kind").asText() + " metric " + metric.name());
       ((ObjectNode) reading.status().path("object")).set("describedObject", object.deepCopy());
       return reading;
     } catch (UsagePlan.Unknown unknown) {
@@ -63,12 +64,12 @@ final class OtherMetrics {
     }
   }
 
-  Reading external(JsonNode source, Scale scale) {
+  Reading external(JsonNode source, Scale scale, Tolerance tolerance) {
     var metric = new Metric("External", source);
     var selector = SelectorText.of(metric.selector());
     try {
       long value = servers.external(scale.key().namespace(), metric.name(), metric.selector());
-      return reading(metric, value, scale, "external metric " + metric.name() + "(" + selector + ")");
+      return reading(metric, value, scale, tolerance, "external metric " + metric.name() + "(" + selector + ")");
     } catch (UsagePlan.Unknown unknown) {
       var message = "unable to get external metric %s/%s/%s: %s".formatted(
           scale.key().namespace(), metric.name(), selector, unknown.getMessage());
@@ -77,13 +78,13 @@ final class OtherMetrics {
     }
   }
 
-  private Reading reading(Metric metric, long value, Scale scale, String name) {
+  private Reading reading(Metric metric, long value, Scale scale, Tolerance tolerance, String name) {
     if (metric.has("averageValue")) {
-      var plan = new ValuePlan(value, metric.target("averageValue"));
+      var plan = new ValuePlan(value, metric.target("averageValue"), tolerance);
       return new Reading(plan.replicasForEach(scale.current()), name,
           metric.status("averageValue", plan.each(scale.current())));
     }
-    var plan = new ValuePlan(value, metric.target("value"));
+    var plan = new ValuePlan(value, metric.target("value"), tolerance);
     return new Reading(plan.replicas(scale.wanted(), ready(scale)), name, metric.status("value", value));
   }
 

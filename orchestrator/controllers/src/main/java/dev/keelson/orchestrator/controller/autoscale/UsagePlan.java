@@ -17,12 +17,10 @@ import java.util.stream.Stream;
  * are assumed to have the usage that changes least: the target usage when scaling down, none when scaling up.
  */
 final class UsagePlan {
-  /** Nothing is done about a tenth more or less: kube-controller-manager's --horizontal-pod-autoscaler-tolerance. */
-  private static final double TOLERANCE = 0.1;
-
   private final String resource;
   private final String container;
   private final Target target;
+  private final Tolerance tolerance;
   private final Map<String, Long> used = new LinkedHashMap<>();
   private final Map<String, Long> requested = new LinkedHashMap<>();
 
@@ -48,10 +46,11 @@ final class UsagePlan {
    *
    * @param container whose use counts; empty for all of a pod
    */
-  UsagePlan(String resource, String container, Target target) {
+  UsagePlan(String resource, String container, Target target, Tolerance tolerance) {
     this.resource = resource;
     this.container = container;
     this.target = target;
+    this.tolerance = tolerance;
   }
 
   /**
@@ -80,7 +79,8 @@ final class UsagePlan {
     var proposal = new Proposal(current, percent(), average);
     boolean starting = ratio > 1 && !groups.unready().isEmpty();
     if (!starting && groups.missing().isEmpty()) {
-      return isClose(ratio) ? proposal : new Proposal(up(ratio * groups.ready().size()), percent(), average);
+      return tolerance.admits(ratio)
+          ? proposal : new Proposal(up(ratio * groups.ready().size()), percent(), average);
     }
     if (ratio < 1) {
       groups.missing().forEach(pod -> used.put(Metadata.name(pod), most(pod)));
@@ -95,7 +95,7 @@ final class UsagePlan {
 
   /** The other direction, or none, with the unknown in it: then nothing is known well enough. */
   private int conservative(int current, double before, double after) {
-    if (isClose(after) || (before < 1 && after > 1) || (before > 1 && after < 1)) {
+    if (tolerance.admits(after) || (before < 1 && after > 1) || (before > 1 && after < 1)) {
       return current;
     }
     int replicas = up(after * used.size());
@@ -154,10 +154,6 @@ final class UsagePlan {
 
   private static long sum(Map<String, Long> amounts) {
     return amounts.values().stream().mapToLong(Long::longValue).sum();
-  }
-
-  static boolean isClose(double ratio) {
-    return Math.abs(1 - ratio) <= TOLERANCE;
   }
 
   private static int up(double replicas) {

@@ -6,7 +6,7 @@ package dev.keelson.orchestrator.controller.autoscale;
  * @param value in thousandths, as is the target
  * @param target for all pods together, or for each
  */
-record ValuePlan(long value, long target) {
+record ValuePlan(long value, long target, Tolerance tolerance) {
   /**
    * For a target that is meant for all pods together (kubernetes' getUsageRatioReplicaCount).
    *
@@ -17,13 +17,13 @@ record ValuePlan(long value, long target) {
     if (current == 0) {
       return (int) Math.ceil(ratio);
     }
-    return UsagePlan.isClose(ratio) ? current : (int) Math.ceil(ratio * ready);
+    return tolerance.admits(ratio) ? current : (int) Math.ceil(ratio * ready);
   }
 
   /** For a target of each pod (kubernetes' GetExternalPerPodMetricReplicas). */
   int replicasForEach(int current) {
     double ratio = (double) value / ((double) target * current);
-    return UsagePlan.isClose(ratio) ? current : (int) Math.ceil((double) value / target);
+    return tolerance.admits(ratio) ? current : (int) Math.ceil((double) value / target);
   }
 
   /** What each pod has of the value. */

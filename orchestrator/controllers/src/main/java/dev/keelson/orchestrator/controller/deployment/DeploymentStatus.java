@@ -10,6 +10,8 @@ import java.util.Optional;
 
 /** Computes the status of a Deployment (kubernetes' calculateStatus and checkPausedConditions). */
 final class DeploymentStatus {
+  private static final String TERMINATING = "terminatingReplicas";
+
   private DeploymentStatus() {}
 
   /**
@@ -45,6 +47,10 @@ final class DeploymentStatus {
     put(status, "readyReplicas", Sets.counted(all, "readyReplicas"));
     put(status, "availableReplicas", available);
     put(status, "unavailableReplicas", Math.max(0, Sets.replicas(all) - available));
+    // The sets lack it on a server that drops the field.
+    if (status.has(TERMINATING) || all.stream().anyMatch(set -> set.path("status").has(TERMINATING))) {
+      status.put(TERMINATING, Sets.counted(all, TERMINATING));
+    }
     boolean enough = available >= rollout.bounds().leastAvailable();
     DeploymentConditions.put(status, enough
         ? new Condition(DeploymentConditions.AVAILABLE, "True", "MinimumReplicasAvailable",

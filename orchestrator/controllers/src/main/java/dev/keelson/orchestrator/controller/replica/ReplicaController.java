@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.controller.pods.Orphans;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.value.Trees;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ public final class ReplicaController implements Controller {
   private static final int RESTS_AFTER_UPDATE = 3;
 
   private static final int RESTING_PODS_MAX = 1_000;
+  private static final String TERMINATING = "terminatingReplicas";
 
   private final ReplicaKind kind;
   private final ControllerContext context;
@@ -137,7 +139,15 @@ public final class ReplicaController implements Controller {
   }
 
   private void report(ObjectNode owner, ObjectNode status) {
-    if (!Trees.same(owner.path("status"), status)) {
+    boolean changed = !Trees.same(owner.path("status"), status);
+    if (kind == ReplicaKind.REPLICA_SET) {
+      // A missing count equals 0, because servers before 1.35 drop the field and would get the same write each time.
+      long terminating = pods.controlledBy(Metadata.uid(owner)).stream()
+          .filter(pod -> Metadata.isDeleting(pod) && !PodPhase.isEnded(pod)).count();
+      changed |= terminating != owner.path("status").path(TERMINATING).asLong(0);
+      status.put(TERMINATING, terminating);
+    }
+    if (changed) {
       var reported = owner.deepCopy();
       reported.set("status", status);
       context.client().updateStatus(kind.type(), reported);

@@ -58,8 +58,20 @@ final class UsagePlanTest {
     pod.withObjectProperty("spec").set("initContainers", Yaml.node("[{name: s, restartPolicy: Always, resources:"
         + " {requests: {cpu: '1'}}}, {name: i}]"));
     var measured = Map.of("p0", new Measured(1_000, NOW, Duration.ofMinutes(1)));
-    var proposal = new UsagePlan("cpu", "", new Target.Utilization(50)).propose(1, List.of(pod), measured, NOW);
+    var proposal = new UsagePlan("cpu", "", new Target.Utilization(50), Tolerance.USUAL)
+        .propose(1, List.of(pod), measured, NOW);
     assertEquals(new UsagePlan.Proposal(1, 50, 1_000), proposal);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'{}', 530, 100", "'{scaleUp: {tolerance: 10m}}', 530, 106", "'{scaleUp: {tolerance: 10m}}', 470, 100",
+      "'{}', 400, 80", "'{scaleDown: {tolerance: 300m}}', 400, 100", "'{scaleDown: {tolerance: 300m}}', 600, 120"})
+  void each_direction_has_its_own_tolerance(String behavior, long milli, int replicas) {
+    var tolerance = Tolerance.of(Yaml.object("{spec: {behavior: " + behavior + "}}"));
+    assertEquals(replicas, new ValuePlan(milli * 100, 500, tolerance).replicasForEach(100));
+    var measured = Map.of("p0", new Measured(milli, NOW, Duration.ofMinutes(1)));
+    assertEquals(replicas == 100, new UsagePlan("cpu", "", new Target.Average(500), tolerance)
+        .propose(100, List.of(pod("p0", "Running")), measured, NOW).replicas() == 100);
   }
 
   @Test
@@ -67,7 +79,8 @@ final class UsagePlanTest {
     var pod = pod("p0", "Running");
     pod.withObjectProperty("spec").set("resources", Yaml.node("{requests: {cpu: '2'}}"));
     var measured = Map.of("p0", new Measured(1_000, NOW, Duration.ofMinutes(1)));
-    var proposal = new UsagePlan("cpu", "", new Target.Utilization(50)).propose(1, List.of(pod), measured, NOW);
+    var proposal = new UsagePlan("cpu", "", new Target.Utilization(50), Tolerance.USUAL)
+        .propose(1, List.of(pod), measured, NOW);
     assertEquals(new UsagePlan.Proposal(1, 50, 1_000), proposal);
   }
 
@@ -77,7 +90,7 @@ final class UsagePlanTest {
     ((ObjectNode) pod.at("/spec/containers/0")).remove("resources");
     var measured = new HashMap<String, Measured>();
     measured.put("p0", new Measured(100, NOW, Duration.ofMinutes(1)));
-    var plan = new UsagePlan("cpu", "", new Target.Utilization(50));
+    var plan = new UsagePlan("cpu", "", new Target.Utilization(50), Tolerance.USUAL);
     assertEquals("missing request for cpu in container c of Pod p0", assertThrows(UsagePlan.Unknown.class,
         () -> plan.propose(1, List.of(pod), measured, NOW)).getMessage());
   }
@@ -128,7 +141,7 @@ final class UsagePlanTest {
         measured.put(name, new Measured(milli, NOW, Duration.ofMinutes(1)));
       }
     }
-    return new UsagePlan("cpu", "", target).propose(current, pods, measured, NOW);
+    return new UsagePlan("cpu", "", target, Tolerance.USUAL).propose(current, pods, measured, NOW);
   }
 
   private static ObjectNode pod(String name, String phase) {

@@ -23,6 +23,7 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -126,6 +127,20 @@ final class DeploymentControllerTest {
     assertEquals(1, sets.inNamespace("default").size());
     change("spec: {paused: false, replicas: 6}");
     changes.await("rolled out", () -> isRolledOut("b"));
+  }
+
+  @Test
+  void a_pod_that_is_being_deleted_is_counted_as_terminating() throws InterruptedException {
+    create();
+    changes.await("rolled out", () -> isRolledOut("a"));
+    var pod = ObjectKey.of(client.list(ResourceTypes.PODS, Selection.of("default")).items().getFirst());
+    Consumer<String> finalizers = list ->
+        client.patch(ResourceTypes.PODS, pod, Patch.merge(Yaml.object("metadata: {finalizers: " + list + "}")));
+    finalizers.accept("[example.com/hold]");
+    client.delete(ResourceTypes.PODS, pod, Deletion.usual());
+    changes.await("counted", () -> deployment().at("/status/terminatingReplicas").asInt(-1) == 1);
+    finalizers.accept("[]");
+    changes.await("gone", () -> deployment().at("/status/terminatingReplicas").asInt(-1) == 0);
   }
 
   @Test

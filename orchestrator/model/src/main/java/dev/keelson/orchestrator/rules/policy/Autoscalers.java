@@ -105,6 +105,9 @@ final class Autoscalers {
     } else if (window.number() > WINDOW_SECONDS_MAX) {
       window.invalid("must be less than or equal to " + WINDOW_SECONDS_MAX);
     }
+    if (Amounts.of(rules.at("tolerance")).filter(tolerance -> tolerance.amount().signum() < 0).isPresent()) {
+      rules.at("tolerance").invalid("must be greater than or equal to 0");
+    }
     Values.supportedIfPresent(rules.at("selectPolicy"), Set.of("Disabled", "Max", "Min"));
     if (rules.at("policies").blank()) {
       rules.at("policies").required("must specify at least one Policy");

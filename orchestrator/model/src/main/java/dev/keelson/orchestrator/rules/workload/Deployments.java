@@ -63,7 +63,7 @@ final class Deployments {
   static void statusChanged(FieldValue deployment, FieldValue old) {
     var status = deployment.at("status");
     Counts.notNegative(status, "observedGeneration", "replicas", "updatedReplicas", "readyReplicas",
-        "availableReplicas", "unavailableReplicas");
+        "availableReplicas", "unavailableReplicas", "terminatingReplicas");
     Counts.withinReplicas(status, "updatedReplicas", "readyReplicas", "availableReplicas");
     Counts.collisions(status, old.at("status"));
   }

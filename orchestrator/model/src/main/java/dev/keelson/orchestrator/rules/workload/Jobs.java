@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.rules.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.LabelSelectors;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
@@ -115,13 +116,32 @@ final class Jobs {
   private static void template(FieldValue job, FieldValue old) {
     var template = job.at("spec", "template");
     var before = old.at("spec", "template");
-    var open = old.at("spec", "suspend").flag() && !old.at("status", "startTime").present();
-    var same = open
+    var suspended = old.at("spec", "suspend").flag();
+    var unstarted = !old.at("status", "startTime").present();
+    if (suspended && job.enabled(Feature.MUTABLE_POD_RESOURCES_FOR_SUSPENDED_JOBS)
+        && (unstarted || isTrue(old.at("status"), "Suspended")) && old.at("status", "active").number() == 0) {
+      if (!SemanticEquality.same(withoutResources(closed(template.node())), withoutResources(closed(before.node())))) {
+        template.at("spec").invalid(Values.IMMUTABLE);
+      }
+      return;
+    }
+    var same = (suspended && unstarted)
         ? SemanticEquality.same(closed(template.node()), closed(before.node()))
         : SemanticEquality.same(template.node(), before.node());
     if (!same) {
       template.invalid(Values.IMMUTABLE);
     }
+  }
+
+  private static JsonNode withoutResources(JsonNode copy) {
+    for (var list : List.of("containers", "initContainers")) {
+      for (var container : copy.path("spec").path(list)) {
+        if (container instanceof ObjectNode fields) {
+          fields.remove("resources");
+        }
+      }
+    }
+    return copy;
   }
 
   private static JsonNode closed(JsonNode template) {

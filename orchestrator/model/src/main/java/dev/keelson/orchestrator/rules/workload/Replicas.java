@@ -40,7 +40,7 @@ final class Replicas {
   static void statusChanged(FieldValue object, FieldValue old) {
     var status = object.at("status");
     Counts.notNegative(status, "replicas", "fullyLabeledReplicas", "readyReplicas", "availableReplicas",
-        "observedGeneration");
+        "observedGeneration", "terminatingReplicas");
     Counts.withinReplicas(status, "fullyLabeledReplicas", "readyReplicas", "availableReplicas");
   }
 }
