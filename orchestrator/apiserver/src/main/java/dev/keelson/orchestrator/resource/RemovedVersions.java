@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.resource;
 
-/** The warnings for versions that Kubernetes has removed, as it worded them while it still served them. */
+/** The warnings for versions that Kubernetes has deprecated or removed, in its own words. */
 public final class RemovedVersions {
   private RemovedVersions() {}
 
@@ -16,6 +16,14 @@ public final class RemovedVersions {
     var lifecycle = lifecycle(removed);
     return "%s %s is deprecated in v1.%s+, unavailable in v1.%s+; use %s %s".formatted(removed.version(),
         removed.kind(), lifecycle.deprecated(), lifecycle.removed(), current.version(), current.kind());
+  }
+
+  /** The warning for a resource with {@link Trait#DEPRECATED}. */
+  public static String deprecation(Resource resource) {
+    return switch (resource.kind()) {
+      case "Endpoints" -> "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice";
+      default -> throw new IllegalArgumentException("no successor is known for " + resource);
+    };
   }
 
   private static Lifecycle lifecycle(Resource resource) {

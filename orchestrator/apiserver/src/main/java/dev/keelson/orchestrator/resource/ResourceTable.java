@@ -68,6 +68,10 @@ final class ResourceTable {
     if (name.startsWith(SINCE)) {
       return release.atLeast(Release.parse(name.substring(SINCE.length()))) ? Stream.empty() : Stream.of(Trait.HIDDEN);
     }
+    var limited = name.split("<|>=", -1);
+    if (limited.length > 1) {
+      return release.atLeast(Release.parse(limited[1])) == name.contains(">=") ? trait(limited[0]) : Stream.empty();
+    }
     return Stream.of(Trait.valueOf(name.toUpperCase(Locale.ROOT)));
   }
 

@@ -4,6 +4,9 @@ package dev.keelson.orchestrator.resource;
 public enum Trait {
   /** An older version of a resource whose current version has a row of its own. */
   ALIAS,
+  /** Answered with a warning that names its successor, but not going to be removed. */
+  DEPRECATED,
+
   /** metadata.generation counts changes of the spec. */
   GENERATION,
   /** Deletion waits until the node has ended it. */

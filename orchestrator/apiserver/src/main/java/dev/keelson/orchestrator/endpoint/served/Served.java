@@ -75,5 +75,8 @@ public record Served(Resource resource, Resource stored, Versions versions, Obje
     if (resource.has(Trait.ALIAS)) {
       call.warn(RemovedVersions.warning(resource, stored));
     }
+    if (resource.has(Trait.DEPRECATED)) {
+      call.warn(RemovedVersions.deprecation(resource));
+    }
   }
 }

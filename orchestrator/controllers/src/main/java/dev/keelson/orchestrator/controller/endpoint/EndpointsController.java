@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /** Maintains the Endpoints of services with a selector. */
 public final class EndpointsController implements Controller {
   private static final String HEADLESS = "service.kubernetes.io/headless";
+  private static final String MANAGED_BY = "endpoints.kubernetes.io/managed-by";
   private static final String OVER_CAPACITY = "endpoints.kubernetes.io/over-capacity";
 
   private final ApiClient client;
@@ -91,6 +92,7 @@ public final class EndpointsController implements Controller {
     } else {
       labels.remove(HEADLESS);
     }
+    labels.put(MANAGED_BY, "endpoint-controller");
     put(metadata, "labels", labels);
     put(endpoints, "subsets", subsets.tree());
     if (subsets.truncated()) {
