@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.volume.AttributesClasses;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -72,6 +73,10 @@ final class LocalVolume {
     }
     if (spec.hasNonNull("dataSource") || spec.hasNonNull("dataSourceRef")) {
       return Optional.of("storage class \"" + name + "\" creates only empty volumes; remove the dataSource");
+    }
+    if (!AttributesClasses.wanted(claim).isEmpty()) {
+      return Optional.of("volumes of the class " + name + " are directories without attributes such as IOPS; create the"
+          + " claim without volumeAttributesClassName");
     }
     return Optional.empty();
   }

@@ -136,6 +136,15 @@ final class ProvisionerTest {
     assertNothingWasMade();
   }
 
+  @Test
+  void a_claim_with_an_attributes_class_is_refused() throws IOException {
+    var claim = FakeApi.json(CLAIM.formatted("n1", "Filesystem"));
+    claim.withObject("/spec").put("volumeAttributesClassName", "gold");
+    provisioner.make(claim);
+    assertTrue(events.getFirst().endsWith("without volumeAttributesClassName"), events::toString);
+    assertNothingWasMade();
+  }
+
   @ParameterizedTest
   @CsvSource({"selector, selector", "dataSource, dataSource", "dataSourceRef, dataSource"})
   void a_claim_that_an_empty_directory_cannot_satisfy_is_refused(String field, String named) throws IOException {

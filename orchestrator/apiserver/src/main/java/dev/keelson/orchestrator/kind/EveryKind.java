@@ -143,7 +143,8 @@ final class EveryKind {
 
   private static final List<BuiltInKind> STORAGE_KINDS = List.of(
       kind(STORAGE, "CSIDriver",
-          ClusterDefaults::csiDriver, StorageRules.CSI_DRIVER, NAMES, StorageColumns.CSI_DRIVER, Strategy.PLAIN),
+          ClusterDefaults::csiDriver, StorageRules.CSI_DRIVER, NAMES, StorageColumns.CSI_DRIVER,
+          Strategy.PLAIN.without(OffFeatures::dropOfDriver)),
       kind(STORAGE, "CSINode",
           Defaults.NONE, StorageRules.CSI_NODE, NAMES, StorageColumns.CSI_NODE, Strategy.PLAIN),
       kind(STORAGE, "CSIStorageCapacity",
@@ -152,7 +153,10 @@ final class EveryKind {
           ClusterDefaults::storageClass, StorageRules.STORAGE_CLASS,
           NAMES, StorageColumns.STORAGE_CLASS, Strategy.PLAIN),
       kind(STORAGE, "VolumeAttachment",
-          Defaults.STATUS, StorageRules.VOLUME_ATTACHMENT, NAMES, StorageColumns.VOLUME_ATTACHMENT, Strategy.PLAIN));
+          Defaults.STATUS, StorageRules.VOLUME_ATTACHMENT, NAMES, StorageColumns.VOLUME_ATTACHMENT, Strategy.PLAIN),
+      kind(STORAGE, "VolumeAttributesClass",
+          Defaults.NONE, StorageRules.VOLUME_ATTRIBUTES_CLASS,
+          NAMES, StorageColumns.VOLUME_ATTRIBUTES_CLASS, Strategy.PLAIN));
 
   private static final List<BuiltInKind> ACCESS = List.of(
       kind("certificates.k8s.io", "CertificateSigningRequest",

@@ -46,6 +46,9 @@ public final class StorageColumns {
       Column.field("VolumeBindingMode", "Immediate", "volumeBindingMode"),
       Column.flag("AllowVolumeExpansion", row -> row.at("allowVolumeExpansion").asBoolean()),
       Column.AGE);
+  public static final Tables VOLUME_ATTRIBUTES_CLASS = Tables.of(
+      Column.NAME, Column.field("DriverName", "", "driverName"), Column.AGE);
+
   public static final Tables CSI_NODE = Tables.of(
       Column.NAME, Column.number("Drivers", row -> row.at("spec", "drivers").size()), Column.AGE);
   public static final Tables CSI_DRIVER = Tables.of(

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.quota;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.orchestrator.volume.AttributesClasses;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Set;
@@ -48,8 +49,10 @@ final class ClaimMeter implements Meter {
 
   @Override
   public boolean isWithin(Scope scope, JsonNode claim) {
+    // While its volume is modified, a claim counts for the old class and the new one.
+    var classes = AttributesClasses.referenced(claim);
     return scope.name().equals("VolumeAttributesClass")
-        && scope.admits(claim.path("spec").path("volumeAttributesClassName").asText(""));
+        && (classes.isEmpty() ? scope.admits("") : classes.stream().anyMatch(scope::admits));
   }
 
   private static boolean isOwn(String name) {

@@ -12,11 +12,12 @@ import java.util.Optional;
 public final class VolumeMatch {
   private VolumeMatch() {}
 
-  /** The volume that was reserved for the claim, if it is large enough. */
+  /** The volume that was reserved for the claim, if it is large enough and has the right attributes class. */
   public static Optional<ObjectNode> setAside(ClaimView claim, Collection<ObjectNode> volumes) {
     return volumes.stream().filter(volume -> !Metadata.isDeleting(volume))
         .filter(volume -> new VolumeView(volume).isFor(claim))
         .filter(volume -> new VolumeView(volume).capacity().compareTo(claim.requested()) >= 0)
+        .filter(volume -> new VolumeView(volume).hasAttributesOf(claim))
         .findFirst();
   }
 

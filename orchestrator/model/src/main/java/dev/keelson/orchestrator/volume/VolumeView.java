@@ -58,10 +58,17 @@ public record VolumeView(JsonNode object) {
     if (!storageClass().equals(claim.storageClass())) {
       return "storageClassName does not match";
     }
+    if (!hasAttributesOf(claim)) {
+      return "volumeAttributesClassName does not match";
+    }
     if (!ClaimView.volumeMode(object).equals(claim.volumeMode())) {
       return "incompatible volumeMode";
     }
     return accessModes().containsAll(claim.accessModes()) ? "" : "incompatible accessMode";
+  }
+
+  boolean hasAttributesOf(ClaimView claim) {
+    return AttributesClasses.wanted(object).equals(AttributesClasses.wanted(claim.object()));
   }
 
   private List<String> accessModes() {

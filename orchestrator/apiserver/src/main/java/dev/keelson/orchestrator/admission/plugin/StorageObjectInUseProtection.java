@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
 
-/** Adds the finalizers that protect volumes and claims while they are used. */
+/** Adds the finalizers that protect volumes, claims and VolumeAttributesClasses while they are used. */
 final class StorageObjectInUseProtection implements Mutator {
   @Override
   public void mutate(Review review) {
@@ -17,6 +17,9 @@ final class StorageObjectInUseProtection implements Mutator {
     }
     if (review.subject().is("", "persistentvolumes")) {
       review.object().ifPresent(volume -> protect(volume, "kubernetes.io/pv-protection"));
+    }
+    if (review.subject().is("storage.k8s.io", "volumeattributesclasses")) {
+      review.object().ifPresent(attributes -> protect(attributes, "kubernetes.io/vac-protection"));
     }
   }
 

@@ -13,6 +13,7 @@ import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.volume.AttributesClasses;
 import dev.keelson.orchestrator.volume.ClaimView;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.VolumeView;
@@ -100,6 +101,7 @@ public final class BinderController implements Controller {
     switch (step) {
       case ClaimStep.Bind(var volume) -> {
         bindingWriter.bind(volume, claim);
+        reportFixedAttributes(claim, volume);
         return Outcome.SETTLED;
       }
       case ClaimStep.Lose(var reason, var message) -> lose(claim, reason, message);
@@ -111,6 +113,16 @@ public final class BinderController implements Controller {
       case ClaimStep.Provision(var provisioner) -> ask(claim, provisioner);
     }
     return Outcome.checkAgainAfter(PATIENCE);
+  }
+
+  /** Only the resizer of a CSI driver changes attributes. For other volumes, nobody else would respond. */
+  private void reportFixedAttributes(ObjectNode claim, ObjectNode volume) {
+    var wanted = AttributesClasses.wanted(claim);
+    if (!wanted.isEmpty() && !volume.path("spec").has("csi")) {
+      events.record(claim, EventType.WARNING, "VolumeModifyFailed", "VolumeAttributesClass \"" + wanted
+          + "\" has no effect: volume " + Metadata.name(volume) + " has no CSI driver that could apply it; remove"
+          + " volumeAttributesClassName");
+    }
   }
 
   private Collection<ObjectNode> newest(String volume) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.volume.AttributesClasses;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.VolumeView;
 import java.util.function.Consumer;
@@ -75,12 +76,15 @@ final class BindingWriter {
     bound(updated.equals(claim) ? claim : client.update(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, updated), volume);
   }
 
-  /** The capacity is only written once; a resize updates it later. */
+  /** Capacity and attributes class are only written once; the driver's resizer updates them later. */
   private void bound(ObjectNode claim, ObjectNode volume) {
     if (!claim.path("status").path("phase").asText("").equals("Bound")) {
       phase(claim, "Bound", status -> {
         status.set("accessModes", volume.path("spec").path("accessModes").deepCopy());
         status.set("capacity", volume.path("spec").path("capacity").deepCopy());
+        if (!AttributesClasses.wanted(volume).isEmpty()) {
+          status.put("currentVolumeAttributesClassName", AttributesClasses.wanted(volume));
+        }
       });
     }
   }

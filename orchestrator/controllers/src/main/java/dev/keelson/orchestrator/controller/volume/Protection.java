@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 record Protection(String finalizer) {
   static final Protection OF_CLAIMS = new Protection("kubernetes.io/pvc-protection");
   static final Protection OF_VOLUMES = new Protection("kubernetes.io/pv-protection");
+  static final Protection OF_ATTRIBUTES_CLASSES = new Protection("kubernetes.io/vac-protection");
 
   /** The object to write, if its finalizer has to change: added while it exists, removed when it is no longer used. */
   Optional<ObjectNode> change(ObjectNode object, BooleanSupplier used) {

@@ -1,5 +1,6 @@
 /**
- * Protects volumes and claims from deletion while they are used, and creates the claims of ephemeral volumes.
+ * Protects volumes, claims and VolumeAttributesClasses from deletion while they are used, and creates the claims of
+ * ephemeral volumes.
  *
  * <p>Enter at the controllers; they have no state.
  *

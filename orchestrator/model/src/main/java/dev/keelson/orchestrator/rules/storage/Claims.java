@@ -35,6 +35,7 @@ final class Claims {
     }
     Values.supportedIfPresent(spec.at("volumeMode"), VOLUME_MODES);
     source(spec);
+    VolumeAttributes.ofClaim(spec);
   }
 
   static void modes(FieldValue modes) {
@@ -73,9 +74,9 @@ final class Claims {
     // The controller binds the claim, and gives a class to one that was made before there was a default.
     List.of("volumeName", "storageClassName").stream().filter(field -> before.at(field).blank())
         .forEach(field -> List.of(left, right).forEach(copy -> copy.remove(field)));
-    List.of(left, right).forEach(copy -> copy.remove("volumeAttributesClassName"));
     if (old.at("status", "phase").is("Bound")) {
       List.of(left, right).forEach(Claims::withoutSize);
+      List.of(left, right).forEach(copy -> copy.remove(VolumeAttributes.FIELD));
     }
     if (!SemanticEquality.same(left, right)) {
       spec.forbidden("spec is immutable after creation except resources.requests and volumeAttributesClassName for"
@@ -87,6 +88,7 @@ final class Claims {
       size.forbidden("field can not be less than status.capacity");
     }
     Values.unchanged(spec.at("volumeMode"), before.at("volumeMode"));
+    VolumeAttributes.ofChangedClaim(claim, old);
   }
 
   private static void withoutSize(ObjectNode spec) {

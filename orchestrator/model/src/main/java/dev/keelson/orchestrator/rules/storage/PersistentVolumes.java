@@ -34,6 +34,7 @@ final class PersistentVolumes {
       Values.subdomain(spec.at("storageClassName"));
     }
     Values.supportedIfPresent(spec.at("volumeMode"), Claims.VOLUME_MODES);
+    VolumeAttributes.ofVolume(spec);
   }
 
   private static void capacity(FieldValue capacity) {
@@ -102,6 +103,7 @@ final class PersistentVolumes {
       }
     }
     Values.unchanged(spec.at("volumeMode"), before.at("volumeMode"));
+    VolumeAttributes.ofChangedVolume(spec, before);
     if (before.at("nodeAffinity").present()) {
       Values.unchanged(spec.at("nodeAffinity"), before.at("nodeAffinity"),
           "field is immutable, except for updating from beta label to GA");

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.rules.storage;
 
+import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.check.Values;
@@ -10,6 +11,7 @@ import java.util.Set;
 /** Validates storage classes, and the objects of CSI drivers. */
 final class StorageClasses {
   private static final int PARAMETERS_MAX = 512;
+  private static final int UPDATE_PERIOD_SECONDS_MIN = 10;
   private static final Set<String> FS_GROUP_POLICIES = Set.of("File", "None", "ReadWriteOnceWithFSType");
 
   private StorageClasses() {}
@@ -68,6 +70,20 @@ final class StorageClasses {
     Values.supportedIfPresent(spec.at("fsGroupPolicy"), FS_GROUP_POLICIES);
     spec.at("volumeLifecycleModes").items()
         .forEach(mode -> Values.supported(mode, Set.of("Ephemeral", "Persistent")));
+    newerDriverFields(spec);
+  }
+
+  private static void newerDriverFields(FieldValue spec) {
+    var period = spec.at("nodeAllocatableUpdatePeriodSeconds");
+    if (spec.enabled(Feature.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT) && period.present()
+        && period.number() < UPDATE_PERIOD_SECONDS_MIN) {
+      period.invalid("must be greater than or equal to " + UPDATE_PERIOD_SECONDS_MIN + " seconds");
+    }
+    var inSecrets = spec.at("serviceAccountTokenInSecrets");
+    if (spec.enabled(Feature.CSI_SERVICE_ACCOUNT_TOKEN_SECRETS) && inSecrets.present()
+        && spec.at("tokenRequests").blank()) {
+      inSecrets.invalid("serviceAccountTokenInSecrets is set but no tokenRequests are specified");
+    }
   }
 
   static void node(FieldValue node) {

@@ -8,6 +8,8 @@ public final class StorageRules {
   public static final KindRules PERSISTENT_VOLUME = KindRules.of(PersistentVolumes::check, PersistentVolumes::changed);
   public static final KindRules PERSISTENT_VOLUME_CLAIM = KindRules.of(Claims::check).changing(Claims::changed);
   public static final KindRules STORAGE_CLASS = KindRules.of(StorageClasses::check, StorageClasses::changed);
+  public static final KindRules VOLUME_ATTRIBUTES_CLASS =
+      KindRules.of(VolumeAttributes::check, VolumeAttributes::changed);
   public static final KindRules VOLUME_ATTACHMENT = KindRules.of(StorageClasses::attachment, Values.unchanging("spec"));
   public static final KindRules CSI_DRIVER = KindRules.of(StorageClasses::driver, (driver, old) ->
       Values.unchanging("attachRequired", "volumeLifecycleModes").on(driver.at("spec"), old.at("spec")));
