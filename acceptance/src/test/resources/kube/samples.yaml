@@ -35,6 +35,8 @@ IngressClass: {spec: {controller: example.com/c}}
 Ingress: {spec: {defaultBackend: {service: {name: s, port: {number: 80}}}}}
 networking.k8s.io/v1beta1 Ingress: {spec: {backend: {serviceName: s, servicePort: 80}}}
 extensions/v1beta1 Ingress: {spec: {backend: {serviceName: s, servicePort: http}}}
+IPAddress: {metadata: {name: 192.0.2.1}, spec: {parentRef: {resource: gateways, name: g}}}
+ServiceCIDR: {spec: {cidrs: [192.0.2.0/24]}}
 NetworkPolicy: {spec: {podSelector: {}}}
 PodDisruptionBudget: {spec: {minAvailable: 1, selector: {matchLabels: {a: b}}}}
 ClusterRoleBinding: {roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}}
@@ -46,6 +48,7 @@ CSINode: {spec: {drivers: []}}
 CSIStorageCapacity: {storageClassName: s}
 StorageClass: {provisioner: example.com/p}
 VolumeAttachment: {spec: {attacher: a, nodeName: n, source: {persistentVolumeName: v}}}
+VolumeAttributesClass: {driverName: example.com, parameters: {iops: many}}
 PriorityClass: {value: 5}
 Lease: {spec: {holderIdentity: me}}
 RuntimeClass: {handler: h}

@@ -2,15 +2,21 @@ package dev.keelson.orchestrator.allocate;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.object.ServiceCidrs;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /**
  * Allocates cluster addresses: an IPAddress object (networking.k8s.io/v1) for each, named after the address. Creating
@@ -20,13 +26,15 @@ final class ClusterAddresses {
   static final String KEYS = "ipaddresses/";
 
   private final Ledger ledger;
-  private final AddressRange range;
+  private final ServiceRanges ranges;
   private final RandomGenerator random;
   private final InstantSource clock;
+  /** By family. It is tried first, so that a full range does not slow down every request. */
+  private final Map<String, AddressRange> lastUsed = new ConcurrentHashMap<>();
 
-  ClusterAddresses(Ledger ledger, AddressRange range, RandomGenerator random, InstantSource clock) {
+  ClusterAddresses(Ledger ledger, ServiceRanges ranges, RandomGenerator random, InstantSource clock) {
     this.ledger = ledger;
-    this.range = range;
+    this.ranges = ranges;
     this.random = random;
     this.clock = clock;
   }
@@ -36,15 +44,13 @@ final class ClusterAddresses {
     return IpSyntax.parse(address).map(IpSyntax::text).orElse(address);
   }
 
-  AddressRange range() {
-    return range;
-  }
-
   /** Takes this address. */
-  void take(String address, ServiceName service, boolean dryRun) throws TakenException {
-    if (!range.contains(address)) {
-      throw new TakenException("the provided IP (%s) is not in the valid range. The range of valid IPs is %s"
-          .formatted(address, range.cidr()));
+  void take(String family, String address, ServiceName service, boolean dryRun) throws TakenException {
+    if (!isInRange(family, address, false) && !isInRange(family, address, true)) {
+      throw new TakenException(ranges.hasServiceCidrs() && !dryRun
+          ? "the provided network does not match the current range"
+          : "the provided IP (%s) is not in the valid range. The range of valid IPs is %s".formatted(address,
+              ready(family, true).stream().map(range -> range.network().toString()).collect(Collectors.joining(","))));
     }
     boolean free = dryRun ? ledger.read(KEYS + name(address)).isEmpty() : create(address, service);
     if (!free) {
@@ -52,21 +58,54 @@ final class ClusterAddresses {
     }
   }
 
-  /** Allocates any free address; a dry run gets an invalid one, as from kube-apiserver. */
-  String takeAny(ServiceName service, boolean dryRun) throws TakenException {
-    if (dryRun) {
-      return range.baseText();
+  /** The cache may lack a ServiceCIDR from the same manifest as the Service, so a refusal needs a fresh list. */
+  private boolean isInRange(String family, String address, boolean fresh) {
+    return ranges.ready(family, fresh).stream().anyMatch(range -> range.network().hasHost(address));
+  }
+
+  private List<AddressRange> ready(String family, boolean fresh) throws TakenException {
+    var ready = ranges.ready(family, fresh);
+    if (ready.isEmpty()) {
+      throw new TakenException("no ServiceCIDR with an " + family + " range is ready; create one");
     }
-    int lower = range.lowerBand();
-    for (int guess = 0; guess < Limits.GUESSES_MAX; guess++) {
-      var address = range.at(random.nextInt(lower, range.size()));
-      if (create(address, service)) {
-        return address;
+    return ready;
+  }
+
+  /** Allocates any free address; a dry run gets an invalid one, as from kube-apiserver. */
+  String takeAny(String family, ServiceName service, boolean dryRun) throws TakenException {
+    if (dryRun) {
+      return ready(family, true).getFirst().network().base().toString();
+    }
+    var guessed = guess(family, service);
+    if (guessed.isPresent()) {
+      return guessed.get();
+    }
+    var ready = ready(family, true);
+    var taken = records().stream().map(Metadata::name).collect(Collectors.toSet());
+    for (boolean upperBand : List.of(true, false)) {
+      for (var range : ready) {
+        var found = search(range, upperBand, taken, service);
+        if (found.isPresent()) {
+          return found.get();
+        }
       }
     }
-    return search(service, lower, range.size())
-        .or(() -> search(service, 0, lower))
-        .orElseThrow(() -> new TakenException("range is full"));
+    throw new TakenException("range is full");
+  }
+
+  private Optional<String> guess(String family, ServiceName service) {
+    var last = lastUsed.get(family);
+    var order = Comparator.comparing((AddressRange range) -> !range.equals(last));
+    for (var range : ranges.ready(family, false).stream().sorted(order).toList()) {
+      for (int guess = 0; guess < Limits.GUESSES_MAX; guess++) {
+        var address = range.at(random.nextInt(range.lowerBand(), range.size()));
+        if (create(address, service)) {
+          lastUsed.put(family, range);
+          return Optional.of(address);
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** Gives the address back, if it is this service that has it. */
@@ -94,24 +133,17 @@ final class ClusterAddresses {
     return ledger.create(KEYS + name(address), record(name(address), service));
   }
 
-  private Optional<String> search(ServiceName service, int from, int end) {
-    if (from >= end) {
-      return Optional.empty();
-    }
-    var taken = new HashSet<>(takenAddresses());
-    int start = random.nextInt(from, end);
-    for (int step = 0; step < end - from; step++) {
-      int offset = from + (start - from + step) % (end - from);
-      var address = range.at(offset);
+  private Optional<String> search(AddressRange range, boolean upperBand, Set<String> taken, ServiceName service) {
+    int from = upperBand ? range.lowerBand() : 0;
+    int count = (upperBand ? range.size() : range.lowerBand()) - from;
+    int start = count == 0 ? 0 : random.nextInt(count);
+    for (int step = 0; step < count; step++) {
+      var address = range.at(from + (start + step) % count);
       if (!taken.contains(address) && create(address, service)) {
         return Optional.of(address);
       }
     }
     return Optional.empty();
-  }
-
-  private List<String> takenAddresses() {
-    return records().stream().map(taken -> taken.path("metadata").path("name").asText("")).toList();
   }
 
   private ObjectNode record(String address, ServiceName service) {
@@ -121,8 +153,8 @@ final class ClusterAddresses {
     metadata.put("name", address).put("uid", uid());
     metadata.put("creationTimestamp", now().toString());
     metadata.putObject("labels")
-        .put("ipaddress.kubernetes.io/ip-family", range.family())
-        .put("ipaddress.kubernetes.io/managed-by", "ipallocator.k8s.io");
+        .put("ipaddress.kubernetes.io/ip-family", IpSyntax.isV6(address) ? "IPv6" : "IPv4")
+        .put(ServiceCidrs.MANAGED_BY, ServiceCidrs.ALLOCATOR);
     record.putObject("spec").putObject("parentRef")
         .put("resource", "services").put("namespace", service.namespace()).put("name", service.name());
     return record;

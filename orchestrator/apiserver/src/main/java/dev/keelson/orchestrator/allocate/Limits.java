@@ -23,5 +23,8 @@ final class Limits {
   /** 2^20 addresses, the largest range that kube-apiserver accepts. */
   static final int RANGE_BITS_MAX = 20;
 
+  /** Of a larger ServiceCIDR, such as an IPv6 /64, so many addresses are used: more than a store holds Services. */
+  static final int CHOICES_MAX = 1 << 30;
+
   private Limits() {}
 }

@@ -1,6 +1,8 @@
 package dev.keelson.orchestrator.allocate;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.ServiceCidrs;
+import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +20,7 @@ import java.util.function.Supplier;
  * unused in several rounds. Clocks of different machines are never compared.
  */
 public final class Repair {
-  private final List<ClusterAddresses> addresses;
+  private final ClusterAddresses addresses;
   private final NodePorts ports;
 
   /** Versions of the address records that the last round found without a service. */
@@ -27,8 +29,7 @@ public final class Repair {
   /** How many rounds in a row have found this port without a service. */
   private final Map<Integer, Integer> sightings = new HashMap<>();
 
-  /** @param addresses of each family */
-  Repair(List<ClusterAddresses> addresses, NodePorts ports) {
+  Repair(ClusterAddresses addresses, NodePorts ports) {
     this.addresses = addresses;
     this.ports = ports;
   }
@@ -41,7 +42,7 @@ public final class Repair {
   public Repaired run(Supplier<List<ObjectNode>> services) {
     ports.begin(() -> nodePorts(services.get()));
     // The records come first: what is taken after this moment is not looked at.
-    var records = addresses.getFirst().records();
+    var records = addresses.records();
     var taken = ports.taken();
     var existing = services.get();
     return new Repaired(
@@ -54,9 +55,9 @@ public final class Repair {
     int added = 0;
     for (var service : services) {
       for (var address : ServiceSpec.of(service).addresses()) {
-        boolean missing = !known.contains(ClusterAddresses.name(address));
-        added += missing && addresses.stream().anyMatch(each ->
-            each.range().contains(address) && each.create(address, ServiceName.of(service))) ? 1 : 0;
+        // Also outside of all ranges, because a ServiceCIDR may cover the address later.
+        boolean missing = IpSyntax.parse(address).isPresent() && !known.contains(ClusterAddresses.name(address));
+        added += missing && addresses.create(address, ServiceName.of(service)) ? 1 : 0;
       }
     }
     return added;
@@ -69,12 +70,12 @@ public final class Repair {
     var found = new HashSet<String>();
     int dropped = 0;
     for (var record : records) {
-      if (held.contains(ServiceName.parent(record) + addressOf(record))) {
+      if (!ServiceCidrs.isAllocated(record) || held.contains(ServiceName.parent(record) + addressOf(record))) {
         continue;
       }
       var version = ClusterAddresses.version(record);
       found.add(version);
-      dropped += lonely.contains(version) && addresses.getFirst().drop(record) ? 1 : 0;
+      dropped += lonely.contains(version) && addresses.drop(record) ? 1 : 0;
     }
     lonely = found;
     return dropped;

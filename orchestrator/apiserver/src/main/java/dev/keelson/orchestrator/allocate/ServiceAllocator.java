@@ -1,17 +1,17 @@
 package dev.keelson.orchestrator.allocate;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.object.ServiceCidrs;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,39 +25,31 @@ public final class ServiceAllocator {
 
   private static final int DNS_ADDRESS = 10;
 
-  /** One range per IP family, the primary family first. */
-  private final SequencedMap<String, ClusterAddresses> addresses = new LinkedHashMap<>();
-
+  private final AddressRange primary;
+  private final ClusterAddresses addresses;
   private final IpFamilies families;
   private final NodePorts ports;
 
   /**
-   * @param addressRanges such as {@code 10.96.0.0/12}, or one of each family: {@code 10.96.0.0/12,fd00:96::/112}
    * @param portRange such as {@code 30000-32767}
-   * @throws IllegalArgumentException when a range cannot be read
+   * @throws IllegalArgumentException when it cannot be read
    */
   public ServiceAllocator(
-      Ledger ledger, String addressRanges, String portRange, RandomGenerator random, InstantSource clock) {
-    for (var text : addressRanges.split(",", -1)) {
-      var range = AddressRange.of(text.strip());
-      if (addresses.put(range.family(), new ClusterAddresses(ledger, range, random, clock)) != null) {
-        throw new IllegalArgumentException("service IP ranges \"" + addressRanges
-            + "\" may contain only one range for " + range.family());
-      }
-    }
-    this.families = new IpFamilies(List.copyOf(addresses.keySet()));
+      Ledger ledger, ServiceRanges ranges, String portRange, RandomGenerator random, InstantSource clock) {
+    this.primary = ranges.configured().getFirst();
+    this.addresses = new ClusterAddresses(ledger, ranges, random, clock);
+    this.families = new IpFamilies(ranges.configured().stream().map(AddressRange::family).toList());
     this.ports = new NodePorts(ledger, PortRange.of(portRange), random);
   }
 
   /** The address of the service {@code kubernetes}. */
   public String firstAddress() {
-    return addresses.firstEntry().getValue().range().first();
+    return primary.first();
   }
 
   /** The cluster DNS address: the tenth of the range, as in kubeadm; empty if the range is smaller. */
   public Optional<String> dnsAddress() {
-    var range = addresses.firstEntry().getValue().range();
-    return range.size() < DNS_ADDRESS ? Optional.empty() : Optional.of(range.at(DNS_ADDRESS - 1));
+    return primary.size() < DNS_ADDRESS ? Optional.empty() : Optional.of(primary.at(DNS_ADDRESS - 1));
   }
 
   /**
@@ -92,9 +84,25 @@ public final class ServiceAllocator {
     free(ServiceName.of(service), wantsAddress(spec) ? spec.addresses() : List.of(), spec.nodePorts());
   }
 
+  /**
+   * Creates a deleted IPAddress again if its Service still has the address. The next {@link Repair} may be minutes
+   * away, and another Service could get the address meanwhile.
+   *
+   * @param services finds one by namespace and name
+   */
+  public void restore(ObjectNode deleted, BiFunction<String, String, Optional<ObjectNode>> services) {
+    var name = ServiceName.parent(deleted);
+    var address = Metadata.name(deleted);
+    if (ServiceCidrs.isAllocated(deleted) && services.apply(name.namespace(), name.name()).stream()
+        .flatMap(service -> ServiceSpec.of(service).addresses().stream())
+        .map(ClusterAddresses::name).anyMatch(address::equals)) {
+      var _ = addresses.create(address, name);
+    }
+  }
+
   /** A new repair, to be run by one server from time to time. */
   public Repair repair() {
-    return new Repair(List.copyOf(addresses.values()), ports);
+    return new Repair(addresses, ports);
   }
 
   private static boolean wantsAddress(ServiceSpec spec) {
@@ -115,9 +123,8 @@ public final class ServiceAllocator {
     var all = new ArrayList<>(held);
     try {
       for (var family : spec.families().subList(held.size(), spec.families().size())) {
-        var range = Objects.requireNonNull(addresses.get(family), family);
         all.add(all.size() < desired.size()
-            ? thisAddress(range, desired.get(all.size()), name, spec, dryRun) : anyAddress(range, name, dryRun));
+            ? thisAddress(family, desired.get(all.size()), name, spec, dryRun) : anyAddress(family, name, dryRun));
       }
     } catch (RuntimeException failed) {
       if (!dryRun) {
@@ -130,18 +137,17 @@ public final class ServiceAllocator {
     return List.copyOf(all.subList(held.size(), all.size()));
   }
 
-  private static String anyAddress(ClusterAddresses range, ServiceName name, boolean dryRun) {
+  private String anyAddress(String family, ServiceName name, boolean dryRun) {
     try {
-      return range.takeAny(name, dryRun);
+      return addresses.takeAny(family, name, dryRun);
     } catch (TakenException none) {
       throw Refusals.internal("failed to allocate a serviceIP: " + none.text());
     }
   }
 
-  private static String thisAddress(
-      ClusterAddresses range, String address, ServiceName name, ServiceSpec spec, boolean dryRun) {
+  private String thisAddress(String family, String address, ServiceName name, ServiceSpec spec, boolean dryRun) {
     try {
-      range.take(address, name, dryRun);
+      addresses.take(family, address, name, dryRun);
       return address;
     } catch (TakenException taken) {
       var why = "failed to allocate IP " + address + ": " + taken.text();
@@ -168,7 +174,7 @@ public final class ServiceAllocator {
 
   /** A failed release must not fail the completed request, so it is left to the periodic repair. */
   private void free(ServiceName name, List<String> given, Set<Integer> nodePorts) {
-    given.forEach(free -> attempt(() -> addresses.firstEntry().getValue().release(free, name)));
+    given.forEach(free -> attempt(() -> addresses.release(free, name)));
     attempt(() -> ports.release(nodePorts));
   }
 

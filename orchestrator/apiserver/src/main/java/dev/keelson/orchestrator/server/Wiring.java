@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.admission.plugin.RoleEscalation;
 import dev.keelson.orchestrator.aggregate.Aggregator;
 import dev.keelson.orchestrator.aggregate.Availability;
 import dev.keelson.orchestrator.allocate.ServiceAllocator;
+import dev.keelson.orchestrator.allocate.ServiceRanges;
 import dev.keelson.orchestrator.audit.trail.Auditor;
 import dev.keelson.orchestrator.authn.IssuerDocuments;
 import dev.keelson.orchestrator.authz.Access;
@@ -69,6 +70,7 @@ import dev.keelson.orchestrator.server.background.LocalServices;
 import dev.keelson.orchestrator.server.background.OwnWrites;
 import dev.keelson.orchestrator.server.background.RoleAggregation;
 import dev.keelson.orchestrator.server.background.RoleBootstrap;
+import dev.keelson.orchestrator.server.background.ServiceCidrKeeper;
 import dev.keelson.orchestrator.server.page.HealthPage;
 import dev.keelson.orchestrator.server.page.HealthPage.Check;
 import dev.keelson.orchestrator.server.page.OpenApiPages;
@@ -183,14 +185,14 @@ final class Wiring {
   ApiHandler handler(Executor threads) {
     keepHistory();
     StartRetries.run(new RoleBootstrap(catalog, new SystemFields(clock, random))::run);
-    var allocator = new ServiceAllocator(
-        new StoredLedger(store), settings.serviceRange(), settings.nodePortRange(), identities, clock);
+    var ranges = serviceRanges();
+    var allocator = new ServiceAllocator(new StoredLedger(store), ranges, settings.nodePortRange(), identities, clock);
     var pipelines = pipelines(allocator);
     var writes = new OwnWrites(catalog, pipelines);
     access.synced().join();
     serveDefinitions(writes).join();
     // Not earlier: the APIServices of resources that are not served yet would be deleted as stale.
-    keepHouse(writes, allocator);
+    keepHouse(writes, allocator, ranges);
     extensions.follow(catalog, parts).join();
     var aggregator = aggregator();
     var availability = parts.add(new Availability(aggregator, List.of(ResourceMetrics.discovery()), lookup, clock));
@@ -268,7 +270,20 @@ final class Wiring {
         .or(() -> keys.get().signer().map(signer -> new Issuer(clock, random).identity(signer, form)));
   }
 
-  private void keepHouse(OwnWrites objects, ServiceAllocator allocator) {
+  private ServiceRanges serviceRanges() {
+    var configured = ServiceRanges.of(settings.serviceRange());
+    return !settings.runtime().release().has(Feature.MULTI_CIDR_SERVICE_ALLOCATOR) ? configured : configured.and(
+        () -> lookup.list(ServiceCidrKeeper.GROUP, ServiceCidrKeeper.PLURAL, ""),
+        () -> lookup.all(ServiceCidrKeeper.GROUP, ServiceCidrKeeper.PLURAL));
+  }
+
+  private void keepHouse(OwnWrites objects, ServiceAllocator allocator, ServiceRanges ranges) {
+    var serviceCidr = new ServiceCidrKeeper(objects, lookup, ranges);
+    StartRetries.run(serviceCidr::start);
+    if (ranges.hasServiceCidrs()) {
+      follow(ServiceCidrKeeper.GROUP, "ipaddresses", Observer.of(_ -> {},
+          deleted -> allocator.restore(deleted, (namespace, name) -> lookup.read("", "services", namespace, name))));
+    }
     int port = settings.address().getPort();
     var first = new FirstObjects(objects, allocator.firstAddress(), port);
     StartRetries.run(first::ensure);
@@ -283,7 +298,7 @@ final class Wiring {
     var address = settings.advertised().replaceFirst(":\\d+$", "");
     announcer.use(new ServerEndpoints(objects, new StoredPresence(store), address, port));
     parts.add(Compactor.start(store, Compactor.INTERVAL));
-    parts.add(new Housekeeping(first, allocator,
+    parts.add(new Housekeeping(first, serviceCidr, allocator,
         new LocalServices(catalog, lookup, new SystemFields(clock, random)), lookup, clock));
   }
 

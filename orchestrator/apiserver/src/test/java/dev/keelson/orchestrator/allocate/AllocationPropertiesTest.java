@@ -114,7 +114,7 @@ class AllocationPropertiesTest {
   }
 
   private ServiceAllocator server(RandomGenerator random) {
-    return new ServiceAllocator(ledger, "10.0.0.0/27", "30000-30039", random, CLOCK);
+    return new ServiceAllocator(ledger, ServiceRanges.of("10.0.0.0/27"), "30000-30039", random, CLOCK);
   }
 
   private static ObjectNode service(String name) {

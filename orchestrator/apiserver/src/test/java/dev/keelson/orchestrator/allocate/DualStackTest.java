@@ -20,7 +20,8 @@ class DualStackTest {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final FakeLedger ledger = new FakeLedger();
-  private final ServiceAllocator allocator = new ServiceAllocator(ledger, "10.96.0.0/12, fd00:96::/112",
+  private final ServiceAllocator allocator = new ServiceAllocator(ledger,
+      ServiceRanges.of("10.96.0.0/12, fd00:96::/112"),
       "30000-32767", RandomGeneratorFactory.of("L64X128MixRandom").create(1), InstantSource.fixed(Instant.EPOCH));
 
   private static ObjectNode service(String spec) {

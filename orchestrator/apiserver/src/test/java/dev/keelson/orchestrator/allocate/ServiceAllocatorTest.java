@@ -29,7 +29,7 @@ class ServiceAllocatorTest {
   private final ServiceAllocator allocator = allocator("10.96.0.0/12", "30000-32767");
 
   private ServiceAllocator allocator(String addresses, String ports) {
-    return new ServiceAllocator(ledger, addresses, ports, random,
+    return new ServiceAllocator(ledger, ServiceRanges.of(addresses), ports, random,
         InstantSource.fixed(Instant.parse("2026-01-02T03:04:05.6Z")));
   }
 

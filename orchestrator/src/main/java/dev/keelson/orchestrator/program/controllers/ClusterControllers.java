@@ -28,6 +28,8 @@ import dev.keelson.orchestrator.controller.node.NodeTtlController;
 import dev.keelson.orchestrator.controller.node.TaintEvictionController;
 import dev.keelson.orchestrator.controller.podgc.PodGcController;
 import dev.keelson.orchestrator.controller.quota.QuotaController;
+import dev.keelson.orchestrator.controller.servicecidr.ServiceCidrController;
+import dev.keelson.orchestrator.controller.volume.AttributesClassProtectionController;
 import dev.keelson.orchestrator.controller.volume.ClaimProtectionController;
 import dev.keelson.orchestrator.controller.volume.EphemeralVolumeController;
 import dev.keelson.orchestrator.controller.volume.VolumeProtectionController;
@@ -83,8 +85,11 @@ final class ClusterControllers {
         new Entry("resourceclaim", "resource-claim-controller", "resource_claim", ResourceClaimController::new),
         new Entry("resourceclaim-release", "resource-claim-controller", "resource_claim", ClaimReleaseController::new),
         new Entry("resourcequota", "resourcequota-controller", QuotaController::new),
+        new Entry("service-cidr", "service-cidrs-controller", ServiceCidrController::new),
         new Entry("serviceaccount", "service-account-controller", DefaultAccountController::new),
-        new Entry("token-cleaner", "token-cleaner", TokenCleanerController::new));
+        new Entry("token-cleaner", "token-cleaner", TokenCleanerController::new),
+        new Entry("volumeattributesclass-protection", "volumeattributesclass-protection-controller",
+            AttributesClassProtectionController::new));
   }
 
   private static List<Entry> ofNodes() {

@@ -25,12 +25,12 @@ final class ControllerNames {
       "persistentvolume-binder", "persistentvolume-protection", "persistentvolumeclaim-protection",
       "pod-garbage-collector", "replicaset", "replicationcontroller", "resourcequota", "root-ca-certificate-publisher",
       "service-lb", "serviceaccount", "serviceaccount-token", "statefulset", "taint-eviction", "token-cleaner", "ttl",
-      "ttl-after-finished");
+      "ttl-after-finished", "service-cidr", "volumeattributesclass-protection");
 
   /** Kubernetes has them. Here the API server does their work, or nobody does. */
   private static final Set<String> ELSEWHERE = Set.of("cloud-node-lifecycle", "clusterrole-aggregation",
       "legacy-serviceaccount-token-cleaner", "node-route", "persistentvolume-attach-detach",
-      "persistentvolume-expander", "selinux-warning", "service-cidr", "storage-version-migrator",
+      "persistentvolume-expander", "selinux-warning", "storage-version-migrator",
       "storageversion-garbage-collector", "validatingadmissionpolicy-status");
 
   private static final Map<String, String> OLDER = Map.ofEntries(

@@ -21,6 +21,7 @@ public final class Housekeeping implements AutoCloseable {
   private static final Duration SERVICES_INTERVAL = Duration.ofSeconds(10);
 
   private final FirstObjects first;
+  private final ServiceCidrKeeper serviceCidr;
   private final Repair repair;
   private final Optional<String> dnsAddress;
   private final LocalServices services;
@@ -30,9 +31,10 @@ public final class Housekeeping implements AutoCloseable {
   private Instant nextRepair = Instant.EPOCH;
 
   public Housekeeping(
-      FirstObjects first, ServiceAllocator allocator, LocalServices services, CatalogLookup lookup,
-      InstantSource clock) {
+      FirstObjects first, ServiceCidrKeeper serviceCidr, ServiceAllocator allocator, LocalServices services,
+      CatalogLookup lookup, InstantSource clock) {
     this.first = first;
+    this.serviceCidr = serviceCidr;
     this.repair = allocator.repair();
     this.dnsAddress = allocator.dnsAddress();
     this.services = services;
@@ -44,6 +46,7 @@ public final class Housekeeping implements AutoCloseable {
   private void run() {
     try {
       while (true) {
+        attempt("reconcile ServiceCIDR kubernetes", serviceCidr::ensure);
         attempt("reconcile Service kubernetes", first::ensureService);
         attempt("reconcile the APIServices of this server", services::ensure);
         if (!clock.instant().isBefore(nextRepair)) {

@@ -1,0 +1,85 @@
+package dev.keelson.orchestrator.allocate;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.object.ServiceCidrs;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The ranges that cluster addresses come from: those of the flag, and those of ServiceCIDRs. Any thread. */
+public final class ServiceRanges {
+  /** One per IP family, the primary family first. */
+  private final List<AddressRange> configured;
+  private final Optional<Function<Boolean, List<ObjectNode>>> serviceCidrs;
+
+  private ServiceRanges(List<AddressRange> configured, Optional<Function<Boolean, List<ObjectNode>>> serviceCidrs) {
+    this.configured = configured;
+    this.serviceCidrs = serviceCidrs;
+  }
+
+  /**
+   * The ranges of the flag alone, as in Kubernetes 1.32.
+   *
+   * @param flag such as {@code 10.96.0.0/12}, or one of each family: {@code 10.96.0.0/12,fd00:96::/112}
+   * @throws IllegalArgumentException when a range cannot be read
+   */
+  public static ServiceRanges of(String flag) {
+    var ranges = Stream.of(flag.split(",", -1)).map(text -> AddressRange.of(text.strip())).toList();
+    var families = new HashSet<String>();
+    for (var range : ranges) {
+      if (!families.add(range.family())) {
+        throw new IllegalArgumentException("service IP ranges \"" + flag + "\" may contain only one range for "
+            + range.family());
+      }
+    }
+    return new ServiceRanges(ranges, Optional.empty());
+  }
+
+  /**
+   * With the ranges of ServiceCIDRs.
+   *
+   * @param cached all of them, without a request to the store
+   * @param current all of them, not older than the call
+   */
+  public ServiceRanges and(Supplier<List<ObjectNode>> cached, Supplier<List<ObjectNode>> current) {
+    return new ServiceRanges(configured, Optional.of(fresh -> fresh ? current.get() : cached.get()));
+  }
+
+  public boolean hasServiceCidrs() {
+    return serviceCidrs.isPresent();
+  }
+
+  /** The ranges of the flag, in canonical form. */
+  public List<String> configuredCidrs() {
+    return configured.stream().map(range -> range.network().toString()).toList();
+  }
+
+  List<AddressRange> configured() {
+    return configured;
+  }
+
+  /**
+   * The ranges of a family that new Services may use, that of the flag first. The flag counts in place of the spec of
+   * the default ServiceCIDR, so a server works before that object is created or updated.
+   */
+  List<AddressRange> ready(String family, boolean fresh) {
+    var ranges = new ArrayList<>(configured);
+    var added = new ArrayList<AddressRange>();
+    for (var object : serviceCidrs.map(all -> all.apply(fresh)).orElse(List.of())) {
+      boolean isDefault = Metadata.name(object).equals(ServiceCidrs.DEFAULT);
+      boolean isReady = ServiceCidrs.isReady(object);
+      if (isDefault && !isReady) {
+        ranges.clear();
+      } else if (!isDefault && isReady) {
+        ServiceCidrs.networks(object).forEach(network -> added.add(new AddressRange(network)));
+      }
+    }
+    ranges.addAll(added);
+    return ranges.stream().filter(range -> range.family().equals(family) && range.size() > 0).distinct().toList();
+  }
+}

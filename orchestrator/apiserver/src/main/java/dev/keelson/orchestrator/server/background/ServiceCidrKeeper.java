@@ -1,0 +1,57 @@
+package dev.keelson.orchestrator.server.background;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.admission.Lookup;
+import dev.keelson.orchestrator.allocate.ServiceRanges;
+import dev.keelson.orchestrator.bootstrap.ClusterObjects;
+import dev.keelson.orchestrator.object.ServiceCidrs;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Maintains the ServiceCIDR {@code kubernetes}, which shows the ranges of {@code --service-cluster-ip-range}. */
+public final class ServiceCidrKeeper {
+  public static final String GROUP = "networking.k8s.io";
+  public static final String PLURAL = "servicecidrs";
+
+  private static final Logger LOG = LoggerFactory.getLogger(ServiceCidrKeeper.class);
+
+  private final ClusterObjects objects;
+  private final Lookup lookup;
+  private final ServiceRanges ranges;
+
+  public ServiceCidrKeeper(ClusterObjects objects, Lookup lookup, ServiceRanges ranges) {
+    this.objects = objects;
+    this.lookup = lookup;
+    this.ranges = ranges;
+  }
+
+  /**
+   * Creates the object, or updates it after the flag was changed, which no client may. Only at the start: servers with
+   * different flags would otherwise overwrite each other continually.
+   */
+  public void start() {
+    ensure();
+    if (ranges.hasServiceCidrs() && lookup.find(GROUP, PLURAL, "", ServiceCidrs.DEFAULT)
+        .filter(stored -> !stored.path("spec").equals(spec())).isPresent()) {
+      lookup.change(GROUP, PLURAL, "", ServiceCidrs.DEFAULT, stored -> stored.set("spec", spec()));
+      LOG.info("Changed ServiceCIDR {} to {} to match --service-cluster-ip-range", ServiceCidrs.DEFAULT,
+          ranges.configuredCidrs());
+    }
+  }
+
+  /** Creates the object if it is missing. */
+  void ensure() {
+    if (ranges.hasServiceCidrs() && lookup.find(GROUP, PLURAL, "", ServiceCidrs.DEFAULT).isEmpty()) {
+      var object = JsonNodeFactory.instance.objectNode().put("apiVersion", GROUP + "/v1").put("kind", "ServiceCIDR");
+      object.putObject("metadata").put("name", ServiceCidrs.DEFAULT);
+      var _ = objects.create(GROUP, PLURAL, object.set("spec", spec()));
+    }
+  }
+
+  private ObjectNode spec() {
+    var spec = JsonNodeFactory.instance.objectNode();
+    ranges.configuredCidrs().forEach(spec.putArray("cidrs")::add);
+    return spec;
+  }
+}

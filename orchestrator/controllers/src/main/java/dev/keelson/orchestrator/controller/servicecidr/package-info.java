@@ -1,0 +1,11 @@
+/**
+ * Maintains the finalizer and the Ready condition of ServiceCIDRs.
+ *
+ * <p>Enter at {@link dev.keelson.orchestrator.controller.servicecidr.ServiceCidrController}; it has no state.
+ *
+ * <p>Must not know: how addresses are allocated, Services.
+ */
+@NullMarked
+package dev.keelson.orchestrator.controller.servicecidr;
+
+import org.jspecify.annotations.NullMarked;
