@@ -36,6 +36,7 @@ run_tests() {
   need_kubectl
   skip_kubectl_dispatcher
   need_seaweedfs
+  [[ ${options[*]} != *-Dtests.excluded=machines* && ${options[*]} != *-Drewrite=true* ]] || need_kube_apiserver
   need_glewlwyd
   # Tests that run side by side would otherwise install these at the same time.
   ((EUID != 0)) || need_packages "${node_packages[@]:?}" "${lab_packages[@]:?}" crun:crun /lib/systemd/systemd:systemd \
@@ -70,6 +71,17 @@ need_seaweedfs() {
   say "installing SeaweedFS $version in $prefix"
   micromamba create --yes --quiet --prefix "$prefix" --channel conda-forge "seaweedfs=$version" ||
     say "continuing without SeaweedFS"
+}
+
+# The reference of ApiDifferentialIT. Debian has none, so without micromamba only its recorded answers are compared.
+need_kube_apiserver() {
+  local version=1.34.3
+  local prefix=${XDG_CACHE_HOME:-$HOME/.cache}/keelson/kubernetes-$version
+  export KEELSON_TEST_KUBE_APISERVER=${KEELSON_TEST_KUBE_APISERVER:-$prefix/bin/kube-apiserver}
+  [[ ! -x $KEELSON_TEST_KUBE_APISERVER ]] && command -v micromamba >/dev/null || return 0
+  say "installing kube-apiserver $version in $prefix"
+  micromamba create --yes --quiet --prefix "$prefix" --channel conda-forge "kubernetes-server=$version" ||
+    say "continuing without kube-apiserver"
 }
 
 # SingleSignOnIT's OIDC provider. It is only unpacked, because installing it enables a service with a known password.
