@@ -1,5 +1,8 @@
 package dev.keelson.acceptance.differential.kube;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -37,6 +40,48 @@ enum AcceptedDifference {
       return pair.map(answer -> FieldErrors.rewrite(answer, cause ->
           cause.put("message", cause.path("message").asText().replaceFirst("(?s)^(Forbidden: [^\n]*\n).+", "$1"))));
     }
+  },
+
+  /** Kubernetes answers 500 without a reason to some mistakes of the client, where Keelson answers 400 or 422. */
+  CLIENT_ERROR_CODE {
+    @Override
+    Pair remove(Pair pair) {
+      var real = pair.real();
+      var ours = pair.ours();
+      boolean same = real.code() == 500 && !real.body().has("reason") && (ours.code() == 400 || ours.code() == 422)
+          && ours.body().path("message").asText().endsWith(real.body().path("message").asText());
+      return same ? new Pair(real, new Answer(real.code(), ours.warnings(), real.body())) : pair;
+    }
+  },
+
+  /** Kubernetes panics on some invalid CustomResourceDefinitions, and closes the connection. */
+  PANIC {
+    @Override
+    Pair remove(Pair pair) {
+      return pair.real().equals(Answer.NONE) && pair.ours().code() == 422 ? new Pair(Answer.NONE, Answer.NONE) : pair;
+    }
+  },
+
+  /** Kubernetes stores protobuf, which cannot tell an empty list or map from none. */
+  EMPTY_LIST {
+    @Override
+    Pair remove(Pair pair) {
+      return new Pair(pair.real(), pair.ours().with(nullWhereEmpty(pair.real().body(), pair.ours().body().deepCopy())));
+    }
+  },
+
+  /** Reviews and token requests are not stored, so Keelson does not compute who manages their fields. */
+  UNSTORED_MANAGED_FIELDS {
+    @Override
+    Pair remove(Pair pair) {
+      JsonNode body = pair.real().body().deepCopy();
+      if (body.path("kind").asText().matches("\\w+Review|TokenRequest")) {
+        ((ObjectNode) body.path("metadata")).remove("managedFields");
+      }
+      var real = FieldErrors.rewrite(pair.real().with(body), cause -> cause.put("message", cause.path("message")
+          .asText().replaceFirst(",\"managedFields\":\\[.*](?=}: must be empty)", "")));
+      return new Pair(real, pair.ours());
+    }
   };
 
   private static final Pattern GO_STRUCT = Pattern.compile("\\w+ value: \\[?\\{\"[A-Z]\\w*\":");
@@ -52,6 +97,20 @@ enum AcceptedDifference {
   }
 
   abstract Pair remove(Pair pair);
+
+  /** Changes {@code ours} in place. */
+  private static JsonNode nullWhereEmpty(JsonNode real, JsonNode ours) {
+    if (real.isNull() && ours.isContainerNode() && ours.isEmpty()) {
+      return real;
+    }
+    if (ours instanceof ObjectNode object) {
+      object.properties().forEach(entry -> entry.setValue(nullWhereEmpty(real.path(entry.getKey()), entry.getValue())));
+    }
+    for (int i = 0; ours instanceof ArrayNode items && i < items.size(); i++) {
+      items.set(i, nullWhereEmpty(real.path(i), items.get(i)));
+    }
+    return ours;
+  }
 
   /** As the documentation names it. */
   String title() {

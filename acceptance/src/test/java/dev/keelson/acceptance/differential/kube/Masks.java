@@ -19,29 +19,41 @@ final class Masks {
       Pattern.compile("10\\.96\\.\\d+\\.\\d+"), "CLUSTER-IP",
       Pattern.compile("(?<=odePort\":)3[0-2]\\d{3}\\b"), "30000",
       Pattern.compile("(?<=Invalid value: )3[0-2]\\d{3}\\b"), "30000",
-      Pattern.compile("(?<=kube-api-access-|generated-)[a-z0-9]{5}\\b"), "RANDOM",
+      Pattern.compile("(?<=kube-api-access-)[a-z0-9]{5}\\b"), "RANDOM",
+      Pattern.compile("(?<=ResourceVersion in record \\()\\d+"), "VERSION",
       Pattern.compile("eyJ[\\w-]+\\.[\\w-]+\\.[\\w-]+"), "TOKEN");
+
+  private static final int PREFIX_LENGTH_MAX = 58;
 
   private Masks() {}
 
-  /** @param version the object's resourceVersion before the request: whether it changes is compared */
-  static Answer apply(Answer answer, String version) {
+  /** Can be repeated, so that a new mask needs no new recording. */
+  static Answer apply(Answer answer, Request request) {
     var text = answer.body().toString();
+    var prefix = request.body().at("/metadata/generateName").asText();
+    if (!prefix.isEmpty()) {
+      var kept = prefix.substring(0, Math.min(prefix.length(), PREFIX_LENGTH_MAX));
+      text = text.replaceAll("(\"" + Pattern.quote(kept) + ")[b-df-hj-np-tv-xz24-9]{5}\\b", "$1RANDOM");
+    }
     for (var mask : RANDOM.entrySet()) {
       text = mask.getKey().matcher(text).replaceAll(mask.getValue());
     }
     var body = Json.parse(text);
-    if (body.path("metadata") instanceof ObjectNode metadata) {
-      if (metadata.has("resourceVersion")) {
-        metadata.put("resourceVersion", metadata.path("resourceVersion").asText().equals(version) ? "SAME" : "NEW");
-      }
-      // They are ordered by their times.
-      sort(metadata.path("managedFields"),
-          entry -> entry.path("manager").asText() + entry.path("operation") + entry.path("subresource"));
-    }
+    // They are ordered by their times.
+    sort(body.at("/metadata/managedFields"),
+        entry -> entry.path("manager").asText() + entry.path("operation") + entry.path("subresource"));
     // Kubernetes lists a user's rules in the order of a Go map.
     sort(body.at("/status/resourceRules"), JsonNode::toString);
     sort(body.at("/status/nonResourceRules"), JsonNode::toString);
+    return answer.with(body);
+  }
+
+  /** Keeps of the resourceVersion only whether it differs from the one before the request. */
+  static Answer version(Answer answer, String before) {
+    JsonNode body = answer.body().deepCopy();
+    if (body.path("metadata") instanceof ObjectNode metadata && metadata.has("resourceVersion")) {
+      metadata.put("resourceVersion", metadata.path("resourceVersion").asText().equals(before) ? "SAME" : "NEW");
+    }
     return answer.with(body);
   }
 

@@ -3,6 +3,7 @@ package dev.keelson.acceptance.differential.kube;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.acceptance.cluster.Await;
 import dev.keelson.acceptance.kube.TlsClient;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -44,7 +45,7 @@ final class Player implements AutoCloseable {
       }
       var target = request.path() + "?" + request.query();
       var answer = send(request.method(), target, request.contentType(), body.toString());
-      answers.add(Masks.apply(answer, version));
+      answers.add(Masks.apply(Masks.version(answer, version), request));
       if (answer.isSuccess() && !request.isDryRun()) {
         var stored = answer.code() == 201 ? settled(episode, answer) : answer;
         version = stored.body().at("/metadata/resourceVersion").asText();
@@ -104,6 +105,9 @@ final class Player implements AutoCloseable {
       return new Answer(response.statusCode(), response.headers().allValues("Warning"),
           text.startsWith("{") ? Json.parse(text) : TextNode.valueOf(text));
     } catch (IOException failed) {
+      if (failed.getCause() instanceof IOException cause && cause.getCause() instanceof EOFException) {
+        return Answer.NONE;
+      }
       throw new UncheckedIOException(method + " " + url + target + " " + body, failed);
     } catch (InterruptedException interrupted) {
       throw new IllegalStateException("interrupted during " + method + " " + target, interrupted);

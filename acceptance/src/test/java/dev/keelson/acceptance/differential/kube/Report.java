@@ -32,7 +32,7 @@ final class Report {
     boolean agrees = true;
     for (int i = 0; i < real.size(); i++) {
       var request = episode.requests().get(i);
-      var pair = explained(new Pair(real.get(i), ours.get(i)));
+      var pair = explained(new Pair(Masks.apply(real.get(i), request), ours.get(i)));
       compared++;
       succeeded += pair.real().isSuccess() ? 1 : 0;
       if (pair.agrees()) {
