@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.apply.typed.Comparison;
 import dev.keelson.orchestrator.apply.typed.Extraction;
 import dev.keelson.orchestrator.apply.typed.Merge;
 import dev.keelson.orchestrator.apply.typed.Nulls;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.Optional;
@@ -35,7 +36,7 @@ final class Apply {
     managers = managers(old);
   }
 
-  ObjectNode apply(boolean force) {
+  ObjectNode apply(boolean force, Release release) {
     var last = managers.of(self).orElse(new ManagerFields(writer.apiVersion(), "", FieldSet.EMPTY));
     var claimed = Extraction.of(desired, shape).without(writer.ignored());
     managers.put(self, new ManagerFields(writer.apiVersion(), last.time(), claimed));
@@ -48,15 +49,16 @@ final class Apply {
       throw conflicts.refusal();
     }
     managers.release(changes.written().union(changes.removed()), Optional.of(self));
-    stamp(last, claimed.difference(UnmanagedFields.META), !Trees.same(live, object));
+    stamp(last, claimed.difference(UnmanagedFields.META), !Trees.same(Nulls.dropped(live, shape), object), release);
     LastApplied.renew(object, desired, writer);
     Entries.put(object, managers);
     return object.deepCopy();
   }
 
-  /** The time is that of the last apply which made a difference. */
-  private void stamp(ManagerFields last, FieldSet claimed, boolean changed) {
-    var same = !changed && claimed.equals(last.fields()) && last.apiVersion().equals(writer.apiVersion());
+  /** The time is that of the last apply which changed the object; before 1.34, or what the manager owns. */
+  private void stamp(ManagerFields last, FieldSet claimed, boolean changed, Release release) {
+    var same = !changed && (release.atLeast(Release.V1_34)
+        || (claimed.equals(last.fields()) && last.apiVersion().equals(writer.apiVersion())));
     managers.put(self, new ManagerFields(writer.apiVersion(), same ? last.time() : now, claimed));
   }
 

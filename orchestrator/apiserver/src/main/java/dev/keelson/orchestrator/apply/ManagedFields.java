@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.apply.typed.Comparison;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.value.Trees;
 import java.time.InstantSource;
@@ -19,9 +20,11 @@ public final class ManagedFields {
   private static final ObjectNode EMPTY = JsonNodeFactory.instance.objectNode();
 
   private final InstantSource time;
+  private final Release release;
 
-  public ManagedFields(InstantSource time) {
+  public ManagedFields(InstantSource time, Release release) {
     this.time = time;
+    this.release = release;
   }
 
   /**
@@ -64,7 +67,7 @@ public final class ManagedFields {
   public ObjectNode apply(
       Optional<ObjectNode> old, ObjectNode desired, StructShape shape, Writer writer, boolean force) {
     ApplyRestrictions.check(desired, shape, writer);
-    return new Apply(old.orElse(EMPTY), desired, shape, writer, now()).apply(force);
+    return new Apply(old.orElse(EMPTY), desired, shape, writer, now()).apply(force, release);
   }
 
   private static boolean isUntouched(JsonNode own, JsonNode olds, Writer writer) {

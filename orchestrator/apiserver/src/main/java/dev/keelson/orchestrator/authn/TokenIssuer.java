@@ -100,10 +100,15 @@ public final class TokenIssuer {
     }
   }
 
+  /** Those that a token gets if these are asked for. */
+  public List<String> audiences(List<String> asked) {
+    return asked.isEmpty() ? apiAudiences : asked;
+  }
+
   /** Issues a token that expires. Without audiences it is for the API server. */
   public Issued issue(Order order) {
     var now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-    var audiences = order.audiences().isEmpty() ? apiAudiences : order.audiences();
+    var audiences = audiences(order.audiences());
     var expiration = now.plus(order.lifetime());
     boolean extended = order.lifetime().equals(Limits.PROJECTED_LIFETIME) && apiAudiences.containsAll(audiences)
         && order.bounds().stream().anyMatch(bound -> bound.kind().equals("Pod"));

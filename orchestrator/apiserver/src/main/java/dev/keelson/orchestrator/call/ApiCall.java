@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.call;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.flow.Flow;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.request.Acceptance;
 import dev.keelson.orchestrator.request.Query;
 import dev.keelson.orchestrator.request.RequestInfo;
@@ -29,6 +30,7 @@ public final class ApiCall {
   private final RequestInfo info;
   private final User user;
   private final String auditId;
+  private final Release release;
   private final AnswerHeaders headers;
   private final Set<String> warnings = new LinkedHashSet<>();
   private final AtomicInteger status = new AtomicInteger();
@@ -41,15 +43,16 @@ public final class ApiCall {
    * @param auditId names this request in logs and in the answer
    */
   public ApiCall(HttpCall http, RequestInfo info, User user, String auditId) {
-    this(http, info, user, auditId, Flow.NONE);
+    this(http, info, user, auditId, Flow.NONE, Release.LATEST);
   }
 
-  /** A call that was sorted into a flow too. */
-  public ApiCall(HttpCall http, RequestInfo info, User user, String auditId, Flow flow) {
+  /** A call that was sorted into a flow, and is served as the given release serves it. */
+  public ApiCall(HttpCall http, RequestInfo info, User user, String auditId, Flow flow, Release release) {
     this.http = http;
     this.info = info;
     this.user = user;
     this.auditId = auditId;
+    this.release = release;
     this.headers = new AnswerHeaders(auditId, flow);
   }
 
@@ -68,6 +71,10 @@ public final class ApiCall {
 
   public String auditId() {
     return auditId;
+  }
+
+  public Release release() {
+    return release;
   }
 
   public User user() {

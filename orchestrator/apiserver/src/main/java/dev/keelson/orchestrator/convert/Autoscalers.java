@@ -79,6 +79,7 @@ final class Autoscalers {
   }
 
   private static void statusFromV2(ObjectNode object, ObjectNode status) {
+    status.put("currentReplicas", status.path("currentReplicas").asInt());
     if (status.remove("currentMetrics") instanceof ArrayNode metrics) {
       var rest = status.arrayNode();
       for (var metric : metrics) {

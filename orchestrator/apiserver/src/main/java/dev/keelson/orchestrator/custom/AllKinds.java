@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.custom;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.user.User;
@@ -43,8 +44,18 @@ public record AllKinds(Kinds builtIn, Kinds custom) implements Kinds {
   }
 
   @Override
-  public List<FieldError> checkAsked(Resource requested, Resource resource, ObjectNode object) {
-    return of(resource).checkAsked(requested, resource, object);
+  public Resource validating(Resource requested, Resource resource) {
+    return of(resource).validating(requested, resource);
+  }
+
+  @Override
+  public ObjectNode asRequested(Resource requested, Resource resource, ObjectNode object) {
+    return of(resource).asRequested(requested, resource, object);
+  }
+
+  @Override
+  public Release release() {
+    return builtIn.release();
   }
 
   @Override

@@ -46,7 +46,7 @@ final class BindingEndpoint implements Endpoint {
   void answer(ApiCall call, Served served, Served pods) {
     var options = Writer.options(call, "CreateOptions");
     var binding = bodies.read(call, target, options.validation());
-    Writer.checkPlace(call, pods, binding);
+    Writer.checkPod(call, pods, binding, "Binding");
     if (Metadata.name(binding).isEmpty()) {
       throw Refusals.badRequest("name is required");
     }

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.endpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.call.StatusJson;
 import dev.keelson.orchestrator.codec.Target;
@@ -39,7 +40,8 @@ final class DeleteEndpoint implements Endpoint {
     if (outcome.gone() && !isShownWhenGone(served)) {
       call.reply(200, StatusJson.deleted(served.resource(), Metadata.name(object), Metadata.uid(object)));
     } else {
-      presenter.one(call, served, 200, object);
+      boolean cascading = options.given().path("orphanDependents").equals(BooleanNode.FALSE);
+      presenter.one(call, served, cascading && !outcome.gone() ? 202 : 200, object);
     }
   }
 
@@ -61,6 +63,6 @@ final class DeleteEndpoint implements Endpoint {
     Optional<JsonNode> body = call.http().body().length == 0
         ? Optional.empty()
         : Optional.of(bodies.read(call, target(served), FieldValidation.IGNORE));
-    return DeleteOptions.of(body, call.query());
+    return DeleteOptions.of(body, call.query(), call.release());
   }
 }

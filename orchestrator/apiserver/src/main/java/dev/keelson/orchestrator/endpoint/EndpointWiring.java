@@ -154,7 +154,7 @@ public final class EndpointWiring {
     Map<String, Endpoint> unstored = Map.of(
         "bindings", (call, bindings) -> binding.answer(call, bindings, pods),
         "componentstatuses", new ComponentEndpoint(presenter, components));
-    return new Endpoints(catalog, endpoints, unstored, new ReviewEndpoint(bodies, credentials.reviews()));
+    return new Endpoints(catalog, endpoints, unstored, new ReviewEndpoint(bodies, credentials.reviews(), clock));
   }
 
   private void passOn(Map<String, Map<String, Endpoint>> endpoints) {

@@ -51,10 +51,10 @@ final class EvictionEndpoint implements Endpoint {
   public void answer(ApiCall call, Served served) {
     var options = Writer.options(call, "CreateOptions");
     var eviction = bodies.read(call, target, options.validation());
-    Writer.checkPlace(call, served, eviction);
+    Writer.checkPod(call, served, eviction, "Eviction");
     admission.create(call, served, call.target().name(), eviction, options);
     var deleteOptions = DeleteOptions.of(
-        Optional.of(eviction.path("deleteOptions")).filter(JsonNode::isObject), call.query());
+        Optional.of(eviction.path("deleteOptions")).filter(JsonNode::isObject), call.query(), call.release());
     boolean dry = options.dryRun() || deleteOptions.dryRun();
     evict(Writer.write(call, served, dry, deleteOptions.given(), ""), served, deleteOptions, dry);
     call.reply(201, StatusJson.created());

@@ -5,17 +5,26 @@ import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
 import dev.keelson.orchestrator.endpoint.write.Writer;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.request.Acceptance;
 import dev.keelson.orchestrator.review.Reviews;
+import dev.keelson.orchestrator.value.Times;
+import java.time.InstantSource;
+import java.util.List;
 
 /** POST of a review, which is answered and not stored. */
 final class ReviewEndpoint implements Endpoint {
+  private static final List<String> SYSTEM_FIELDS =
+      List.of("uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "selfLink");
+
   private final BodyReader bodies;
   private final Reviews reviews;
+  private final InstantSource clock;
 
-  ReviewEndpoint(BodyReader bodies, Reviews reviews) {
+  ReviewEndpoint(BodyReader bodies, Reviews reviews, InstantSource clock) {
     this.bodies = bodies;
     this.reviews = reviews;
+    this.clock = clock;
   }
 
   @Override
@@ -24,8 +33,17 @@ final class ReviewEndpoint implements Endpoint {
     var options = Writer.options(call, "CreateOptions");
     var review = bodies.read(call, BodyReader.target(served.resource()), options.validation());
     Writer.checkPlace(call, served, review);
-    Metadata.of(review).putNull("creationTimestamp");
-    reviews.answer(served.resource().kind(), call.user(), call.target().namespace(), review);
+    var metadata = Metadata.of(review).remove(SYSTEM_FIELDS);
+    if (!served.resource().namespaced()) {
+      metadata.remove("namespace");
+    }
+    var kind = served.resource().kind();
+    reviews.answer(kind, call.user(), call.target().namespace(), review);
+    if (kind.equals("SelfSubjectReview")) {
+      Metadata.of(review).put("creationTimestamp", Times.seconds(clock.instant()));
+    } else if (!call.release().atLeast(Release.V1_34)) {
+      Metadata.of(review).putNull("creationTimestamp");
+    }
     call.reply(201, review);
   }
 }

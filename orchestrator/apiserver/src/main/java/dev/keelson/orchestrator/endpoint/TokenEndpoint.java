@@ -61,6 +61,8 @@ final class TokenEndpoint implements Endpoint {
     var options = Writer.options(call, "CreateOptions");
     var request = bodies.read(call, target, options.validation());
     var account = served.find(call.target().namespace(), call.target().name());
+    sameAs(account, request, "name");
+    sameAs(account, request, "namespace");
     var uid = Metadata.uid(request);
     if (release.has(Feature.TOKEN_REQUEST_SERVICE_ACCOUNT_UID_VALIDATION) && !uid.isEmpty()
         && !uid.equals(Metadata.uid(account))) {
@@ -81,10 +83,20 @@ final class TokenEndpoint implements Endpoint {
     var metadata = Metadata.of(request);
     metadata.put("name", Metadata.name(account)).put("namespace", Metadata.namespace(account));
     metadata.put("uid", Metadata.uid(account)).put("creationTimestamp", Times.seconds(clock.instant()));
-    request.withObjectProperty("spec").put("expirationSeconds", seconds);
+    metadata.remove(List.of("deletionTimestamp", "deletionGracePeriodSeconds"));
+    var audiences = issuer.audiences(audiences(request));
+    audiences.forEach(request.withObjectProperty("spec").put("expirationSeconds", seconds).putArray("audiences")::add);
     request.putObject("status").put("token", issued.token())
         .put("expirationTimestamp", issued.expiration().toString());
     call.reply(201, request);
+  }
+
+  private static void sameAs(ObjectNode account, ObjectNode request, String field) {
+    var given = Metadata.text(request, field);
+    if (!given.isEmpty() && !given.equals(Metadata.text(account, field))) {
+      throw Refusals.invalid(GROUP, "TokenRequest", Metadata.name(account), List.of(FieldError.invalid(
+          "metadata." + field, given, "must match the service account " + field + " if specified")));
+    }
   }
 
   private static void check(long seconds, ObjectNode account) {
@@ -115,9 +127,10 @@ final class TokenEndpoint implements Endpoint {
     }
     var kind = reference.path("kind").asText("");
     var plural = BINDABLE.get(kind);
-    if (plural == null) {
-      throw Refusals.badRequest("cannot bind token for serviceaccount to object of type "
-          + reference.path("apiVersion").asText("") + ", Kind=" + kind);
+    var version = reference.path("apiVersion").asText("");
+    if (plural == null || version.contains("/")) {
+      throw Refusals.badRequest(
+          "cannot bind token to object of type " + (version.contains("/") ? "" : "/") + version + ", Kind=" + kind);
     }
     var name = reference.path("name").asText("");
     var object = lookup.read("", plural, kind.equals("Node") ? "" : Metadata.namespace(account), name)

@@ -67,11 +67,18 @@ public final class BuiltInKinds implements Kinds {
 
   /** New events say more of themselves than those of the core group, which they are stored as. */
   @Override
-  public List<FieldError> checkAsked(Resource requested, Resource resource, ObjectNode object) {
-    return requested.group().equals("events.k8s.io")
-        ? rules.create(BuiltInKind.of(requested).rules(), requested.namespaced(),
-            BuiltInKind.fromStored(requested, resource, object.deepCopy()))
-        : List.of();
+  public Resource validating(Resource requested, Resource resource) {
+    return requested.group().equals("events.k8s.io") ? requested : resource;
+  }
+
+  @Override
+  public ObjectNode asRequested(Resource requested, Resource resource, ObjectNode object) {
+    return requested.equals(resource) ? object : BuiltInKind.fromStored(requested, resource, object.deepCopy());
+  }
+
+  @Override
+  public Release release() {
+    return release;
   }
 
   @Override

@@ -3,28 +3,24 @@ package dev.keelson.orchestrator.review;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.authz.Attributes;
-import dev.keelson.orchestrator.status.FieldError;
-import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.selector.FieldSelector;
+import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.user.User;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Reads the spec of a review. */
 final class Question {
-  private static final String GROUP = "authorization.k8s.io";
-
   private Question() {}
 
-  static User user(ObjectNode review, String kind) {
+  static User user(ObjectNode review) {
     var spec = review.path("spec");
     var name = spec.path("user").asText("");
-    if (name.isEmpty() && spec.path("groups").isEmpty()) {
-      throw Refusals.invalid(GROUP, kind, "",
-          List.of(FieldError.invalid("spec.user", "", "at least one of user or group must be specified")));
-    }
     var extra = new LinkedHashMap<String, List<String>>();
     spec.path("extra").properties().forEach(each -> extra.put(each.getKey(), texts(each.getValue())));
     return new User(name, spec.path("uid").asText(""), texts(spec.path("groups")), extra);
@@ -36,25 +32,9 @@ final class Question {
     return texts;
   }
 
-  static void checkNamespace(ObjectNode review, String namespace) {
-    var asked = review.path("spec").path("resourceAttributes").path("namespace").asText("");
-    if (!asked.equals(namespace)) {
-      throw Refusals.badRequest("spec.resourceAttributes.namespace must match namespace: " + namespace);
-    }
-  }
-
   static Attributes attributes(ObjectNode review, User user) {
     var resource = review.path("spec").path("resourceAttributes");
     var path = review.path("spec").path("nonResourceAttributes");
-    var kind = review.path("kind").asText("");
-    if (resource.isObject() && path.isObject()) {
-      throw Refusals.invalid(GROUP, kind, "", List.of(FieldError.invalid("spec.nonResourceAttributes", path,
-          "cannot be specified in combination with resourceAttributes")));
-    }
-    if (!resource.isObject() && !path.isObject()) {
-      throw Refusals.invalid(GROUP, kind, "", List.of(FieldError.invalid("spec.resourceAttributes", resource,
-          "exactly one of nonResourceAttributes or resourceAttributes must be specified")));
-    }
     return resource.isObject()
         ? new Attributes(user, text(resource, "verb"), text(resource, "group"), text(resource, "version"),
             text(resource, "resource"), text(resource, "subresource"), text(resource, "namespace"),
@@ -71,6 +51,32 @@ final class Question {
       }
     }
     return selected;
+  }
+
+  /** Says which selectors cannot be used. Without them the question is broader, so the answer stays safe. */
+  static List<String> ignoredSelectors(ObjectNode review) {
+    var resource = review.path("spec").path("resourceAttributes");
+    var ignored = new ArrayList<String>();
+    var fields = resource.path("fieldSelector");
+    if (!parses(fields, FieldSelector::parse) || !fields.path("requirements").valueStream().allMatch(requirement ->
+        List.of("In", "NotIn").contains(text(requirement, "operator")) && requirement.path("values").size() == 1)) {
+      ignored.add("spec.resourceAttributes.fieldSelector ignored due to parse error");
+    }
+    var labels = resource.path("labelSelector");
+    if (!parses(labels, LabelSelector::parse) || !labels.path("requirements").valueStream().allMatch(requirement ->
+        List.of("In", "NotIn", "Exists", "DoesNotExist").contains(text(requirement, "operator")))) {
+      ignored.add("spec.resourceAttributes.labelSelector ignored due to parse error");
+    }
+    return ignored;
+  }
+
+  private static boolean parses(JsonNode selector, Consumer<String> parser) {
+    try {
+      parser.accept(text(selector, "rawSelector"));
+      return true;
+    } catch (Refusal _) {
+      return false;
+    }
   }
 
   private static String text(JsonNode node, String field) {

@@ -33,14 +33,15 @@ public final class Reviews {
    */
   public void answer(String kind, User asker, String namespace, ObjectNode review) {
     switch (kind) {
-      case "SelfSubjectAccessReview" -> access(review, asker);
-      case "SubjectAccessReview" -> access(review, Question.user(review, kind));
-      case "LocalSubjectAccessReview" -> {
-        Question.checkNamespace(review, namespace);
-        access(review, Question.user(review, kind));
+      case "SelfSubjectAccessReview", "SubjectAccessReview", "LocalSubjectAccessReview" -> {
+        AccessReviewRules.check(kind, namespace, review);
+        access(review, kind.startsWith("Self") ? asker : Question.user(review));
       }
       case "SelfSubjectRulesReview" -> rules(review, asker);
-      case "SelfSubjectReview" -> review.putObject("status").set("userInfo", Answer.user(asker));
+      case "SelfSubjectReview" -> {
+        review.putObject("metadata");
+        review.putObject("status").set("userInfo", Answer.user(asker));
+      }
       case "TokenReview" -> token(review);
       default -> throw Refusals.noSuchResource();
     }
@@ -56,8 +57,13 @@ public final class Reviews {
     if (decision.isDenied()) {
       status.put("denied", true);
     }
+    var errors = new ArrayList<String>();
     if (!decision.error().isEmpty()) {
-      status.put("evaluationError", decision.error());
+      errors.add(decision.error());
+    }
+    errors.addAll(Question.ignoredSelectors(review));
+    if (!errors.isEmpty()) {
+      status.put("evaluationError", String.join("; ", errors));
     }
   }
 
@@ -66,6 +72,8 @@ public final class Reviews {
     if (namespace.isEmpty()) {
       throw Refusals.badRequest("no namespace on request");
     }
+    review.putObject("metadata");
+    review.putObject("spec");
     review.set("status", Answer.rules(authorizer.rules(user, namespace)));
   }
 
@@ -89,6 +97,7 @@ public final class Reviews {
   private static void answer(ObjectNode status, Optional<TokenUser> found) {
     if (found.isEmpty()) {
       status.putObject("user");
+      status.put("error", "invalid bearer token");
       return;
     }
     status.put("authenticated", true);

@@ -106,7 +106,8 @@ final class ApiHandler implements HttpHandler {
     guarded(anonymousCall, () -> {
       var user = authentication.apply(anonymousCall.info());
       var flow = flows.classify(user, anonymousCall.info());
-      var call = new ApiCall(anonymousCall.http(), anonymousCall.info(), user, anonymousCall.auditId(), flow);
+      var call = new ApiCall(
+          anonymousCall.http(), anonymousCall.info(), user, anonymousCall.auditId(), flow, router.release());
       // Forbidden requests wait like others, because a client may repeat them in a tight loop too.
       waits.bind(() -> guarded(call, () -> traffic.run(call, flow, () -> {
         gate.authorize(user, call.http(), call.info());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.apply.ManagedFields;
 import dev.keelson.orchestrator.apply.Writer;
 import dev.keelson.orchestrator.apply.fieldpath.FieldSet;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.verb.Ownership;
 import dev.keelson.orchestrator.verb.WritableMetadata;
@@ -17,8 +18,8 @@ final class FieldAccounts implements Ownership {
 
   private final ManagedFields fields;
 
-  FieldAccounts(InstantSource clock) {
-    this.fields = new ManagedFields(clock);
+  FieldAccounts(InstantSource clock, Release release) {
+    this.fields = new ManagedFields(clock, release);
   }
 
   @Override
@@ -42,6 +43,13 @@ final class FieldAccounts implements Ownership {
       case "status", "approval" -> SPEC;
       default -> STATUS;
     };
+    if (resource.qualified().equals("certificatesigningrequests.certificates.k8s.io")) {
+      ignored = ignored.union(switch (subresource) {
+        case "status" -> FieldSet.names("status", "conditions");
+        case "approval" -> FieldSet.names("status", "certificate");
+        default -> SPEC;
+      });
+    }
     var writable = WritableMetadata.of(resource, subresource);
     for (var field : WritableMetadata.ALL) {
       if (!writable.contains(field)) {

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.discovery.DiscoveryPages;
 import dev.keelson.orchestrator.endpoint.Endpoints;
 import dev.keelson.orchestrator.measure.ResourceMetrics;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.server.page.Pages;
 import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.session.ConsoleLogin;
@@ -14,7 +15,7 @@ import java.util.Optional;
 /** Finds the handler of a request. */
 record Router(
     Aggregator others, Availability availability, ResourceMetrics metrics, Endpoints endpoints,
-    DiscoveryPages discovery, ProgramRoutes program, Optional<ConsoleLogin> console, Pages pages) {
+    DiscoveryPages discovery, ProgramRoutes program, Optional<ConsoleLogin> console, Pages pages, Release release) {
   void answer(ApiCall call) {
     if (others.answer(call, availability)) {
       return;

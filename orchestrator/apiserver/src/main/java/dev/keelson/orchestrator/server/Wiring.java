@@ -212,7 +212,8 @@ final class Wiring {
     var router = new Router(aggregator, availability,
         new ResourceMetrics(lookup, figures),
         pipelines.endpoints(catalog, components()), discovery, routes, console,
-        flows.addDebugPages(pages(discovery, availability)).add("/metrics", metrics(traffic, availability)));
+        flows.addDebugPages(pages(discovery, availability)).add("/metrics", metrics(traffic, availability)),
+        settings.runtime().release());
     return new ApiHandler(access.gate(routes, console), router, traffic, flows, threads, clock, auditor);
   }
 
@@ -244,7 +245,7 @@ final class Wiring {
         identities, extensions.plugins(schema, kinds), settings.admission(), settings.runtime().release())
         .after(new DeviceTaintTimes(clock), new DeviceAccess(lookup, access.authorizer(), settings.runtime().release()))
         .with(new RoleEscalation(new Escalation(access.roles(), access.authorizer())));
-    var knowledge = new Knowledge(schema, kinds, new FieldAccounts(clock), admission,
+    var knowledge = new Knowledge(schema, kinds, new FieldAccounts(clock, kinds.release()), admission,
         new ServiceClaims(allocator), lookup);
     var credentials = new Credentials(access.issuer(random), access.reviews(),
         access(), relay(), new NodeDestinations(lookup, settings.nodes().addressTypes()));

@@ -82,7 +82,7 @@ public final class Creation {
       object.remove("status");
     }
     if (!accounted) {
-      ownership.update(resource, Optional.empty(), object, write.manager());
+      write.account(kinds, ownership, Optional.empty(), object);
     }
     var review = write.review(Operation.CREATE, Optional.of(object), Optional.empty());
     admission.mutate(review);
@@ -93,8 +93,7 @@ public final class Creation {
     if (resource.has(Trait.GENERATION)) {
       Metadata.of(object).put("generation", 1);
     }
-    write.refuse(kinds.checkAsked(write.subject().requested(), resource, object), object);
-    write.refuse(kinds.checkCreate(resource, object), object);
+    write.refuse(kinds.checkCreate(kinds.validating(write.subject().requested(), resource), object), object);
     kinds.warn(resource, object, MissingNode.getInstance(), write.warnings());
     admission.check(review);
     return object;

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.verb;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.request.Query;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
@@ -36,9 +37,10 @@ public record DeleteOptions(
    *
    * @param body empty if there is none; then the query counts
    */
-  public static DeleteOptions of(Optional<? extends JsonNode> body, Query query) {
+  public static DeleteOptions of(Optional<? extends JsonNode> body, Query query, Release release) {
     var errors = new ArrayList<FieldError>();
-    var options = of(body.isPresent() && body.get() instanceof ObjectNode given ? given : asBody(query), errors);
+    var given = body.isPresent() && body.get() instanceof ObjectNode members ? members : asBody(query);
+    var options = of(given, errors, release);
     if (!errors.isEmpty()) {
       throw Refusals.invalid("meta.k8s.io", "DeleteOptions", "", errors);
     }
@@ -50,14 +52,14 @@ public record DeleteOptions(
     return resourceVersion.isEmpty() ? new DeleteOptions(dryRun, graceSeconds, propagation, uid, seen, given) : this;
   }
 
-  private static DeleteOptions of(ObjectNode body, List<FieldError> errors) {
+  private static DeleteOptions of(ObjectNode body, List<FieldError> errors, Release release) {
     var dry = new ArrayList<String>();
     body.path("dryRun").forEach(each -> dry.add(each.asText()));
     var grace = Optional.of(body.path("gracePeriodSeconds")).filter(JsonNode::isNumber).map(JsonNode::asLong);
     var orphan = Optional.of(body.path("orphanDependents")).filter(JsonNode::isBoolean).map(JsonNode::asBoolean);
     var preconditions = body.path("preconditions");
-    return new DeleteOptions(WriteOptions.dryRun(dry, errors), grace,
-        propagation(body.path("propagationPolicy").asText(""), orphan, errors),
+    return new DeleteOptions(WriteOptions.dryRun(dry, errors, release), grace,
+        propagation(body.path("propagationPolicy"), orphan, errors),
         preconditions.path("uid").asText(""), preconditions.path("resourceVersion").asText(""), body);
   }
 
@@ -74,13 +76,16 @@ public record DeleteOptions(
     return body;
   }
 
-  private static Optional<Propagation> propagation(String policy, Optional<Boolean> orphan, List<FieldError> errors) {
-    if (!policy.isEmpty() && orphan.isPresent()) {
+  private static Optional<Propagation> propagation(JsonNode given, Optional<Boolean> orphan, List<FieldError> errors) {
+    if (!given.isTextual()) {
+      return orphan.map(leave -> leave ? Propagation.ORPHAN : Propagation.BACKGROUND);
+    }
+    var policy = given.textValue();
+    if (orphan.isPresent()) {
       errors.add(FieldError.invalid("propagationPolicy", policy,
           "orphanDependents and deletionPropagation cannot be both set"));
     }
     return switch (policy) {
-      case "" -> orphan.map(leave -> leave ? Propagation.ORPHAN : Propagation.BACKGROUND);
       case "Background" -> Optional.of(Propagation.BACKGROUND);
       case "Foreground" -> Optional.of(Propagation.FOREGROUND);
       case "Orphan" -> Optional.of(Propagation.ORPHAN);

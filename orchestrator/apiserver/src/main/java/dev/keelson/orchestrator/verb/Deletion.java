@@ -68,8 +68,12 @@ public final class Deletion {
   /** @return empty if another write came first */
   private Optional<Outcome> once(Write write, ObjectRegistry objects, ObjectNode object, ObjectNode old) {
     if (isOver(object)) {
-      var last = write.dryRun() ? Optional.of(object) : removed(write, objects, old);
-      return last.map(_ -> new Outcome(object, true));
+      var last = write.dryRun() ? Optional.of(old) : removed(write, objects, old);
+      // Only pods are marked before they are removed.
+      return last.map(removed -> {
+        Metadata.keep(object, removed, "resourceVersion");
+        return new Outcome(write.resource().has(Trait.GRACEFUL) ? object : removed, true);
+      });
     }
     if (write.dryRun() || Trees.same(object, old)) {
       return Optional.of(new Outcome(object, false));
@@ -85,6 +89,10 @@ public final class Deletion {
 
   private ObjectNode marked(Resource resource, ObjectNode old, DeleteOptions options) {
     var object = old.deepCopy();
+    if (Definitions.isOne(resource)) {
+      Definitions.terminate(object, now().toString());
+      return object;
+    }
     propagate(resource, object, options);
     var metadata = Metadata.of(object);
     if (Metadata.isDeleting(old)) {
@@ -93,16 +101,21 @@ public final class Deletion {
     }
     long grace = Grace.seconds(resource, old, options.graceSeconds());
     metadata.put("deletionTimestamp", now().plusSeconds(grace).toString());
+    if (Namespaces.isOne(resource)) {
+      Namespaces.terminate(object);
+      return object;
+    }
     metadata.put("deletionGracePeriodSeconds", grace);
     if (Metadata.generation(old) > 0) {
       metadata.put("generation", Metadata.generation(old) + 1);
     }
-    Namespaces.terminate(resource, object);
-    Definitions.hold(resource, object);
     return object;
   }
 
   private static void propagate(Resource resource, ObjectNode object, DeleteOptions options) {
+    if (resource.has(Trait.HOUR)) {
+      return; // the garbage collector ignores events
+    }
     var policy = options.propagation()
         .orElse(resource.has(Trait.ORPHAN) ? Propagation.ORPHAN : Propagation.BACKGROUND);
     var finalizers = Metadata.finalizers(object);

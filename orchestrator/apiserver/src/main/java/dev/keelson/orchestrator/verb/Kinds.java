@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.verb;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.user.User;
@@ -26,9 +27,19 @@ public interface Kinds {
 
   List<FieldError> checkCreate(Resource resource, ObjectNode object);
 
-  /** What the version that the client speaks asks for beyond that. */
-  default List<FieldError> checkAsked(Resource requested, Resource resource, ObjectNode object) {
-    return List.of();
+  /** The resource whose rules apply to a write: the stored one, unless the client's API group has its own. */
+  default Resource validating(Resource requested, Resource resource) {
+    return resource;
+  }
+
+  /** The object in the client's version; a copy if that differs from the stored one. */
+  default ObjectNode asRequested(Resource requested, Resource resource, ObjectNode object) {
+    return object;
+  }
+
+  /** The release whose answers the server gives. */
+  default Release release() {
+    return Release.LATEST;
   }
 
   /** What may change, and how, depends on the subresource through which it is written; "" is the resource itself. */

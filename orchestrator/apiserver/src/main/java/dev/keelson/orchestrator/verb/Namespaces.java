@@ -8,8 +8,12 @@ import dev.keelson.orchestrator.resource.Resource;
 final class Namespaces {
   private Namespaces() {}
 
-  static void terminate(Resource resource, ObjectNode object) {
-    if (resource.group().isEmpty() && resource.plural().equals("namespaces") && isHeld(object)) {
+  static boolean isOne(Resource resource) {
+    return resource.group().isEmpty() && resource.plural().equals("namespaces");
+  }
+
+  static void terminate(ObjectNode object) {
+    if (isHeld(object)) {
       object.withObjectProperty("status").put("phase", "Terminating");
     }
   }

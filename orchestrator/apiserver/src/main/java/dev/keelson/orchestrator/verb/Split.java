@@ -10,10 +10,8 @@ import java.util.List;
 /** Restricts a write to the part of an object that it may change: the spec or the status. */
 final class Split {
   /** What only the server sets. */
-  private static final List<String> SYSTEM =
-      List.of("uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "generation");
+  private static final List<String> SYSTEM = List.of("uid", "creationTimestamp", "generation");
   private static final String MANAGED_FIELDS = "managedFields";
-
 
   private Split() {}
 
@@ -77,6 +75,13 @@ final class Split {
 
   static void keepSystem(ObjectNode object, ObjectNode old) {
     SYSTEM.forEach(field -> Metadata.keep(object, old, field));
+    // Validation refuses these two if a client sets them, and a grace period that it changes.
+    if (Metadata.isDeleting(old)) {
+      Metadata.keep(object, old, "deletionTimestamp");
+    }
+    if (!Metadata.of(object).has("deletionGracePeriodSeconds")) {
+      Metadata.keep(object, old, "deletionGracePeriodSeconds");
+    }
     Metadata.of(object).remove("selfLink");
     Metadata.keep(object, old, "resourceVersion");
   }

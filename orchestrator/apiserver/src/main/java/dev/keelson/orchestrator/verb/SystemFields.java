@@ -19,7 +19,7 @@ public final class SystemFields {
 
   /** What only the server sets. */
   private static final List<String> SYSTEM =
-      List.of("resourceVersion", "selfLink", "deletionTimestamp", "deletionGracePeriodSeconds", "generation");
+      List.of("resourceVersion", "selfLink", "deletionTimestamp", "deletionGracePeriodSeconds");
 
   private final InstantSource clock;
   private final RandomGenerator random;

@@ -93,7 +93,7 @@ public final class Update {
   /** @return empty when another write came first */
   private Optional<ObjectNode> once(Write write, ObjectRegistry objects, Change change, ObjectNode old) {
     var desired = change.of(Optional.of(old));
-    UpdateChecks.identity(write, desired.object(), old);
+    UpdateChecks.identity(write, desired.object(), old, kinds.release());
     var object = prepare(write, desired, old);
     if (Unchanged.is(object, old)) {
       return Optional.of(old);
@@ -128,7 +128,7 @@ public final class Update {
     Split.apply(resource, subresource, object, old);
     Split.keepSystem(object, old);
     if (!desired.accounted()) {
-      ownership.update(resource, Optional.of(old), object, write.manager());
+      write.account(kinds, ownership, Optional.of(old), object);
     }
     var review = write.review(Operation.UPDATE, Optional.of(object), Optional.of(old));
     admission.mutate(review);
@@ -142,8 +142,9 @@ public final class Update {
         Metadata.of(object).put("generation", Metadata.generation(old) + 1);
       }
     }
+    var validating = kinds.validating(write.subject().requested(), resource);
+    write.refuse(kinds.checkUpdate(validating, subresource, object, old), object);
     write.refuse(UpdateChecks.finalizers(object, old), object);
-    write.refuse(kinds.checkUpdate(resource, subresource, object, old), object);
     if (subresource.isEmpty()) {
       kinds.warn(resource, object, old, write.warnings());
     }

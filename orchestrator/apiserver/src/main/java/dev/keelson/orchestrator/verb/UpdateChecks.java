@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.verb;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
@@ -12,19 +13,21 @@ final class UpdateChecks {
   private UpdateChecks() {}
 
   /** The object must be the one that is stored, and the version the client has seen must be the last. */
-  static void identity(Write write, ObjectNode object, ObjectNode old) {
+  static void identity(Write write, ObjectNode object, ObjectNode old, Release release) {
     var resource = write.resource();
     var uid = Metadata.uid(object);
     if (!uid.isEmpty() && !uid.equals(Metadata.uid(old))) {
       throw Refusals.conflict(resource.group(), resource.plural(), write.subject().name(),
-          ("StorageError: invalid object, Code: 4, Key: /registry/%s/%s, ResourceVersion: 0, AdditionalErrorMsg:"
+          ("StorageError: invalid object, Code: 4, Key: %s/%s/%s, ResourceVersion: 0, AdditionalErrorMsg:"
               + " Precondition failed: UID in precondition: %s, UID in object meta: %s").formatted(
-                  resource.place().path(), path(write), uid, Metadata.uid(old)));
+                  write.dryRun() ? "" : "/registry", resource.place().path(), path(write), uid, Metadata.uid(old)));
     }
     var seen = Metadata.resourceVersion(object);
     if (seen.isEmpty() && resource.has(Trait.STRICT)) {
-      write.refuse(List.of(new FieldError("metadata.resourceVersion", "FieldValueInvalid",
-          "Invalid value: 0x0: must be specified for an update")), old);
+      boolean recent = release.atLeast(Release.V1_34);
+      throw Refusals.invalid(resource.group(), recent ? resource.plural() : resource.kind(), write.subject().name(),
+          List.of(new FieldError("metadata.resourceVersion", "FieldValueInvalid",
+              "Invalid value: " + (recent ? "0" : "0x0") + ": must be specified for an update")));
     }
     if (!seen.isEmpty() && !seen.equals(Metadata.resourceVersion(old))) {
       throw write.modified();

@@ -40,6 +40,14 @@ public record Write(
     return new Review(operation, named, user, object, old, dryRun, options, warnings);
   }
 
+  /** Records the manager's fields with the paths of the client's version. */
+  void account(Kinds kinds, Ownership ownership, Optional<ObjectNode> old, ObjectNode object) {
+    var requested = subject.requested();
+    var seen = kinds.asRequested(requested, resource(), object);
+    ownership.update(requested, old.map(stored -> kinds.asRequested(requested, resource(), stored)), seen, manager);
+    Metadata.keep(object, seen, "managedFields");
+  }
+
   Refusal notFound() {
     return Refusals.notFound(resource().group(), resource().plural(), subject.name());
   }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.verb;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.request.Query;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
@@ -30,9 +31,9 @@ public record WriteOptions(boolean dryRun, String manager, FieldValidation valid
    * @param kind of the options: {@code CreateOptions}
    * @param agent the User-Agent header; names the manager when the query does not
    */
-  public static WriteOptions of(Query query, String kind, String agent) {
+  public static WriteOptions of(Query query, String kind, String agent, Release release) {
     var errors = new ArrayList<FieldError>();
-    boolean dry = dryRun(query.all("dryRun"), errors);
+    boolean dry = dryRun(query.all("dryRun"), errors, release);
     var manager = query.text("fieldManager");
     if (manager.length() > MANAGER_BYTES_MAX) {
       errors.add(FieldError.tooLong("fieldManager", MANAGER_BYTES_MAX));
@@ -57,13 +58,13 @@ public record WriteOptions(boolean dryRun, String manager, FieldValidation valid
     return given;
   }
 
-  static boolean dryRun(List<String> values, List<FieldError> errors) {
+  static boolean dryRun(List<String> values, List<FieldError> errors, Release release) {
     if (values.isEmpty()) {
       return false;
     }
     if (!values.stream().allMatch("All"::equals)) {
       errors.add(new FieldError("dryRun", "FieldValueNotSupported",
-          "Unsupported value: " + FieldError.goStrings(values) + ": supported values: \"All\""));
+          "Unsupported value: " + FieldError.strings(values, release) + ": supported values: \"All\""));
     }
     return true;
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Cause;
 import dev.keelson.orchestrator.status.Details;
 import dev.keelson.orchestrator.status.Refusal;
@@ -88,6 +89,15 @@ final class ApplyTest {
   void the_same_value_is_shared_without_a_conflict() {
     map.at(1).update("u", "{data:{a:'1'}}").at(2).apply("z", "{data:{a:'1'}}");
     assertEquals("[z:A@02{f:data:{f:a:}}, u:U@01{f:data:{.:,f:a:}}]", map.managers());
+  }
+
+  @Test
+  void since_1_34_an_apply_that_only_shares_a_value_has_no_time() {
+    var shared = new ManagedObject("v1", "ConfigMap", Release.V1_34);
+    shared.update("u", "{data:{a:'1'}}").apply("z", "{data:{a:'1'}}");
+    var entries = shared.live().at("/metadata/managedFields");
+    assertEquals("z", entries.at("/0/manager").asText());
+    assertEquals("", entries.at("/0/time").asText());
   }
 
   @Test

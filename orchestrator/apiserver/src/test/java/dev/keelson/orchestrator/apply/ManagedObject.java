@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.schema.StructShape;
 import java.time.Instant;
@@ -19,13 +20,18 @@ public final class ManagedObject {
       .enable(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
       .build();
 
-  private final ManagedFields fields = new ManagedFields(() -> Instant.ofEpochSecond(this.seconds));
+  private final ManagedFields fields;
   private final StructShape shape;
   private final String apiVersion;
   private long seconds;
   private Optional<ObjectNode> live = Optional.empty();
 
   ManagedObject(String apiVersion, String kind) {
+    this(apiVersion, kind, Release.V1_32);
+  }
+
+  ManagedObject(String apiVersion, String kind, Release release) {
+    fields = new ManagedFields(() -> Instant.ofEpochSecond(this.seconds), release);
     this.apiVersion = apiVersion;
     shape = SCHEMA.kind(apiVersion, kind).orElseThrow().shape();
   }

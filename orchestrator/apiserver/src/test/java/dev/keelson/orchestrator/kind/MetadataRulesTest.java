@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class MetadataRulesTest {
-  private static final RuleErrors MAPS = RuleErrors.namespaced("", "ConfigMap");
+  private static final RuleErrors MAPS = RuleErrors.namespaced("", "ConfigMap").in(Release.V1_32);
 
   @Test
   void a_name_is_needed() {
@@ -69,6 +69,23 @@ final class MetadataRulesTest {
   void finalizers_are_qualified() {
     assertEquals("metadata.finalizers: Invalid value: \"mine\": name is neither a standard finalizer name nor is it"
         + " fully qualified", MAPS.created("{metadata: {finalizers: [mine, example.com/mine, orphan]}}"));
+  }
+
+  @Test
+  void since_1_34_finalizers_have_an_index_and_owners_have_none() {
+    assertEquals("""
+        metadata.ownerReferences.uid: Invalid value: "": must not be empty
+        metadata.finalizers[0]: Invalid value: "a": name is neither a standard finalizer name nor is it fully \
+        qualified""", MAPS.in(Release.V1_34).created(
+        "{metadata: {finalizers: [a], ownerReferences: [{apiVersion: v1, kind: Pod, name: p}]}}"));
+  }
+
+  @Test
+  void an_update_keeps_an_error_of_the_stored_object_but_adds_none() {
+    var stored = "{metadata: {finalizers: [old]}}";
+    assertEquals("", MAPS.updated(stored, "{metadata: {finalizers: [old], labels: {a: b}}}"));
+    assertEquals("metadata.finalizers: Invalid value: \"new\": name is neither a standard finalizer name nor is it"
+        + " fully qualified", MAPS.updated(stored, "{metadata: {finalizers: [old, new]}}"));
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.admission.Admission;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Review.Subject;
 import dev.keelson.orchestrator.allocate.Allocation;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.Resource;
@@ -84,10 +85,16 @@ final class TestPipelines {
   }
 
   Deletion.Outcome delete(Write write, String options) {
-    return deletion.delete(write, objects, DeleteOptions.of(Optional.of(object(options)), Queries.NONE));
+    return deletion.delete(write, objects,
+        DeleteOptions.of(Optional.of(object(options)), Queries.NONE, Release.V1_32));
   }
 
   private static final class NoKinds implements Kinds {
+    @Override
+    public Release release() {
+      return Release.V1_32;
+    }
+
     @Override
     public void defaults(Resource resource, ObjectNode object) {}
 

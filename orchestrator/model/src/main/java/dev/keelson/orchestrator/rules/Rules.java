@@ -38,9 +38,16 @@ public final class Rules {
   public List<FieldError> create(KindRules rules, boolean namespaced, ObjectNode object) {
     var errors = new ArrayList<FieldError>();
     var value = FieldValue.of(object, errors, release);
-    Metadata.created(value.at("metadata"), names(rules), namespaced);
-    finalizers(rules, value);
-    rules.check().on(value);
+    if (rules.metadataLast()) {
+      rules.check().on(value);
+    }
+    if (errors.isEmpty()) {
+      Metadata.created(value.at("metadata"), names(rules), namespaced);
+      finalizers(rules, value);
+    }
+    if (!rules.metadataLast()) {
+      rules.check().on(value);
+    }
     return errors;
   }
 

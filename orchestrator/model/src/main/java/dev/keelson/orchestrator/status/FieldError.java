@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.gotext.GoQuote;
+import dev.keelson.orchestrator.release.Release;
 import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -84,6 +85,13 @@ public record FieldError(String path, String reason, String body) {
   /** As Go prints a list of texts with %#v. */
   public static String goStrings(Collection<String> texts) {
     return texts.stream().map(GoQuote::quote).collect(Collectors.joining(", ", "[]string{", "}"));
+  }
+
+  /** A list of texts as the release prints it in a field error: as JSON since 1.34. */
+  public static String strings(Collection<String> texts, Release release) {
+    return release.atLeast(Release.V1_34)
+        ? texts.stream().map(GoQuote::quote).collect(Collectors.joining(",", "[", "]"))
+        : goStrings(texts);
   }
 
   public String text() {

@@ -2,7 +2,6 @@ package dev.keelson.orchestrator.status;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The errors of the API machinery, with Kubernetes' messages (apimachinery's api/errors). */
 public final class Refusals {
@@ -49,8 +48,8 @@ public final class Refusals {
   }
 
   public static Refusal invalid(String group, String kind, String name, List<FieldError> errors) {
-    var text = errors.stream().map(FieldError::text).distinct().collect(Collectors.joining(", "));
-    var all = errors.size() == 1 ? text : "[" + text + "]";
+    var texts = errors.stream().map(FieldError::text).distinct().toList();
+    var all = texts.size() == 1 ? texts.getFirst() : "[" + String.join(", ", texts) + "]";
     return new Refusal(Reason.INVALID,
         "%s \"%s\" is invalid: %s".formatted(qualified(group, kind), name, all),
         Details.of(name, group, kind).with(errors.stream().map(FieldError::cause).toList()));

@@ -91,7 +91,9 @@ public record FieldType(Shape shape, boolean atomic, JsonNode always) {
    * spec} is not owned.
    */
   private static JsonNode always(Field field) {
-    var absent = field.pointer() || (field.omitEmpty() && !(field.shape() instanceof StructShape));
+    boolean struct = field.shape() instanceof StructShape || field.shape() == ScalarShape.MICRO_TIME
+        || (field.shape() == ScalarShape.TIME && !field.name().equals("creationTimestamp"));
+    var absent = field.pointer() || (field.omitEmpty() && !struct);
     return absent ? MissingNode.getInstance() : switch (field.shape()) {
       case StructShape _ -> EMPTY;
       case ListShape _, MapShape _, AnyShape _ -> NullNode.instance;

@@ -63,12 +63,12 @@ public final class Applies {
     refuseUndeclared(served, desired, decoded);
     Problems.reportProblems(call, decoded, validation,
         text -> Refusals.badRequest("error strict decoding YAML: " + text));
-    Writer.checkPlace(call, served, desired);
     boolean force = call.query().flag("force");
     return old -> {
       var before = old.map(stored -> served.fromStored(stored.deepCopy()));
-      old.ifPresent(there -> Writer.checkUid(served, desired, there));
       var object = ownership.apply(served.resource(), before, desired.deepCopy(), write.manager(), force);
+      Writer.checkPlace(call, served, object);
+      old.ifPresent(there -> Writer.checkUid(served, desired, there));
       var stored = served.toDecided(codec.decode(object, target).object());
       kinds.defaults(served.decided(), stored);
       return new Desired(stored, true);

@@ -35,8 +35,9 @@ public final class Patches {
       var decoded = decoded(patched, served);
       Problems.reportProblems(call, decoded, validation, text -> Refusals.invalid("", "", "",
           List.of(FieldError.invalid("patch", decoded.object().toString(), text))));
+      Writer.checkPlace(call, served, decoded.object());
       Writer.checkUid(served, decoded.object(), old.orElseThrow());
-      return desired(call, served, decoded.object());
+      return desired(served, decoded.object());
     };
   }
 
@@ -51,8 +52,7 @@ public final class Patches {
     }
   }
 
-  private Desired desired(ApiCall call, Served served, ObjectNode object) {
-    Writer.checkPlace(call, served, object);
+  private Desired desired(Served served, ObjectNode object) {
     var stored = served.toDecided(object);
     kinds.defaults(served.decided(), stored);
     return new Desired(stored, false);

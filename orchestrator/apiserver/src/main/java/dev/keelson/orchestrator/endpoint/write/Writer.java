@@ -17,7 +17,7 @@ public final class Writer {
   private Writer() {}
 
   public static WriteOptions options(ApiCall call, String kind) {
-    return WriteOptions.of(call.query(), kind, call.http().header("user-agent").orElse(""));
+    return WriteOptions.of(call.query(), kind, call.http().header("user-agent").orElse(""), call.release());
   }
 
   public static Write write(ApiCall call, Served served, WriteOptions options) {
@@ -45,12 +45,20 @@ public final class Writer {
     var name = Metadata.name(object);
     if (!target.name().isEmpty() && !name.equals(target.name())) {
       throw Refusals.badRequest(name.isEmpty()
-          ? "name must be provided"
+          ? "the name of the object (" + target.name() + " based on URL) was undeterminable: name must be provided"
           : "the name of the object (%s) does not match the name on the URL (%s)".formatted(name, target.name()));
     }
     if (served.resource().namespaced()) {
       Metadata.of(object).put("namespace", target.namespace());
     }
+  }
+
+  /** As {@link #checkPlace}, for a Binding or an Eviction, which has the name of its pod. */
+  public static void checkPod(ApiCall call, Served pods, ObjectNode object, String kind) {
+    if (!call.target().name().isEmpty() && !Metadata.name(object).equals(call.target().name())) {
+      throw Refusals.badRequest("name in URL does not match name in " + kind + " object");
+    }
+    checkPlace(call, pods, object);
   }
 
   /**

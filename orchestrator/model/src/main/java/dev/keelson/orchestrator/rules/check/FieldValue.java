@@ -222,7 +222,7 @@ public final class FieldValue {
   }
 
   private JsonNode shown() {
-    return !node.isMissingNode() ? ValueText.sorted(node) : TextNode.valueOf("");
+    return !node.isMissingNode() ? ValueText.sorted(node, release) : TextNode.valueOf("");
   }
 
   /** A number that is absent is shown as 0. */

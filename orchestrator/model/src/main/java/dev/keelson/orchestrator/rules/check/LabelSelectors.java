@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.rules.check;
 
 import dev.keelson.orchestrator.value.Labels;
+import java.util.List;
 
 /** Checks the syntax of a {@code metav1.LabelSelector}. */
 public final class LabelSelectors {
@@ -19,8 +20,22 @@ public final class LabelSelectors {
 
   private static void requirement(FieldValue requirement) {
     var operator = requirement.at("operator");
+    if (!List.of("In", "NotIn", "Exists", "DoesNotExist").contains(operator.text())) {
+      operator.invalid("not a valid selector operator");
+    }
+    requirementWithAnyOperator(requirement);
+  }
+
+  public static void requirementWithAnyOperator(FieldValue requirement) {
+    valueCount(requirement);
+    Values.qualifiedName(requirement.at("key"));
+    requirement.at("values").items().forEach(value -> value.invalid(Labels.value(value.text())));
+  }
+
+  /** Whether a requirement has values must fit its operator. */
+  public static void valueCount(FieldValue requirement) {
     var values = requirement.at("values");
-    switch (operator.text()) {
+    switch (requirement.at("operator").text()) {
       case "In", "NotIn" -> {
         if (values.blank()) {
           values.required("must be specified when `operator` is 'In' or 'NotIn'");
@@ -31,9 +46,7 @@ public final class LabelSelectors {
           values.forbidden("may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
         }
       }
-      default -> operator.invalid("not a valid selector operator");
+      default -> { }
     }
-    Values.qualifiedName(requirement.at("key"));
-    values.items().forEach(value -> value.invalid(Labels.value(value.text())));
   }
 }

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.rules.check;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.value.Labels;
 import dev.keelson.orchestrator.value.NameRule;
 import dev.keelson.orchestrator.value.Names;
@@ -114,7 +115,11 @@ public final class Metadata {
   private static void owners(FieldValue owners) {
     var controller = "";
     for (var owner : owners.items()) {
-      owner(owner);
+      if (owners.release().atLeast(Release.V1_34)) {
+        owner(owners.with(owner.node())); // Kubernetes leaves the index out of these paths
+      } else {
+        owner(owner);
+      }
       var name = owner.at("kind").text() + "/" + owner.at("name").text();
       if (owner.at("controller").flag() && !controller.isEmpty()) {
         owners.invalid("Only one reference can have Controller set to true. Found \"true\" in references for "
@@ -127,13 +132,16 @@ public final class Metadata {
 
   private static void owner(FieldValue owner) {
     var version = owner.at("apiVersion");
-    if (version.blank()) {
+    boolean recent = owner.release().atLeast(Release.V1_34);
+    if (version.blank() && !recent) {
       version.required("must not be empty");
-    } else if (version.text().chars().filter(letter -> letter == '/').count() > 1 || version.text().endsWith("/")) {
-      version.invalid("must be <group>/<version> or <version>");
+    } else if (!version.text().matches("([^/]*/)?[^/]+")) {
+      version.invalid(recent ? "version must not be empty" : "must be <group>/<version> or <version>");
     }
     for (var field : new String[] {"kind", "name", "uid"}) {
-      if (owner.at(field).blank()) {
+      if (owner.at(field).blank() && recent) {
+        owner.at(field).invalid("must not be empty");
+      } else if (owner.at(field).blank()) {
         owner.at(field).required("must not be empty");
       }
     }
@@ -144,10 +152,10 @@ public final class Metadata {
 
   /** Most built-in kinds want a domain and a slash in the names of finalizers that are not Kubernetes' own. */
   public static void qualifiedFinalizers(FieldValue metadata) {
-    var finalizers = metadata.at("finalizers");
-    for (var name : Values.texts(finalizers)) {
-      if (!name.contains("/") && !LONE_FINALIZERS.contains(name)) {
-        finalizers.invalid(name, "name is neither a standard finalizer name nor is it fully qualified");
+    for (var name : metadata.at("finalizers").items()) {
+      if (!name.text().contains("/") && !LONE_FINALIZERS.contains(name.text())) {
+        var place = metadata.release().atLeast(Release.V1_34) ? name : metadata.at("finalizers");
+        place.invalid(name.text(), "name is neither a standard finalizer name nor is it fully qualified");
       }
     }
   }

@@ -19,7 +19,7 @@ public final class Values {
 
   public static void unchanged(FieldValue value, FieldValue old, String detail) {
     if (!SemanticEquality.same(value.node(), old.node())) {
-      value.invalid(detail);
+      (old.node().isContainerNode() ? value.orEmptyMap() : value).invalid(detail);
     }
   }
 

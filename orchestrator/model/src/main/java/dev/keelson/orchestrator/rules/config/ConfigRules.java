@@ -16,9 +16,9 @@ public final class ConfigRules {
   public static final KindRules LIMIT_RANGE = KindRules.of(LimitRanges::check);
   public static final KindRules RESOURCE_QUOTA =
       KindRules.of(Quotas::check, Quotas::changed).status(Quotas::statusChanged);
-  public static final KindRules EVENT = KindRules.of(Events::check);
+  public static final KindRules EVENT = KindRules.of(Events::check).withGenericMetadata();
 
-  /** Of events.k8s.io. */
+  /** Of events.k8s.io, after conversion to the core group. */
   public static final KindRules NEW_EVENT = KindRules.of(Events::checkNew).changing(Events::newChanged);
 
   private ConfigRules() {}

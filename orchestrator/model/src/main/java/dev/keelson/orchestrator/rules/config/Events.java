@@ -4,64 +4,78 @@ import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Set;
 
-/** Validates events, whose fields have different names in the two API groups. */
+/** Validates events. Errors name the fields of the core group, in which events of both API groups are stored. */
 final class Events {
   private static final int REASON_BYTES_MAX = 128;
   private static final int NOTE_BYTES_MAX = 1024;
-  private static final List<String> FIXED = List.of("eventTime", "reportingController", "reportingInstance", "action",
-      "reason", "regarding", "related", "note", "type");
+  private static final List<String> FIXED = List.of("involvedObject", "reason", "message", "source", "firstTimestamp",
+      "lastTimestamp", "count", "type", "eventTime", "action", "related", "reportingInstance");
 
   private Events() {}
 
   static void check(FieldValue event) {
+    check(event, "reportingComponent");
+  }
+
+  /** Events about objects without a namespace belong in default, and those with an eventTime also in kube-system. */
+  private static void check(FieldValue event, String controllerPath) {
     var space = event.at("metadata", "namespace").text();
     var about = event.at("involvedObject", "namespace");
-    var wrong = about.blank() ? !space.equals("default") && !space.isEmpty() : !about.is(space);
-    if (wrong) {
+    boolean timed = event.at("eventTime").present();
+    boolean clusterWide = space.isEmpty() || space.equals("default") || (timed && space.equals("kube-system"));
+    if (about.blank() ? !clusterWide : !timed && !about.is(space)) {
       about.invalid("does not match event.namespace");
     }
-    if (event.at("eventTime").present()) {
-      reported(event, "reportingComponent", "message");
+    if (timed) {
+      var controller = event.at(controllerPath).with(event.at("reportingComponent").node());
+      Values.requiredText(controller);
+      Values.qualifiedName(controller);
+      for (var field : List.of("reportingInstance", "action", "reason")) {
+        Values.requiredText(event.at(field));
+        atMost(event.at(field), REASON_BYTES_MAX);
+      }
+      atMost(event.at("message"), NOTE_BYTES_MAX);
     }
   }
 
   static void checkNew(FieldValue event) {
-    var space = event.at("metadata", "namespace").text();
-    var about = event.at("regarding", "namespace");
-    var wrong = about.blank() ? !space.equals("default") && !space.isEmpty() : !about.is(space);
-    if (wrong) {
-      about.invalid("does not match event.namespace");
-    }
+    check(event, "reportingController");
+    series(event.at("series"));
     if (!event.at("eventTime").present()) {
       event.at("eventTime").required("");
     }
-    Values.oneOf(event.at("type"), Set.of("Normal", "Warning"));
-    reported(event, "reportingController", "note");
+    var type = event.at("type");
+    if (!type.is("Normal") && !type.is("Warning")) {
+      type.invalid("", "has invalid value: " + type.text());
+    }
+    for (var field : List.of("firstTimestamp", "lastTimestamp", "count", "source")) {
+      if (!event.at(field).blank()) {
+        event.at(field).invalid("", "needs to be unset");
+      }
+    }
   }
 
-  private static void reported(FieldValue event, String controller, String note) {
-    var shown = event.at("reportingController").with(event.at(controller).node());
-    if (shown.blank()) {
-      shown.required("");
-    } else {
-      Values.qualifiedName(shown);
+  private static void series(FieldValue series) {
+    if (series.present() && series.at("count").number() < 2) {
+      series.at("count").invalid("", "should be at least 2");
     }
-    for (var field : List.of("reportingInstance", "action", "reason")) {
-      Values.requiredText(event.at(field));
-      atMost(event.at(field), REASON_BYTES_MAX);
+    if (series.present() && !series.at("lastObservedTime").present()) {
+      series.at("lastObservedTime").required("");
     }
-    atMost(event.at(note), NOTE_BYTES_MAX);
   }
 
   private static void atMost(FieldValue text, int bytesMax) {
     if (text.text().getBytes(StandardCharsets.UTF_8).length > bytesMax) {
-      text.invalid("can have at most " + bytesMax + " characters");
+      text.invalid("", "can have at most " + bytesMax + " characters");
     }
   }
 
   static void newChanged(FieldValue event, FieldValue old) {
+    check(event, "reportingController");
+    series(event.at("series"));
     FIXED.forEach(field -> Values.unchanged(event.at(field), old.at(field)));
+    Values.unchanged(
+        event.at("reportingController").with(event.at("reportingComponent").node()), old.at("reportingComponent"));
   }
 }
