@@ -2,6 +2,7 @@ package dev.keelson.agent.device;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.volume.KeyedLocks;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.object.Metadata;
@@ -198,8 +199,9 @@ public final class Devices implements AutoCloseable {
     }
   }
 
+  /** Afterwards no background release changes the checkpoint. */
   @Override
   public void close() {
-    releases.values().forEach(Thread::interrupt);
+    releases.values().forEach(Worker::stop);
   }
 }

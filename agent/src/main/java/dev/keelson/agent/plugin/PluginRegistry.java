@@ -103,8 +103,9 @@ public final class PluginRegistry implements AutoCloseable {
     }
   }
 
+  /** Afterwards the directories are not created again. */
   @Override
   public void close() {
-    worker.interrupt();
+    Worker.stop(worker);
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.agent.node.readiness;
 
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,5 +58,15 @@ public final class Worker {
         fault.accept(cause);
       }
     };
+  }
+
+  /** Interrupts a thread, and waits a few seconds at most for its end. */
+  public static void stop(Thread thread) {
+    thread.interrupt();
+    try {
+      var _ = thread.join(Duration.ofSeconds(5));
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
   }
 }
