@@ -49,6 +49,10 @@ CSIStorageCapacity: {storageClassName: s}
 StorageClass: {provisioner: example.com/p}
 VolumeAttachment: {spec: {attacher: a, nodeName: n, source: {persistentVolumeName: v}}}
 VolumeAttributesClass: {driverName: example.com, parameters: {iops: many}}
+DeviceClass: {spec: {selectors: [{cel: {expression: 'device.driver == "example.com"'}}]}}
+ResourceClaim: {spec: {devices: {requests: [{name: r, exactly: {deviceClassName: c}}]}}}
+ResourceClaimTemplate: {spec: {spec: {devices: {requests: [{name: r, exactly: {deviceClassName: c}}]}}}}
+ResourceSlice: {spec: {driver: example.com, nodeName: n1, pool: {name: p, resourceSliceCount: 1}, devices: [{name: d}]}}
 PriorityClass: {value: 5}
 Lease: {spec: {holderIdentity: me}}
 RuntimeClass: {handler: h}

@@ -84,6 +84,14 @@ final class PodsIT {
   }
 
   @Nested
+  @Order(4)
+  final class Devices extends DeviceCases {
+    Devices() {
+      super(cluster);
+    }
+  }
+
+  @Nested
   @Order(5)
   final class Services extends ServiceCases {
     Services() {

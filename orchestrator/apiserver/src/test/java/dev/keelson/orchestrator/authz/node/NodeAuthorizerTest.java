@@ -118,6 +118,17 @@ class NodeAuthorizerTest {
   }
 
   @Test
+  void a_node_manages_the_slices_with_its_name() {
+    index.putSlice(yaml("{metadata: {name: own}, spec: {nodeName: north}}"));
+    index.putSlice(yaml("{metadata: {name: other}, spec: {nodeName: south}}"));
+    assertTrue(may("delete resourceslices.resource.k8s.io /own"));
+    assertFalse(may("delete resourceslices.resource.k8s.io /other"));
+    var all = attributes(NORTH, "deletecollection resourceslices.resource.k8s.io /");
+    assertFalse(authorizer.decide(all).isAllowed());
+    assertTrue(authorizer.decide(all.selecting(Attributes.selected("spec.nodeName=north"))).isAllowed());
+  }
+
+  @Test
   void a_pod_that_has_ended_is_still_its_nodes() {
     pod.putObject("status").put("phase", "Failed");
     index.putPod(pod);
