@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.kind;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.pod.QosClass;
+import dev.keelson.orchestrator.release.Release;
 
 /** The initial status of new objects. */
 final class FirstStatus {
@@ -9,14 +10,15 @@ final class FirstStatus {
 
   static void pod(ObjectNode pod) {
     empty(pod).put("phase", "Pending").put("qosClass", QosClass.of(pod.path("spec")).text());
-    gate(pod);
   }
 
   /** A pod with scheduling gates gets that condition before the scheduler sees it. */
-  private static void gate(ObjectNode pod) {
+  static void gate(ObjectNode pod, Release release) {
     if (!pod.path("spec").path("schedulingGates").isEmpty()) {
       empty(pod).withArrayProperty("conditions").addObject()
-          .putNull("lastProbeTime").putNull("lastTransitionTime")
+          .putNull("lastProbeTime")
+          .put("lastTransitionTime",
+              release.atLeast(Release.V1_33) ? pod.path("metadata").path("creationTimestamp").textValue() : null)
           .put("message", "Scheduling is blocked due to non-empty scheduling gates")
           .put("reason", "SchedulingGated").put("status", "False").put("type", "PodScheduled");
     }

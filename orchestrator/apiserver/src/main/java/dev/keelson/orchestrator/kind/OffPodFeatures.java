@@ -101,9 +101,9 @@ final class OffPodFeatures {
 
   /** Containers whose {@code restartPolicy} does not make them sidecars. */
   private static Stream<ObjectNode> withOwnPolicy(JsonNode spec) {
-    var others = Containers.initial(spec).stream()
-        .filter(each -> !each.path("restartPolicy").asText().equals("Always"));
-    return Stream.concat(others, Containers.regular(spec).stream()).filter(each -> each.has("restartPolicy"));
+    var initial = Containers.initial(spec);
+    return Containers.all(spec).stream().filter(each -> each.has("restartPolicy"))
+        .filter(each -> !each.path("restartPolicy").asText().equals("Always") || !initial.contains(each));
   }
 
   /** Such volumes go as a whole, and their mounts too. */

@@ -25,6 +25,7 @@ final class PodStrategy {
     OffPodFeatures.dropOfSpec(pod.path("spec"), old.path("spec"), release);
     if (old.isMissingNode()) {
       MatchLabelKeys.merge(pod, release);
+      FirstStatus.gate(pod, release);
     }
   }
 
@@ -42,6 +43,20 @@ final class PodStrategy {
       keepObserved(condition, conditions.getOrDefault(condition.path("type"), MissingNode.getInstance()));
     }
     OffPodFeatures.dropOfStatus(status, before, release);
+    if (release.atLeast(Release.V1_33)) {
+      addresses(status);
+    }
+  }
+
+  /** {@code podIP} is the first of {@code podIPs}. If they differ it wins, because older clients know only it. */
+  private static void addresses(ObjectNode status) {
+    var single = status.path("podIP").asText("");
+    var first = status.path("podIPs").path(0).path("ip").asText("");
+    if (single.isEmpty() && !first.isEmpty()) {
+      status.put("podIP", first);
+    } else if (!single.equals(first)) {
+      status.putArray("podIPs").addObject().put("ip", single);
+    }
   }
 
   private static void keepObserved(JsonNode now, JsonNode old) {

@@ -189,4 +189,22 @@ final class PodReleasesTest {
   private static ObjectNode withStatus(ObjectNode pod, String status) {
     return pod.deepCopy().set("status", Yaml.object("{qosClass: BestEffort, " + status + "}"));
   }
+
+  @Test
+  void errors_of_volumes_are_those_of_kubernetes_since_1_33() {
+    var pod = LATEST.created("volumes: [{name: v, emptyDir: {}, downwardAPI: {}}],"
+        + " containers: [{volumeMounts: [{name: v, mountPath: /v}]}]");
+    assertEquals("spec.volumes[0].downwarAPI: Forbidden: may not specify more than 1 volume type;"
+        + "spec.containers[0].volumeMounts[0].name: Not found: \"v\"", LATEST.errors(pod));
+    assertEquals("spec.volumes[0].emptyDir: Forbidden: may not specify more than 1 volume type",
+        PodWrites.in(32).errors(pod));
+  }
+
+  @Test
+  void the_address_of_a_pod_is_the_first_of_its_addresses() {
+    var old = LATEST.created("");
+    var pod = withStatus(old, "podIP: 10.0.0.1, podIPs: [{ip: 10.0.0.2}]");
+    assertEquals("", LATEST.write("status", pod, old));
+    assertEquals(List.of("10.0.0.1"), pod.findValuesAsText("ip"));
+  }
 }

@@ -71,9 +71,15 @@ public final class Rules {
 
   /** Of a pod whose resources are changed through its subresource. */
   public List<FieldError> resize(ObjectNode pod, ObjectNode old) {
-    var errors = changed(pod, old, (now, _) -> Pods.common(now));
-    // Not ratcheted: a pod that cannot be resized has the same error when nothing changes.
-    PodResizes.check(FieldValue.of(pod, errors, release), FieldValue.of(old, new ArrayList<>(), release));
+    // Only the spec's rules are ratcheted: a pod that cannot be resized has the same error when nothing changes.
+    var errors = new ArrayList<FieldError>();
+    var value = FieldValue.of(pod, errors, release);
+    var before = FieldValue.of(old, new ArrayList<>(), release);
+    PodResizes.possible(value, before);
+    if (errors.isEmpty()) {
+      errors.addAll(changed(pod, old, (now, _) -> Pods.common(now)));
+      PodResizes.check(value, before);
+    }
     return errors;
   }
 

@@ -60,7 +60,7 @@ public final class Plugins {
         Plugin.mutating("TaintNodesByCondition", new TaintNodesByCondition()),
         Plugin.mutating("AlwaysPullImages", new AlwaysPullImages()).optional(),
         Plugin.checking("PodSecurity", new PodSecurity(lookup, release)),
-        Plugin.both("Priority", new Priority(lookup)),
+        Plugin.both("Priority", new Priority(lookup, release)),
         Plugin.mutating("DefaultTolerationSeconds", new DefaultTolerationSeconds()),
         Plugin.mutating("DefaultStorageClass", new DefaultStorageClass(lookup)),
         Plugin.mutating("StorageObjectInUseProtection", new StorageObjectInUseProtection()),

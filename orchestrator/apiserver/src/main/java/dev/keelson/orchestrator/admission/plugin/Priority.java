@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.release.Release;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -18,9 +19,11 @@ final class Priority implements Mutator, Checker {
   private static final String PREEMPTS = "PreemptLowerPriority";
 
   private final Lookup lookup;
+  private final Release release;
 
-  Priority(Lookup lookup) {
+  Priority(Lookup lookup, Release release) {
     this.lookup = lookup;
+    this.release = release;
   }
 
   @Override
@@ -49,6 +52,9 @@ final class Priority implements Mutator, Checker {
 
   private void rank(Review review, ObjectNode spec) {
     review.old().ifPresent(old -> keep(spec, old.path("spec")));
+    if (review.operation() == Operation.UPDATE && release.atLeast(Release.V1_33)) {
+      return; // validation refuses a change
+    }
     var priority = priority(review, spec);
     int value = priority.map(each -> each.path("value").asInt(0)).orElse(0);
     var policy = priority.map(each -> each.path(POLICY).asText(PREEMPTS)).orElse(PREEMPTS);

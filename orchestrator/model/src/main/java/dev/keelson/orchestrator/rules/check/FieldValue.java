@@ -135,6 +135,11 @@ public final class FieldValue {
     return node.size();
   }
 
+  /** The number of errors found so far in the whole object. */
+  public int errorCount() {
+    return errors.size();
+  }
+
   public void required(String detail) {
     add(() -> FieldError.required(path(), detail));
   }

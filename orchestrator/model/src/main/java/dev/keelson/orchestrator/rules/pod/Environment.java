@@ -66,6 +66,8 @@ final class Environment {
       reference.at("apiVersion").required("");
     } else if (path.blank()) {
       path.required("");
+    } else if (!reference.at("apiVersion").is("v1") && Exact.applies(reference)) {
+      path.invalid("error converting fieldPath: unsupported pod version: " + reference.at("apiVersion").text());
     } else if (path.text().endsWith("']") && path.text().contains("['")) {
       subscript(reference, path.text());
     } else if (!fields.contains(path.text())) {

@@ -12,7 +12,6 @@ import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Validates a write to the subresource {@code resize} (ValidatePodResize). */
@@ -24,16 +23,19 @@ public final class PodResizes {
 
   private PodResizes() {}
 
+  /** Reports a pod that cannot be resized at all. */
+  public static void possible(FieldValue pod, FieldValue old) {
+    if (pod.enabled(Feature.IN_PLACE_POD_VERTICAL_SCALING)) {
+      unresizable(pod, old).ifPresent(pod.key("")::forbidden);
+    }
+  }
+
+  /** Containers are compared only if the pod has no other error. */
   public static void check(FieldValue pod, FieldValue old) {
     var spec = pod.at("spec");
     var before = old.at("spec");
     if (!pod.enabled(Feature.IN_PLACE_POD_VERTICAL_SCALING)) {
       onlyResources(spec, before);
-      return;
-    }
-    var refusal = unresizable(pod, old);
-    if (refusal.isPresent()) {
-      pod.key("").forbidden(refusal.get());
       return;
     }
     var qos = old.at("status", "qosClass");
@@ -44,7 +46,8 @@ public final class PodResizes {
       spec.forbidden("Pod running on node without support for resize");
     }
     podLevel(spec, before);
-    if (LISTS.stream().filter(list -> sameNames(spec, before, list)).count() == LISTS.size()) {
+    LISTS.forEach(list -> sameNames(spec, before, list));
+    if (pod.errorCount() == 0) {
       containers(spec, before);
     }
   }
@@ -95,15 +98,17 @@ public final class PodResizes {
     }
   }
 
-  private static boolean sameNames(FieldValue spec, FieldValue before, String list) {
+  private static void sameNames(FieldValue spec, FieldValue before, String list) {
     if (spec.at(list).size() != before.at(list).size()) {
       spec.at(list).forbidden(list + " may not be added or removed on resize");
-      return false;
+      return;
     }
-    var renamed = IntStream.range(0, spec.at(list).size())
-        .filter(i -> !spec.at(list).at(i).at("name").is(before.at(list).at(i).at("name").text())).boxed().toList();
-    renamed.forEach(i -> spec.at(list).at(i).at("name").forbidden(list + " may not be renamed or reordered on resize"));
-    return renamed.isEmpty();
+    for (int i = 0; i < spec.at(list).size(); i++) {
+      var name = spec.at(list).at(i).at("name");
+      if (!name.is(before.at(list).at(i).at("name").text())) {
+        name.forbidden(list + " may not be renamed or reordered on resize");
+      }
+    }
   }
 
   /** The server has discarded changes to other fields than {@code resources} and {@code resizePolicy}. */

@@ -4,14 +4,12 @@ import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Metadata;
 import dev.keelson.orchestrator.rules.check.Values;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Validates pod specs, of pods and of templates. */
 public final class PodSpecs {
   private static final List<String> RESTART_POLICIES = List.of("Always", "OnFailure", "Never");
   private static final List<String> PREEMPTION_POLICIES = List.of("PreemptLowerPriority", "Never");
-  private static final Set<String> OPERATING_SYSTEMS = Set.of("linux", "windows");
   /** The kernel's limit. */
   private static final int HOSTNAME_CHARACTERS_MAX = 64;
 
@@ -50,14 +48,7 @@ public final class PodSpecs {
     hostnameOverride(spec);
     names(spec);
     Values.supportedIfPresent(spec.at("preemptionPolicy"), PREEMPTION_POLICIES);
-    if (spec.at("os").present()) {
-      Values.oneOf(spec.at("os", "name"), OPERATING_SYSTEMS);
-    }
-    if (spec.at("os", "name").is("windows")) {
-      Stream.of(spec.at("hostUsers"), spec.at("securityContext", "supplementalGroupsPolicy"),
-              spec.at("securityContext", "seLinuxChangePolicy"))
-          .filter(FieldValue::present).forEach(field -> field.forbidden("cannot be set for a windows pod"));
-    }
+    OperatingSystems.check(spec);
   }
 
   private static void hostnameOverride(FieldValue spec) {

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.rules.pod;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.release.Feature;
-import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.rules.check.Addresses;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
 import java.util.HashSet;
@@ -30,6 +30,7 @@ final class PodStatuses {
     Values.unchanged(status.at("qosClass"), old.at("status", "qosClass"));
     ended(status, old, "containerStatuses", spec.at("restartPolicy").text());
     ended(status, old, "ephemeralContainerStatuses", "Never");
+    addresses(status);
     ResourceClaims.ofStatus(status.at("resourceClaimStatuses"), spec.at("resourceClaims"));
     for (var list : List.of("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")) {
       status.at(list).items().forEach(container -> user(container.at("user", "linux")));
@@ -42,10 +43,23 @@ final class PodStatuses {
     old.node().forEach(condition -> stored.add(condition.path("type").asText("")));
     for (var condition : conditions.items()) {
       var type = condition.at("type");
-      if (type.release().atLeast(Release.V1_33) && !stored.contains(type.text())) {
+      if (Exact.applies(type) && !stored.contains(type.text())) {
         Values.qualifiedName(condition.at("Type").with(type.node()));
       }
       generation(condition.at("observedGeneration"));
+    }
+  }
+
+  private static void addresses(FieldValue status) {
+    if (!Exact.applies(status)) {
+      return;
+    }
+    for (var list : List.of("podIPs", "hostIPs")) {
+      status.at(list).items().forEach(item -> Addresses.ip(item.with(item.at("ip").node())));
+    }
+    var first = status.at("hostIPs").at(0).at("ip");
+    if (first.present() && !first.is(status.at("hostIP").text())) {
+      first.invalid("must be equal to `hostIP`");
     }
   }
 

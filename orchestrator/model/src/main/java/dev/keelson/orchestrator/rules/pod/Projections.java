@@ -20,28 +20,32 @@ final class Projections {
   static void check(FieldValue projected) {
     mode(projected.at("defaultMode"));
     for (var source : projected.at("sources").items()) {
+      // A source is empty if its feature is off.
       var present = TYPES.stream().filter(type -> source.at(type).present()).toList();
-      if (present.size() > 1) {
+      if (present.size() > 1 && !Exact.applies(source)) {
         source.at(present.get(1)).forbidden("may not specify more than 1 volume type");
-      } else if (!present.isEmpty()) { // a source is empty if its feature is off
-        one(present.getFirst(), source.at(present.getFirst()));
+        continue;
+      }
+      present.forEach(type -> one(type, source.at(type), projected));
+      if (present.size() > 1) {
+        source.forbidden("may not specify more than 1 volume type per source");
       }
     }
   }
 
-  private static void one(String type, FieldValue source) {
+  private static void one(String type, FieldValue source, FieldValue projected) {
     switch (type) {
       case "secret", "configMap" -> {
         Values.requiredText(source.at("name"));
         source.at("items").items().forEach(Projections::keyToPath);
       }
-      case "downwardAPI" -> source.at("items").items().forEach(Projections::downwardFile);
-      case "serviceAccountToken" -> token(source);
+      case "downwardAPI" -> downwardFiles(source);
+      case "serviceAccountToken" -> token(source, Exact.at(projected.at("path"), source.at("path")));
       default -> Values.requiredText(source.at("path"));
     }
   }
 
-  private static void token(FieldValue source) {
+  private static void token(FieldValue source, FieldValue path) {
     var seconds = source.at("expirationSeconds");
     if (seconds.number() < TOKEN_SECONDS_MIN) {
       seconds.orZero().invalid("may not specify a duration less than 10 minutes");
@@ -49,10 +53,10 @@ final class Projections {
     if (seconds.number() > TOKEN_SECONDS_MAX) {
       seconds.invalid("may not specify a duration larger than 2^32 seconds");
     }
-    if (source.at("path").blank()) {
-      source.at("path").required("");
+    if (path.blank()) {
+      path.required("");
     } else {
-      Paths.descending(source.at("path"));
+      Paths.descending(path);
     }
   }
 
@@ -66,7 +70,11 @@ final class Projections {
     mode(item.at("mode"));
   }
 
-  static void downwardFile(FieldValue item) {
+  static void downwardFiles(FieldValue source) {
+    source.at("items").items().forEach(item -> downwardFile(Exact.at(source, item)));
+  }
+
+  private static void downwardFile(FieldValue item) {
     var path = item.at("path");
     if (path.blank()) {
       path.required("");

@@ -98,7 +98,7 @@ final class ResourceClaims {
   }
 
   private static Set<String> names(FieldValue podClaims) {
-    return podClaims.items().stream().map(claim -> claim.at("name").text())
+    return podClaims.items().stream().map(claim -> claim.at("name").text()).filter(name -> !name.isEmpty())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 }

@@ -93,13 +93,19 @@ final class Resources {
         resources.invalidWhole("cannot be compared with the containers' resources, which are not all quantities");
       }
     }
-    spec.at("overhead").keys().forEach(name -> Amounts.amount(name, spec.at("overhead").key(name)));
+    var overhead = Exact.at(spec.at("overhead", "limits"), spec.at("overhead"));
+    for (var name : overhead.keys()) {
+      if (Exact.applies(spec)) {
+        Amounts.containerResource(name, overhead.key(name));
+      }
+      Amounts.amount(name, overhead.key(name));
+    }
   }
 
   private static void podResource(String name, FieldValue place) {
-    if (!name.contains("/") && !Amounts.isStandardOfQuotas(name) && !name.equals("storage")) {
-      Amounts.resource(name, place);
-    } else if (!OF_PODS.contains(name) && !Amounts.isHugePages(name)) {
+    int errors = place.errorCount();
+    Amounts.resource(name, place);
+    if (place.errorCount() == errors && !OF_PODS.contains(name) && !Amounts.isHugePages(name)) {
       place.with(TextNode.valueOf(name)).unsupported(Set.of("cpu", "hugepages-", "memory"));
     }
   }

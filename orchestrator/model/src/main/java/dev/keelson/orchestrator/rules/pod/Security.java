@@ -100,7 +100,8 @@ final class Security {
     if (type.is("Localhost") && local.blank()) {
       local.required("must be set when " + name + " type is Localhost");
     } else if (!type.is("Localhost") && local.present()) {
-      local.invalid("can only be set when " + name + " type is Localhost");
+      local.invalid(Exact.applies(local) && name.equals("seccomp") ? profile.node() : local.node(),
+          "can only be set when " + name + " type is Localhost");
     } else if (local.present() && name.equals("seccomp")) {
       Paths.descending(local);
     }

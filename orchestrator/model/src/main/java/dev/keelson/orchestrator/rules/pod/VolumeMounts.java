@@ -41,8 +41,12 @@ final class VolumeMounts {
       if (devicePaths.contains(path.text())) {
         path.invalid("must not already exist as a path in volumeDevices");
       }
-      subPaths(mount, volumes.images().contains(name.text()));
-      propagation(mount, container);
+      var unindexed = Exact.at(container.at("volumeMounts"), mount);
+      subPaths(unindexed, volumes.images().contains(name.text()));
+      if (!mount.at("subPath").blank() && !mount.at("subPathExpr").blank()) {
+        mount.at("subPathExpr").invalid("subPathExpr and subPath are mutually exclusive");
+      }
+      propagation(unindexed, container);
     }
   }
 
@@ -59,9 +63,6 @@ final class VolumeMounts {
         Paths.descending(path);
       }
     }
-    if (!mount.at("subPath").blank() && !mount.at("subPathExpr").blank()) {
-      mount.at("subPathExpr").invalid("subPathExpr and subPath are mutually exclusive");
-    }
   }
 
   private static void propagation(FieldValue mount, FieldValue container) {
@@ -72,7 +73,7 @@ final class VolumeMounts {
     }
     var recursive = mount.at("recursiveReadOnly");
     Values.supportedIfPresent(recursive, RECURSIVE_READ_ONLY);
-    if (!recursive.blank() && !recursive.is("Disabled") && !mount.at("readOnly").flag()) {
+    if ((recursive.is("Enabled") || recursive.is("IfPossible")) && !mount.at("readOnly").flag()) {
       recursive.forbidden("may only be specified when readOnly is true");
     }
   }

@@ -9,8 +9,15 @@ import java.util.Set;
 
 /** Validates the volumes of a pod: each needs a name and exactly one source. */
 final class Volumes {
-  /** Every field of a volume is a source but its name. */
   private static final String NAME = "name";
+
+  /** In Kubernetes' order: of several sources, the first counts and the others are errors. */
+  private static final List<String> TYPES = List.of("emptyDir", "hostPath", "gitRepo", "gcePersistentDisk",
+      "awsElasticBlockStore", "secret", "nfs", "iscsi", "glusterfs", "flocker", "persistentVolumeClaim", "rbd",
+      "cinder", "cephfs", "quobyte", "downwardAPI", "fc", "flexVolume", "configMap", "azureFile", "vsphereVolume",
+      "photonPersistentDisk", "portworxVolume", "azureDisk", "storageos", "projected", "scaleIO", "csi", "ephemeral",
+      "image");
+  private static final Map<String, String> MISSPELLED = Map.of("cephfs", "cephFS", "downwardAPI", "downwarAPI");
 
   private static final Set<String> HOST_PATH_TYPES = Set.of("", "DirectoryOrCreate", "Directory", "FileOrCreate",
       "File", "Socket", "CharDevice", "BlockDevice");
@@ -47,6 +54,7 @@ final class Volumes {
     var images = new HashSet<String>();
     var emptyDirs = new HashSet<String>();
     for (var volume : volumes.items()) {
+      int errors = volume.errorCount();
       source(volume);
       var name = volume.at(NAME);
       if (name.blank()) {
@@ -54,9 +62,13 @@ final class Volumes {
       } else {
         Values.label(name);
       }
-      if (!names.add(name.text())) {
+      if (names.contains(name.text())) {
         name.duplicate();
       }
+      if (volume.errorCount() > errors && Exact.applies(volume)) {
+        continue; // mounts of an invalid volume are errors too
+      }
+      names.add(name.text());
       if (volume.at("persistentVolumeClaim").present() || volume.at("ephemeral").present()) {
         blocks.add(name.text());
       }
@@ -74,14 +86,16 @@ final class Volumes {
   }
 
   private static void source(FieldValue volume) {
-    var sources = volume.keys().stream().filter(field -> !field.equals(NAME) && volume.at(field).present()).toList();
+    var sources = (Exact.applies(volume) ? TYPES : volume.keys()).stream()
+        .filter(type -> !type.equals(NAME) && volume.node().hasNonNull(type)).toList();
     if (sources.isEmpty()) {
       volume.required("must specify a volume type");
       return;
     }
-    sources.stream().skip(1).forEach(other -> volume.at(other).forbidden("may not specify more than 1 volume type"));
+    sources.stream().skip(1).map(other -> Exact.at(volume.at(MISSPELLED.getOrDefault(other, other)), volume.at(other)))
+        .forEach(other -> other.forbidden("may not specify more than 1 volume type"));
     var type = sources.getFirst();
-    var source = volume.at(type);
+    var source = Exact.at(volume.at(type.equals("gcePersistentDisk") ? "persistentDisk" : type), volume.at(type));
     REQUIRED.getOrDefault(type, List.of()).forEach(field -> Values.requiredText(source.at(field)));
     switch (type) {
       case "hostPath" -> hostPath(source);
@@ -90,7 +104,7 @@ final class Volumes {
       case "projected" -> Projections.check(source);
       case "ephemeral" -> ephemeral(source);
       case "image" -> Values.supported(source.at("pullPolicy"), Set.of("Always", "IfNotPresent", "Never"));
-      default -> { }
+      default -> InTreeVolumes.check(type, source);
     }
   }
 
@@ -106,15 +120,24 @@ final class Volumes {
 
   private static void downward(FieldValue source) {
     Projections.mode(source.at("defaultMode"));
-    source.at("items").items().forEach(Projections::downwardFile);
+    Projections.downwardFiles(source);
   }
 
   private static void ephemeral(FieldValue source) {
     var template = source.at("volumeClaimTemplate");
     if (!template.present()) {
       template.required("");
-    } else if (template.at("spec", "accessModes").blank()) {
-      template.at("spec", "accessModes").required("at least 1 access mode is required");
+      return;
+    }
+    var spec = template.at("spec");
+    if (spec.at("accessModes").blank()) {
+      spec.at("accessModes").required("at least 1 access mode is required");
+    }
+    if (Exact.applies(source) && !spec.at("resources", "requests", "storage").present()) {
+      spec.at("resources").key("storage").required("");
+    }
+    if (Exact.applies(source) && !template.at("metadata", NAME).blank()) {
+      template.at("metadata", NAME).forbidden("cannot be set");
     }
   }
 }
