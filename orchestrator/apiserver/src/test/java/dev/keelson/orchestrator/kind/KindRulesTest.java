@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.kind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.orchestrator.release.Release;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -106,7 +107,7 @@ final class KindRulesTest {
       `spec.version+"."+spec.group`: "v1.a.b"
       """)
   void a_mistake_in_what_surrounds_it_is_reported(String key, String object, String wrong) {
-    assertEquals(wrong.replaceAll(";(?! )", "\n"), kind(key).created(object));
+    assertEquals(wrong.replaceAll(";(?! )", "\n"), kind(key).in(Release.V1_32).created(object));
   }
 
   @ParameterizedTest(name = "{0} {1}")

@@ -70,6 +70,16 @@ class NetworkRulesByReleaseTest {
     assertEquals("", ingresses.in(Release.V1_35).updated(ingress, ingress));
   }
 
+  /** The answers of kube-apiserver 1.34.3. */
+  @Test
+  void errors_name_the_field_that_kube_apiserver_names() {
+    assertEquals("spec.defaultBackend: Required value: port name or number is required",
+        RuleErrors.namespaced(NETWORKING, "Ingress").created("{spec: {defaultBackend: {service: {name: s}}}}"));
+    assertEquals("spec.egress[0].ports[0].endPort: Invalid value: 80: may not be specified when `port` is not"
+        + " specified",
+        RuleErrors.namespaced(NETWORKING, "NetworkPolicy").created("{spec: {egress: [{ports: [{endPort: 80}]}]}}"));
+  }
+
   @Test
   void a_service_cidr_is_canonical_and_may_only_gain_a_second_family() {
     var ranges = RuleErrors.cluster(NETWORKING, "ServiceCIDR");

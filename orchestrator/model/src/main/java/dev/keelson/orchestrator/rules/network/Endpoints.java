@@ -45,6 +45,9 @@ final class Endpoints {
       Values.subdomain(address.at("nodeName"));
     }
     Addresses.notSpecial(address.at("ip"));
+    if (address.release().atLeast(V1_33) && IpSyntax.parse(address.at("ip").text()).isEmpty()) {
+      address.at("ip").invalid("must be a valid IP address");
+    }
   }
 
   private static void port(FieldValue port, boolean named) {
@@ -80,7 +83,7 @@ final class Endpoints {
       addresses.tooMany(ADDRESSES_MAX);
     }
     for (var address : addresses.items()) {
-      address(address, type);
+      address(address, addresses, type);
     }
     if (endpoint.at("nodeName").present()) {
       Values.subdomain(endpoint.at("nodeName"));
@@ -95,7 +98,7 @@ final class Endpoints {
     }
   }
 
-  private static void address(FieldValue address, String type) {
+  private static void address(FieldValue address, FieldValue addresses, String type) {
     if (type.equals("FQDN")) {
       address.invalid(Names.subdomain(address.text()));
       return;
@@ -105,7 +108,8 @@ final class Endpoints {
     // StrictAddresses reports an IPv4-mapped address in an IPv6 slice.
     boolean reported = type.equals("IPv6") && IpForms.isMapped(address.text()) && address.release().atLeast(V1_33);
     if (parsed.isPresent() && !reported && IpSyntax.isV6(address.text()) != type.equals("IPv6")) {
-      address.invalid("must be an " + type + " address");
+      var place = address.release().atLeast(V1_33) ? addresses : address;
+      place.invalid(address.text(), "must be an " + type + " address");
     }
     Addresses.notSpecial(address);
   }

@@ -1,5 +1,8 @@
 package dev.keelson.orchestrator.rules.network;
 
+import static dev.keelson.orchestrator.release.Release.V1_33;
+
+import com.fasterxml.jackson.databind.node.NullNode;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.DomainPaths;
 import dev.keelson.orchestrator.rules.check.FieldValue;
@@ -30,13 +33,17 @@ final class Ingresses {
   static void check(FieldValue ingress) {
     var spec = ingress.at("spec");
     if (spec.at("rules").blank() && !spec.at("defaultBackend").present()) {
-      spec.invalid("either `defaultBackend` or `rules` must be specified");
+      var shown = spec.release().atLeast(V1_33) ? spec.with(NullNode.getInstance()) : spec;
+      shown.invalid("either `defaultBackend` or `rules` must be specified");
     }
     if (spec.at("defaultBackend").present()) {
       backend(spec.at("defaultBackend"));
     }
     spec.at("rules").items().forEach(Ingresses::rule);
     for (var entry : spec.at("tls").items()) {
+      if (entry.release().atLeast(V1_33) && !entry.at("secretName").blank()) {
+        Values.subdomain(entry.at("secretName"));
+      }
       for (var host : entry.at("hosts").items()) {
         host.invalid(host.text().contains("*") ? Names.wildcardSubdomain(host.text()) : Names.subdomain(host.text()));
       }
@@ -99,16 +106,26 @@ final class Ingresses {
     if (service.present() && resource.present()) {
       backend.invalid("", "cannot set both resource and service backends");
     } else if (resource.present()) {
+      group(resource);
       Values.requiredText(resource.at("kind"));
       Values.requiredText(resource.at("name"));
     } else if (service.present()) {
-      service(service);
+      service(service, backend.release().atLeast(V1_33) ? backend : service);
+    } else if (backend.release().atLeast(V1_33)) {
+      backend.invalid("", "resource or service backend is required");
     } else {
       backend.required("resource or service backend is required");
     }
   }
 
-  private static void service(FieldValue service) {
+  private static void group(FieldValue reference) {
+    if (reference.release().atLeast(V1_33) && reference.at("apiGroup").present()) {
+      Values.subdomain(reference.at("apiGroup"));
+    }
+  }
+
+  /** @param whole where errors of the port's name and number together are reported */
+  private static void service(FieldValue service, FieldValue whole) {
     if (service.at("name").blank()) {
       service.at("name").required("");
     } else if (service.enabled(Feature.RELAXED_SERVICE_NAME_VALIDATION)) {
@@ -119,13 +136,13 @@ final class Ingresses {
     var name = service.at("port", "name");
     var number = service.at("port", "number");
     if (!name.blank() && number.number() != 0) {
-      service.invalid("", "cannot set both port name & port number");
+      whole.invalid("", "cannot set both port name & port number");
     } else if (!name.blank()) {
       name.invalid(Identifiers.portName(name.text()));
     } else if (number.number() != 0) {
       Values.portNumber(number);
     } else {
-      service.required("port name or number is required");
+      whole.required("port name or number is required");
     }
   }
 
@@ -137,6 +154,7 @@ final class Ingresses {
     }
     var parameters = ingressClass.at("spec", "parameters");
     if (parameters.present()) {
+      group(parameters);
       Values.requiredText(parameters.at("kind"));
       Values.requiredText(parameters.at("name"));
       Values.oneOf(parameters.at("scope"), Set.of("Cluster", "Namespace"));

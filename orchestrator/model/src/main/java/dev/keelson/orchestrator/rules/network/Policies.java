@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.rules.network;
 
+import static dev.keelson.orchestrator.release.Release.V1_33;
+
 import dev.keelson.orchestrator.rules.check.Addresses;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.LabelSelectors;
@@ -7,7 +9,6 @@ import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.rules.pod.Ports;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.List;
-import java.util.Set;
 
 /** Validates network policies. */
 final class Policies {
@@ -28,7 +29,8 @@ final class Policies {
     if (types.size() > 2) {
       types.invalid("may not specify more than two policyTypes");
     } else {
-      types.items().forEach(type -> Values.supported(type, Set.of("Egress", "Ingress")));
+      types.items().forEach(type -> Values.supported(type,
+          type.release().atLeast(V1_33) ? List.of("Ingress", "Egress") : List.of("Egress", "Ingress")));
     }
   }
 
@@ -40,6 +42,10 @@ final class Policies {
       Ports.numberOrName(number);
     }
     if (!end.present()) {
+      return;
+    }
+    if (!number.present() && port.release().atLeast(V1_33)) {
+      end.invalid("may not be specified when `port` is not specified");
       return;
     }
     if (!number.present()) {

@@ -41,7 +41,9 @@ final class ServiceAddresses {
       networks.invalid("may only hold up to 2 values");
     } else {
       networks.items().forEach(ServiceAddresses::network);
-      if (networks.size() == NETWORKS_MAX
+      boolean comparable = !object.enabled(Feature.MULTI_CIDR_SERVICE_ALLOCATOR)
+          || networks.items().stream().allMatch(cidr -> IpSyntax.network(cidr.text()).isEmpty());
+      if (comparable && networks.size() == NETWORKS_MAX
           && networks.at(0).text().contains(":") == networks.at(1).text().contains(":")) {
         networks.invalid("may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64");
       }

@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.rules.network;
 
+import static dev.keelson.orchestrator.release.Release.V1_33;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.rules.check.Addresses;
 import dev.keelson.orchestrator.rules.check.FieldValue;
@@ -8,6 +10,7 @@ import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.orchestrator.value.Names;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Validates services. */
 final class Services {
@@ -16,7 +19,7 @@ final class Services {
   private static final Set<String> POLICIES = Set.of("Cluster", "Local");
   private static final Set<String> FAMILIES = Set.of("IPv4", "IPv6");
   private static final Set<String> FAMILY_POLICIES = Set.of("PreferDualStack", "RequireDualStack", "SingleStack");
-  private static final Set<String> DISTRIBUTIONS = Set.of("PreferClose", "PreferSameNode", "PreferSameZone");
+  private static final List<String> DISTRIBUTIONS = List.of("PreferClose", "PreferSameZone", "PreferSameNode");
 
   private Services() {}
 
@@ -98,7 +101,8 @@ final class Services {
     }
     var first = spec.at("clusterIP");
     if (!addresses.blank() && first.blank()) {
-      addresses.forbidden("must be empty when `clusterIP` is not specified");
+      Consumer<String> error = spec.release().atLeast(V1_33) ? addresses::invalid : addresses::forbidden;
+      error.accept("must be empty when `clusterIP` is not specified");
     } else if (!addresses.blank() && !addresses.at(0).is(first.text())) {
       addresses.at(0).invalid("first value must match `clusterIP`");
     }
@@ -172,7 +176,8 @@ final class Services {
     } else {
       Values.supportedIfPresent(inside, POLICIES);
     }
-    Values.supportedIfPresent(spec.at("trafficDistribution"), DISTRIBUTIONS);
+    Values.supportedIfPresent(spec.at("trafficDistribution"),
+        spec.release().atLeast(V1_33) ? DISTRIBUTIONS : Set.copyOf(DISTRIBUTIONS));
   }
 
   static boolean reachedFromOutside(FieldValue spec) {
