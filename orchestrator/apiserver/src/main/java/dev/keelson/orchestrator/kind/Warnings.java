@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.kind;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.custom.validation.UnrecognizedFormats;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
@@ -28,6 +29,9 @@ final class Warnings {
     var found = new Findings(warnings);
     if (old.isMissingNode()) {
       name(resource.kind(), value.at("metadata", "name"), found);
+    }
+    if (resource.kind().equals("CustomResourceDefinition") && release.atLeast(Release.V1_34)) {
+      UnrecognizedFormats.warnings(object, old).forEach(warnings);
     }
     // Updates of pods are frequent, and seldom come from people.
     if (old.isMissingNode() || (!resource.kind().equals("Pod") && isNewSpec(object, old))) {
