@@ -19,9 +19,14 @@ public final class Admission {
 
   /** The first phase: may change the object. */
   public void mutate(Review review) {
-    for (int i = 0; i < mutators.size(); i++) {
-      var earlier = mutators.subList(0, i);
-      mutators.get(i).mutate(review, () -> earlier.forEach(plugin -> plugin.mutate(review)));
+    var passes = new ArrayList<Mutator.FirstPass>(mutators.size());
+    boolean reinvokes = false;
+    for (var mutator : mutators) {
+      passes.add(mutator.firstPass(review));
+      reinvokes |= passes.getLast().reinvokes();
+    }
+    if (reinvokes) {
+      passes.forEach(pass -> pass.second().run());
     }
   }
 

@@ -10,12 +10,24 @@ public interface Mutator {
    */
   void mutate(Review review);
 
-  /**
-   * The same, for a plugin whose changes those before it have to see.
-   *
-   * @param earlier runs those plugins again
-   */
-  default void mutate(Review review, Runnable earlier) {
+  /** The same, as the first of up to two passes over all plugins. */
+  default FirstPass firstPass(Review review) {
     mutate(review);
+    return new FirstPass(false, () -> mutate(review));
+  }
+
+  /**
+   * What follows from a plugin's first pass.
+   *
+   * @param reinvokes whether it has made changes that the other plugins have to see
+   * @param second its part of the second pass
+   */
+  record FirstPass(boolean reinvokes, Runnable second) {
+    /** For a plugin that runs alone. */
+    public void finish() {
+      if (reinvokes) {
+        second.run();
+      }
+    }
   }
 }

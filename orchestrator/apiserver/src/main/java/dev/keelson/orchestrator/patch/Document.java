@@ -68,11 +68,8 @@ final class Document {
     add(path, value.deepCopy());
   }
 
-  void test(Pointer path, JsonNode expected) {
-    var found = path.isRoot() ? root : valueAt(path);
-    if (!Trees.same(found, expected)) {
-      throw PatchRefusals.inapplicable();
-    }
+  boolean has(Pointer path, JsonNode expected) {
+    return Trees.same(path.isRoot() ? root : valueAt(path), expected);
   }
 
   /** Null for a member that is not there. */

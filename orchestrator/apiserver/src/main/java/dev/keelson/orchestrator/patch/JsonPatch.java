@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.status.Refusals;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * JSON patch (RFC 6902), with the extensions of Kubernetes' library (evanphx/json-patch v4): negative indices count
@@ -16,11 +17,21 @@ public final class JsonPatch {
 
   /** All operations or none. */
   public static ObjectNode apply(ObjectNode original, JsonNode patch) {
+    return applyIfTestsHold(original, patch).orElseThrow(PatchRefusals::inapplicable);
+  }
+
+  /** The same, but empty if a {@code test} operation fails. */
+  public static Optional<ObjectNode> applyIfTestsHold(ObjectNode original, JsonNode patch) {
     var operations = read(patch);
     var document = new Document(original.deepCopy());
-    operations.forEach(operation -> operation.apply(document));
+    for (var operation : operations) {
+      if (operation instanceof Operation.Test(var path, var value) && !document.has(path, value)) {
+        return Optional.empty();
+      }
+      operation.apply(document);
+    }
     if (document.root() instanceof ObjectNode patched) {
-      return patched;
+      return Optional.of(patched);
     }
     throw PatchRefusals.inapplicable();
   }

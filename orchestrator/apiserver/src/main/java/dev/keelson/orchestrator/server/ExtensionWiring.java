@@ -1,19 +1,18 @@
 package dev.keelson.orchestrator.server;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
+import dev.keelson.orchestrator.admission.match.PatchedObjects;
 import dev.keelson.orchestrator.admission.plugin.Extensions;
+import dev.keelson.orchestrator.admission.policy.BoundMutations;
+import dev.keelson.orchestrator.admission.policy.MutatingPolicies;
 import dev.keelson.orchestrator.admission.policy.Policies;
 import dev.keelson.orchestrator.admission.policy.TypeCheck;
 import dev.keelson.orchestrator.admission.webhook.MutatingWebhooks;
 import dev.keelson.orchestrator.admission.webhook.ValidatingWebhooks;
 import dev.keelson.orchestrator.admission.webhook.Webhooks;
 import dev.keelson.orchestrator.authz.Authorizer;
-import dev.keelson.orchestrator.codec.Codec;
-import dev.keelson.orchestrator.codec.Target;
 import dev.keelson.orchestrator.custom.Converter;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
-import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.server.background.Follower;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
@@ -35,6 +34,8 @@ final class ExtensionWiring {
   private final Webhooks mutating;
   private final Webhooks validating;
   private final Policies policies;
+  private final BoundMutations mutations = new BoundMutations();
+  private final Authorizer authorizer;
   private final HttpsCaller caller;
   private final Converter converter;
   private final Lookup lookup;
@@ -44,6 +45,7 @@ final class ExtensionWiring {
     this.mutating = new Webhooks(lookup, authorizer, ids);
     this.validating = new Webhooks(lookup, authorizer, ids);
     this.lookup = lookup;
+    this.authorizer = authorizer;
     this.policies = new Policies(lookup, authorizer);
     this.caller = new HttpsCaller(lookup, random);
     this.converter = new Converter(caller, ids);
@@ -54,35 +56,25 @@ final class ExtensionWiring {
   }
 
   Extensions plugins(Schema schema, Kinds kinds) {
-    var codec = new Codec(schema);
-    return new Extensions(
-        new MutatingWebhooks(mutating, caller, (resource, object) -> read(schema, codec, kinds, resource, object)),
+    var objects = new PatchedObjects(schema, kinds::defaults);
+    return new Extensions(new MutatingPolicies(mutations, lookup, authorizer, objects),
+        new MutatingWebhooks(mutating, caller, (resource, object) -> objects.read(resource, object).object()),
         policies, new ValidatingWebhooks(validating, caller));
-  }
-
-  /** A subresource's own object, a Scale say, has nothing that is filled in. */
-  private static ObjectNode read(Schema schema, Codec codec, Kinds kinds, Resource resource, ObjectNode object) {
-    var apiVersion = object.path("apiVersion").asText();
-    var kind = object.path("kind").asText();
-    if (!kind.equals(resource.kind())) {
-      return schema.kind(apiVersion, kind)
-          .map(own -> codec.decode(object, new Target(apiVersion, kind, own.shape())).object()).orElse(object);
-    }
-    var target = new Target(resource.version().toString(), resource.kind(), resource.shape());
-    var read = codec.decode(object, target).object();
-    kinds.defaults(resource, read);
-    return read;
   }
 
   /** Completes when what was configured before the start is in force. */
   CompletableFuture<Void> follow(ResourceCatalog catalog, Closer parts) {
     var synced = new ArrayList<CompletableFuture<Void>>();
     for (var each : List.of(
+        new Followed("mutatingadmissionpolicies", Observer.of(mutations::put, mutations::remove)),
+        new Followed("mutatingadmissionpolicybindings", Observer.of(mutations::bind, mutations::unbind)),
         new Followed("mutatingwebhookconfigurations", Observer.of(mutating::put, mutating::remove)),
         new Followed("validatingwebhookconfigurations", Observer.of(validating::put, validating::remove)),
         new Followed(PolicyKeeper.PLURAL, new PolicyKeeper(policies, new TypeCheck(catalog::registry), lookup)),
         new Followed("validatingadmissionpolicybindings", Observer.of(policies::bind, policies::unbind)))) {
-      synced.add(parts.add(Follower.of(catalog, GROUP, each.plural(), each.observer())).synced());
+      if (catalog.stored(GROUP, each.plural()).isPresent()) {
+        synced.add(parts.add(Follower.of(catalog, GROUP, each.plural(), each.observer())).synced());
+      }
     }
     return CompletableFuture.allOf(synced.toArray(CompletableFuture[]::new));
   }

@@ -12,7 +12,12 @@ public final class ExtensionColumns {
       Column.number("Validations", row -> row.at("spec", "validations").size()),
       Column.text("ParamKind", row -> parameter(row.at("spec", "paramKind"))),
       Column.AGE);
-  public static final Tables VALIDATING_ADMISSION_POLICY_BINDING = Tables.of(
+  public static final Tables MUTATING_ADMISSION_POLICY = Tables.of(
+      Column.NAME,
+      Column.number("Mutations", row -> row.at("spec", "mutations").size()),
+      Column.text("ParamKind", row -> parameter(row.at("spec", "paramKind"))),
+      Column.AGE);
+  public static final Tables ADMISSION_POLICY_BINDING = Tables.of(
       Column.NAME,
       Column.field("PolicyName", "", "spec", "policyName"),
       Column.text("ParamRef", ExtensionColumns::reference),

@@ -84,7 +84,7 @@ public final class DeviceSelector {
 
   private static Language language(Release release) {
     return LANGUAGES.computeIfAbsent(release, _ -> new Language(Map.of(DEVICE, type(release)), release,
-        builder -> builder.addCompilerLibraries(CelExtensions.bindings())));
+        builder -> builder.addCompilerLibraries(CelExtensions.bindings()), false));
   }
 
   private static Declared type(Release release) {

@@ -28,6 +28,8 @@ public final class Language {
   /** What only some kinds of expressions have. */
   private final UnaryOperator<CelBuilder> additions;
 
+  private final boolean mutations;
+  private final CelTypeProvider types;
   private final Cel cel;
 
   /** The types of these variables are known when expressions are evaluated, not before. */
@@ -37,16 +39,23 @@ public final class Language {
 
   /** With all libraries, as stored expressions need them whichever release is emulated. */
   public Language(Map<String, Declared> variables) {
-    this(variables, Release.LATEST, UnaryOperator.identity());
+    this(variables, Release.LATEST);
   }
 
-  Language(Map<String, Declared> variables, Release release, UnaryOperator<CelBuilder> additions) {
+  /** With only the libraries that the release accepts in new expressions. */
+  public Language(Map<String, Declared> variables, Release release) {
+    this(variables, release, UnaryOperator.identity(), false);
+  }
+
+  Language(Map<String, Declared> variables, Release release, UnaryOperator<CelBuilder> additions, boolean mutations) {
+    this.mutations = mutations;
     this.variables = Map.copyOf(variables);
     this.release = release;
     this.additions = additions;
     var objects = new HashMap<String, CelType>();
     variables.values().forEach(variable -> variable.objects(objects::put));
-    var builder = Libraries.of(release).toCelBuilder().setTypeProvider(new Objects(ImmutableMap.copyOf(objects)));
+    this.types = new Objects(ImmutableMap.copyOf(objects));
+    var builder = Libraries.of(release).toCelBuilder().setTypeProvider(types);
     variables.forEach((name, variable) -> builder.addVar(name, variable.type()));
     this.cel = additions.apply(builder).build();
   }
@@ -67,12 +76,21 @@ public final class Language {
   public Language with(Map<String, Declared> more) {
     var all = new LinkedHashMap<>(variables);
     all.putAll(more);
-    return new Language(all, release, additions);
+    return new Language(all, release, additions, mutations);
+  }
+
+  /** With the types {@code Object} and {@code JSONPatch}, for the expressions of a mutating policy. */
+  public Language withMutations() {
+    return new Language(variables, release, builder -> MutationTypes.addFunctions(additions.apply(builder)), true);
+  }
+
+  private Cel celFor(String text) {
+    return mutations ? MutationTypes.addTypes(cel.toCelBuilder(), types, text).build() : cel;
   }
 
   /** With only the libraries that this release accepts in new expressions. */
   public Language in(Release other) {
-    return other == release ? this : new Language(variables, other, additions);
+    return other == release ? this : new Language(variables, other, additions, mutations);
   }
 
   /**
@@ -82,9 +100,10 @@ public final class Language {
    */
   public Expression compile(String text) {
     try {
-      var expression = checked(text);
+      var own = celFor(text);
+      var expression = checked(own, text);
       Matching.checkLiterals(expression);
-      var program = cel.createProgram(expression);
+      var program = own.createProgram(expression);
       return new Expression(text, (values, meter) -> program.trace(values, meter));
     } catch (CelEvaluationException wrong) {
       throw new BadExpression(String.valueOf(wrong.getMessage()));
@@ -108,10 +127,10 @@ public final class Language {
    * @throws BadExpression when it is none, with the place of the error
    */
   public Outline examine(String text) {
-    return new Outline(checked(text));
+    return new Outline(checked(celFor(text), text));
   }
 
-  private CelAbstractSyntaxTree checked(String text) {
+  private static CelAbstractSyntaxTree checked(Cel cel, String text) {
     try {
       return cel.compile(text).getAst();
     } catch (CelValidationException wrong) {

@@ -42,6 +42,13 @@ final class Libraries {
         .addFunctionBindings(functions.bindings())
         .addFunctionBindings(Matching.bindings())
         .addFunctionBindings(Equality.bindings());
+    if (release.has(Feature.CEL_TWO_VARIABLE_COMPREHENSIONS)) {
+      builder.addCompilerLibraries(CelExtensions.comprehensions()).addRuntimeLibraries(CelExtensions.comprehensions());
+    }
+    if (release.has(Feature.CEL_LISTS)) {
+      var lists = CelExtensions.lists(EnumSet.complementOf(EnumSet.copyOf(LongLists.REPLACED)));
+      builder.addCompilerLibraries(lists).addRuntimeLibraries(lists);
+    }
     return builder.build();
   }
 
@@ -58,6 +65,9 @@ final class Libraries {
     AuthorityFunctions.add(functions);
     if (release.has(Feature.CEL_SEMVER)) {
       SemverFunctions.add(functions);
+    }
+    if (release.has(Feature.CEL_LISTS)) {
+      LongLists.add(functions);
     }
     return functions;
   }

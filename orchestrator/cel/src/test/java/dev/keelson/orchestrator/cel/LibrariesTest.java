@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.release.Release;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -20,12 +21,13 @@ final class LibrariesTest {
       """);
   private static final Object SELF =
       Values.of(Yaml.node("{e: '', 'n': 3, l: [x, 'y'], f: [1.5], d: [9s, 1m]}"), SCHEMA);
-  private static final Language LANGUAGE = new Language(Set.of("self"));
+  private static final Language LATEST = new Language(Set.of("self"));
+  private static final Language LANGUAGE = LATEST.in(Release.V1_32);
 
-  private static String outcome(String text) {
+  private static String outcome(Language language, String text) {
     Expression expression;
     try {
-      expression = LANGUAGE.compile(text);
+      expression = language.compile(text);
     } catch (BadExpression _) {
       return "refused";
     }
@@ -39,7 +41,20 @@ final class LibrariesTest {
   @ParameterizedTest(name = "{1}")
   @CsvFileSource(resources = "libraries.tsv", delimiter = '\t', quoteCharacter = '`')
   void outcomes_are_those_of_kubernetes(String outcome, String expression) {
-    assertEquals(outcome, outcome(expression), expression);
+    assertEquals(outcome, outcome(LANGUAGE, expression), expression);
+    if (!outcome.equals("refused")) {
+      assertEquals(outcome, outcome(LATEST, expression), expression);
+    }
+  }
+
+  /** The outcomes up to 1.34 are those of kube-apiserver 1.34.3. */
+  @ParameterizedTest(name = "{2}")
+  @CsvFileSource(resources = "newer-libraries.tsv", delimiter = '\t', quoteCharacter = '`')
+  void a_library_is_available_from_its_release_on(Release since, String outcome, String expression) {
+    var before = Release.parse("1." + (since.minor() - 1));
+    assertEquals("refused", outcome(LATEST.in(before), expression));
+    assertEquals(outcome, outcome(LATEST.in(since), expression));
+    assertEquals(outcome, outcome(LATEST, expression));
   }
 
   @Test

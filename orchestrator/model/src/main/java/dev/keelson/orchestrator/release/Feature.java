@@ -55,7 +55,9 @@ public enum Feature {
   MUTATING_ADMISSION_POLICY(V1_36),
 
   // CEL libraries. They have no gates: new expressions may use one a release after it was added.
+  CEL_TWO_VARIABLE_COMPREHENSIONS(V1_33),
   CEL_SEMVER(V1_34),
+  CEL_LISTS(V1_35),
 
   // Access and the server itself
   TOKEN_REQUEST_SERVICE_ACCOUNT_UID_VALIDATION(V1_34),

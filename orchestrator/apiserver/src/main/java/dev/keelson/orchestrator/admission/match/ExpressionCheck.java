@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.admission.match;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.Language;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,13 +20,13 @@ public final class ExpressionCheck {
    *
    * @param old missing when the configuration is new; if it has the same conditions, they are not judged again
    */
-  public static List<FieldError> ofWebhooks(JsonNode configuration, JsonNode old) {
+  public static List<FieldError> ofWebhooks(JsonNode configuration, JsonNode old, Release release) {
     var errors = new ArrayList<FieldError>();
     var conditions = conditions(configuration);
     if (!conditions.equals(conditions(old))) {
       for (int i = 0; i < conditions.size(); i++) {
-        errors.addAll(errors(
-            "webhooks[" + i + "]." + CONDITIONS, conditions.get(i), "expression", "bool", Vocabulary.strict()));
+        errors.addAll(errors("webhooks[" + i + "]." + CONDITIONS, conditions.get(i), "expression", "bool",
+            Vocabulary.strict().in(release)));
       }
     }
     return errors;
@@ -50,13 +51,14 @@ public final class ExpressionCheck {
   }
 
   /** Only messages may be left out. */
-  private static Optional<FieldError> error(String path, String expression, String type, Language language) {
+  public static Optional<FieldError> error(String path, String expression, String type, Language language) {
     if (expression.isBlank()) {
       return path.endsWith(".expression") ? Optional.of(FieldError.required(
           path, path.contains(CONDITIONS) ? "" : "expression is not specified")) : Optional.empty();
     }
     try {
-      var result = language.examine(expression).type();
+      var outline = language.examine(expression);
+      var result = type.contains("(") ? outline.fullType() : outline.type();
       return result.equals(type) ? Optional.empty()
           : Optional.of(FieldError.invalid(path, expression, "must evaluate to " + type + " but got " + result));
     } catch (BadExpression wrong) {

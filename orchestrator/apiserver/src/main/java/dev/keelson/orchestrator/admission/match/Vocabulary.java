@@ -37,6 +37,15 @@ public final class Vocabulary {
     return Shared.FREE;
   }
 
+  /** As {@link #free}, for the variables and mutations of mutating policies. */
+  public static Language mutations() {
+    return Mutations.FREE;
+  }
+
+  private static final class Mutations {
+    static final Language FREE = free().withMutations();
+  }
+
   private static Declared object(String name, Map<String, Declared> fields) {
     return Declared.object("kubernetes." + name, fields, 2);
   }

@@ -4,7 +4,8 @@ import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Mutator;
 
 /** The plugins that users configure with objects: webhooks and policies. */
-public record Extensions(Mutator mutatingWebhooks, Checker policies, Checker validatingWebhooks) {
+public record Extensions(
+    Mutator mutatingPolicies, Mutator mutatingWebhooks, Checker policies, Checker validatingWebhooks) {
   /** Without any configuration. */
-  public static final Extensions NONE = new Extensions(_ -> { }, _ -> { }, _ -> { });
+  public static final Extensions NONE = new Extensions(_ -> { }, _ -> { }, _ -> { }, _ -> { });
 }

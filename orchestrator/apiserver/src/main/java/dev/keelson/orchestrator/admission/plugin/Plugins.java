@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** All plugins, in kube-apiserver's order. */
 public final class Plugins {
   /** Plugins of kube-apiserver that need no code here: they admit everything, or are implemented elsewhere. */
-  private static final Set<String> NAMES_ONLY = Set.of("AlwaysAdmit", "MutatingAdmissionPolicy");
+  private static final Set<String> NAMES_ONLY = Set.of("AlwaysAdmit");
 
   private Plugins() {}
 
@@ -77,6 +77,8 @@ public final class Plugins {
         Plugin.checking("NodeDeclaredFeatureValidator", new NodeDeclaredFeatureValidator(lookup))
             .since(Release.V1_33, release),
         Plugin.checking("PodResizeValidator", new PodResizeValidator(lookup)).since(Release.V1_36, release),
+        Plugin.mutating("MutatingAdmissionPolicy", extensions.mutatingPolicies())
+            .since(Feature.MUTATING_ADMISSION_POLICY.since(), release),
         Plugin.mutating("MutatingAdmissionWebhook", extensions.mutatingWebhooks()),
         Plugin.checking("ValidatingAdmissionPolicy", extensions.policies()),
         Plugin.checking("ValidatingAdmissionWebhook", extensions.validatingWebhooks()),

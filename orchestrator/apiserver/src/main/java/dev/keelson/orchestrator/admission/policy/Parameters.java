@@ -18,11 +18,11 @@ record Parameters(Lookup lookup) {
   record Found(List<Optional<ObjectNode>> found, boolean isMissing) {}
 
   /** @param namespace of the write; parameters are there, unless the reference names another one */
-  Found of(Policy policy, JsonNode reference, String namespace) {
-    if (!policy.paramKind().isObject() || !reference.isObject()) {
+  Found of(JsonNode kind, JsonNode reference, String namespace) {
+    if (!kind.isObject() || !reference.isObject()) {
       return new Found(List.of(Optional.empty()), false);
     }
-    var found = find(policy.paramKind(), reference, reference.path("namespace").asText(namespace));
+    var found = find(kind, reference, reference.path("namespace").asText(namespace));
     boolean required = !reference.path("parameterNotFoundAction").asText().equals("Allow");
     return new Found(found.stream().map(Optional::of).toList(), found.isEmpty() && required);
   }

@@ -75,7 +75,7 @@ public final class Policies implements Checker {
     if (!namespace.isEmpty()) {
       circumstances.put("namespaceObject", EvaluationContext.value(lookup.find("", "namespaces", "", namespace)));
     }
-    var parameters = new Parameters(lookup).of(policy, binding.path("spec").path("paramRef"), namespace);
+    var parameters = new Parameters(lookup).of(policy.paramKind(), binding.path("spec").path("paramRef"), namespace);
     if (parameters.isMissing()) {
       answer(review, policy, binding, 0, "failed to configure binding: no params found for policy binding with"
           + " `Deny` parameterNotFoundAction", "Invalid");

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.admission.match.Vocabulary;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.Language;
 import dev.keelson.orchestrator.cel.type.Declared;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,22 +26,58 @@ public final class PolicyExpressions {
    *
    * @param old missing when the policy is new; what it says as well is not judged again
    */
-  public static List<FieldError> errors(JsonNode policy, JsonNode old) {
+  public static List<FieldError> errors(JsonNode policy, JsonNode old, Release release) {
     var expressions = new PolicyExpressions(policy.path("spec"));
     if (!policy.path("spec").equals(old.path("spec"))) {
-      expressions.check();
+      expressions.validations(release);
     }
     return expressions.errors;
   }
 
-  private void check() {
+  /** The same for a MutatingAdmissionPolicy. */
+  public static List<FieldError> ofMutating(JsonNode policy, JsonNode old, Release release) {
+    var expressions = new PolicyExpressions(policy.path("spec"));
+    if (!policy.path("spec").equals(old.path("spec"))) {
+      expressions.mutations(release);
+    }
+    return expressions.errors;
+  }
+
+  private void validations(Release release) {
     if (spec.path("validations").isEmpty() && spec.path("auditAnnotations").isEmpty()) {
       errors.add(FieldError.required("spec.validations",
           "validations or auditAnnotations must contain at least one item"));
     }
+    var language = variables(conditions(release));
+    check("validations", "expression", "bool", language);
+    check("validations", "messageExpression", "string", language);
+  }
+
+  private void mutations(Release release) {
+    var language = variables(conditions(release).withMutations());
+    for (int i = 0; i < spec.path("mutations").size(); i++) {
+      var mutation = spec.path("mutations").get(i);
+      boolean json = mutation.path("patchType").asText().equals("JSONPatch");
+      var field = json ? "jsonPatch" : "applyConfiguration";
+      if (mutation.has(field)) {
+        ExpressionCheck.error("spec.mutations[" + i + "]." + field + ".expression",
+            mutation.path(field).path("expression").asText(), json ? "list(JSONPatch)" : "Object", language)
+            .ifPresent(errors::add);
+      }
+    }
+  }
+
+  /** Checks the match conditions, and returns their language. */
+  private Language conditions(Release release) {
+    var strict = Vocabulary.strict().in(release);
     var language = spec.path("paramKind").isObject()
-        ? Vocabulary.strict().with(Map.of(Vocabulary.PARAMETERS, Declared.ANY)) : Vocabulary.strict();
+        ? strict.with(Map.of(Vocabulary.PARAMETERS, Declared.ANY)) : strict;
     check("matchConditions", "expression", "bool", language);
+    return language;
+  }
+
+  /** Checks the variables, and returns the language that has them. */
+  private Language variables(Language language) {
     var variables = new Variables(language);
     for (int i = 0; i < spec.path("variables").size(); i++) {
       var variable = spec.path("variables").get(i);
@@ -51,8 +88,7 @@ public final class PolicyExpressions {
             "spec.variables[" + i + "].expression", variable.path("expression").asText(), wrong));
       }
     }
-    check("validations", "expression", "bool", variables.language());
-    check("validations", "messageExpression", "string", variables.language());
+    return variables.language();
   }
 
   private void check(String list, String field, String type, Language language) {

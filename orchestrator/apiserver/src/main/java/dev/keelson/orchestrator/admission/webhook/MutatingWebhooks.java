@@ -20,8 +20,8 @@ import java.util.function.BiFunction;
 
 /**
  * Calls the mutating webhooks one after another; each sees the changes of the previous ones. If one has changed the
- * object, a second and last pass follows: the built-in plugins, then each webhook with {@code reinvocationPolicy:
- * IfNeeded} that has missed a change.
+ * object, a second and last pass follows: the built-in plugins and policies, then each webhook with {@code
+ * reinvocationPolicy: IfNeeded} that has missed a change.
  */
 public final class MutatingWebhooks implements Mutator {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -39,11 +39,11 @@ public final class MutatingWebhooks implements Mutator {
 
   @Override
   public void mutate(Review review) {
-    mutate(review, () -> { });
+    firstPass(review).finish();
   }
 
   @Override
-  public void mutate(Review review, Runnable earlier) {
+  public FirstPass firstPass(Review review) {
     var invoked = new ArrayList<Invoked>();
     int changes = 0;
     int index = -1;
@@ -57,11 +57,10 @@ public final class MutatingWebhooks implements Mutator {
         }
       }
     }
-    if (changes > 0) {
-      var before = review.object().orElseThrow().deepCopy();
-      earlier.run();
-      reinvoke(review, invoked, changes + (Trees.same(before, review.object().orElseThrow()) ? 0 : 1));
-    }
+    int own = changes;
+    var left = review.object().filter(_ -> !invoked.isEmpty()).map(ObjectNode::deepCopy);
+    return new FirstPass(own > 0, () -> left.ifPresent(before ->
+        reinvoke(review, invoked, own + (Trees.same(before, review.object().orElseThrow()) ? 0 : 1))));
   }
 
   /** @param changes how often the object had changed when the webhook left it */

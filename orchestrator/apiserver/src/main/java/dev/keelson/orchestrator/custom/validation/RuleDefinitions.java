@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.cel.Language;
 import dev.keelson.orchestrator.cel.Outline;
 import dev.keelson.orchestrator.cel.type.Declared;
 import dev.keelson.orchestrator.cel.type.SchemaTypes;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,12 +35,8 @@ final class RuleDefinitions {
 
   private final List<FieldError> errors = new ArrayList<>();
   private final List<Costly> costly = new ArrayList<>();
+  private final Language libraries;
   private long total;
-
-  /** Made once for all: it takes long. */
-  private static final class Shared {
-    static final Language LANGUAGE = new Language(Map.of());
-  }
 
   private record Costly(String path, long cost) {}
 
@@ -57,14 +54,16 @@ final class RuleDefinitions {
     }
   }
 
-  private RuleDefinitions() {}
+  private RuleDefinitions(Release release) {
+    libraries = new Language(Map.of(), release);
+  }
 
   /** What is wrong with the rules of a schema that is structural. */
-  static List<FieldError> errors(String path, JsonNode schema) {
+  static List<FieldError> errors(String path, JsonNode schema, Release release) {
     if (!ObjectRules.any(schema)) {
       return List.of();
     }
-    var definitions = new RuleDefinitions();
+    var definitions = new RuleDefinitions(release);
     definitions.node(new Place(path, Optional.of(1L), true, ""), schema);
     definitions.checkTotalCost(path);
     return definitions.errors;
@@ -96,7 +95,7 @@ final class RuleDefinitions {
   }
 
   private void rules(Place place, JsonNode rules, Declared type) {
-    var language = Shared.LANGUAGE.with(Map.of(SELF, type, OLD, type));
+    var language = libraries.with(Map.of(SELF, type, OLD, type));
     for (int i = 0; i < rules.size(); i++) {
       var rule = rules.get(i);
       var path = place.path() + "." + RULES + "[" + i + "]";

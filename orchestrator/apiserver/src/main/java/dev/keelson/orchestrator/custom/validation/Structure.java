@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.custom.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ public final class Structure {
    *
    * @param old missing when the definition is new
    */
-  public static List<FieldError> errors(JsonNode definition, JsonNode old) {
+  public static List<FieldError> errors(JsonNode definition, JsonNode old, Release release) {
     var structure = new Structure();
     var versions = definition.path("spec").path("versions");
     for (int i = 0; i < versions.size(); i++) {
@@ -31,7 +32,7 @@ public final class Structure {
         int before = structure.errors.size();
         structure.root(path, schema);
         if (structure.errors.size() == before && !isStored(schema, old)) {
-          structure.errors.addAll(RuleDefinitions.errors(path, schema));
+          structure.errors.addAll(RuleDefinitions.errors(path, schema, release));
         }
       }
     }

@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.admission.FakeLookup;
 import dev.keelson.orchestrator.admission.Reviews;
 import dev.keelson.orchestrator.authz.Decision;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.schema.Schema;
@@ -129,7 +130,7 @@ final class PoliciesTest {
     asked.put(policy);
     asked.bind(Yaml.object("{metadata: {name: b}, spec: {policyName: q, validationActions: [Deny]}}"));
     assertEquals(refusal, refusal(asked, "a", "{}"));
-    assertEquals(List.of(), PolicyExpressions.errors(policy, MissingNode.getInstance()));
+    assertEquals(List.of(), PolicyExpressions.errors(policy, MissingNode.getInstance(), Release.V1_32));
   }
 
   @ParameterizedTest
@@ -163,7 +164,8 @@ final class PoliciesTest {
   void expressions_are_checked_when_they_are_written(String expression, String error) {
     var policy = saying("{spec: {}}", expression);
     assertEquals("spec.validations[0].expression: Invalid value: \"" + expression + "\": " + error,
-        PolicyExpressions.errors(policy, MissingNode.getInstance()).getFirst().text().lines().findFirst().orElse(""));
+        PolicyExpressions.errors(policy, MissingNode.getInstance(), Release.V1_32).getFirst().text()
+            .lines().findFirst().orElse(""));
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ final class StructureTest {
   }
 
   private static List<String> errors(JsonNode definition, JsonNode old) {
-    return Structure.errors(definition, old).stream().map(FieldError::text)
+    return Structure.errors(definition, old, Release.V1_32).stream().map(FieldError::text)
         .map(text -> text.lines().findFirst().orElseThrow().replace(PATH, "").replace(ADVICE, "")
             .replaceFirst("apiextensions.ValidationRule\\{.*}:", "RULE:")).toList();
   }

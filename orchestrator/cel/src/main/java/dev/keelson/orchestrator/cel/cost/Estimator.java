@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +30,9 @@ public final class Estimator {
   private static final Set<CelKind> WITH_FIELDS = Set.of(CelKind.MAP, CelKind.STRUCT, CelKind.TYPE_PARAM);
   private static final Set<String> ACCUMULATORS = Set.of("@result", "__result__");
 
+  /** The loop variable of a comprehension that only gives a value a name, as {@code cel.bind} does. */
+  private static final String UNUSED = "#unused";
+
   private final CelAbstractSyntaxTree ast;
   private final Declared root;
   private final Map<Long, Range> sizes = new HashMap<>();
@@ -36,8 +40,11 @@ public final class Estimator {
   /** From a variable to a value in it, by the expression that names it. */
   private final Map<Long, List<String>> paths = new HashMap<>();
 
-  /** What variables of macros go over; the innermost first. */
-  private final Map<String, Deque<CelExpr>> ranges = new HashMap<>();
+  /** What the variables of macros stand for; the innermost first. */
+  private final Map<String, Deque<Local>> locals = new HashMap<>();
+
+  /** {@code size} is present where the path does not give it. */
+  private record Local(List<String> path, Optional<Range> size) {}
 
   private Estimator(CelAbstractSyntaxTree ast, Declared root) {
     this.ast = ast;
@@ -57,7 +64,9 @@ public final class Estimator {
     return switch (expr.getKind()) {
       case NOT_SET, CONSTANT -> Range.NOTHING;
       case IDENT -> {
-        paths.put(expr.id(), path(expr.ident().name()));
+        var local = locals.getOrDefault(expr.ident().name(), new ArrayDeque<>()).peek();
+        paths.put(expr.id(), local == null ? List.of(expr.ident().name()) : local.path());
+        Optional.ofNullable(local).flatMap(Local::size).ifPresent(size -> sizes.put(expr.id(), size));
         yield Range.ONE;
       }
       case SELECT -> select(expr);
@@ -75,13 +84,18 @@ public final class Estimator {
     return parts.map(this::cost).reduce(Range.NOTHING, Range::plus);
   }
 
-  private List<String> path(String variable) {
-    var range = ranges.getOrDefault(variable, new ArrayDeque<>()).peek();
-    if (range == null) {
-      return List.of(variable);
-    }
+  /** A variable that goes over a list or a map, with the step that leads to its values in each case. */
+  private Local element(CelExpr range, String inList, String inMap) {
     boolean list = kind(range) == CelKind.LIST;
-    return list || kind(range) == CelKind.MAP ? and(pathOf(range), list ? "@items" : "@keys") : List.of();
+    return new Local(list || kind(range) == CelKind.MAP ? and(pathOf(range), list ? inList : inMap) : List.of(),
+        Optional.empty());
+  }
+
+  private Range within(Map<String, Local> scope, Supplier<Range> estimate) {
+    scope.forEach((name, local) -> locals.computeIfAbsent(name, _ -> new ArrayDeque<>()).push(local));
+    var cost = estimate.get();
+    scope.keySet().forEach(name -> locals.computeIfAbsent(name, _ -> new ArrayDeque<>()).pop());
+    return cost;
   }
 
   private static List<String> and(List<String> path, String step) {
@@ -143,7 +157,8 @@ public final class Estimator {
       case "conditional" -> Estimate.of(costs.getFirst().plus(costs.get(1).or(costs.get(2))),
           call.size(1).or(call.size(2)));
       default -> {
-        var own = KubernetesCalls.of(call).orElseGet(() -> StandardCalls.of(overload, call));
+        var own = KubernetesCalls.of(call).or(() -> ListCalls.of(call))
+            .orElseGet(() -> StandardCalls.of(overload, call));
         yield new Estimate(costs.stream().reduce(own.cost(), Range::plus), own.size());
       }
     };
@@ -152,13 +167,24 @@ public final class Estimator {
   private Range comprehension(CelExpr expr) {
     var loop = expr.comprehension();
     var cost = cost(loop.iterRange()).plus(cost(loop.accuInit()));
-    var scope = ranges.computeIfAbsent(loop.iterVar(), _ -> new ArrayDeque<>());
-    scope.push(loop.iterRange());
-    var round = cost(loop.loopCondition()).plus(cost(loop.loopStep()));
-    scope.pop();
+    if (loop.iterVar().equals(UNUSED) && !isOfOptional(loop.accuInit())) {
+      var bound = new Local(known(loop.accuInit()), Optional.of(size(loop.accuInit())));
+      var body = within(Map.of(loop.accuVar(), bound), () -> cost(loop.result()));
+      sizes.put(expr.id(), size(loop.result()));
+      return cost.plus(body);
+    }
+    var scope = loop.iterVar2().isEmpty() ? Map.of(loop.iterVar(), element(loop.iterRange(), "@items", "@keys"))
+        : Map.of(loop.iterVar(), element(loop.iterRange(), "@indices", "@keys"),
+            loop.iterVar2(), element(loop.iterRange(), "@items", "@values"));
+    var round = within(scope, () -> cost(loop.loopCondition()).plus(cost(loop.loopStep())));
     var rounds = size(loop.iterRange());
     sizes.put(expr.id(), rounds);
     return cost.plus(cost(loop.result())).plus(rounds.times(round));
+  }
+
+  /** {@code optMap} also binds a name, but keeps the estimate that it has in Kubernetes 1.32. */
+  private static boolean isOfOptional(CelExpr value) {
+    return value.getKind() == CelExpr.ExprKind.Kind.CALL && value.call().function().equals("value");
   }
 
   private Operand operand(CelExpr expr) {

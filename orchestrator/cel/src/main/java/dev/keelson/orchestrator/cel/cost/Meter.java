@@ -71,7 +71,8 @@ public final class Meter implements CelEvaluationListener {
       case "check" -> Units.AUTHORIZATION;
       case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" -> traversal(argument(call, 0));
       case "startsWith", "endsWith", "bytes", "url", "lowerAscii", "upperAscii", "substring", "trim", "cidr", "isIP",
-          "isCIDR", "ip", "quantity", "isQuantity", "semver", "isSemver", "format" -> characters(size(argument(call, 0)));
+          "isCIDR", "ip", "quantity", "isQuantity", "semver", "isSemver", "format" ->
+          characters(size(argument(call, 0)));
       case "replace", "split", "ip.isCanonical" -> characters(2 * size(argument(call, 0)));
       case "join" -> characters(2 * size(result));
       case "find", "findAll", "matches" -> LongMath.saturatedMultiply(characters(1 + size(argument(call, 0))),
@@ -80,6 +81,10 @@ public final class Meter implements CelEvaluationListener {
           LongMath.saturatedMultiply(characters(size(argument(call, 0))), characters(size(argument(call, 1))));
       case "sets.contains", "sets.intersects" -> LongMath.saturatedAdd(1, pairs(call));
       case "sets.equivalent" -> LongMath.saturatedAdd(1, LongMath.saturatedMultiply(2, pairs(call)));
+      case "lists.range", "slice", "flatten" -> Units.NEW_LIST + 1 + size(result);
+      case "reverse" -> result instanceof Collection<?> list ? Units.NEW_LIST + 1 + list.size() : 1;
+      case "distinct", "sort", "@sortByAssociatedKeys" ->
+          Units.NEW_LIST + 1 + 2 * size(argument(call, 0)) * size(argument(call, 0));
       case "@in" -> argument(call, 1) instanceof Collection<?> list ? list.size() : 1;
       case "_+_" -> result instanceof String || result instanceof CelByteString ? characters(size(result)) : 1;
       case "_==_", "_!=_", "_<_", "_<=_", "_>_", "_>=_" ->

@@ -17,6 +17,8 @@ public final class AccessRules {
   public static final KindRules WEBHOOKS = KindRules.of(Webhooks::check);
   public static final KindRules ADMISSION_POLICY = KindRules.of(AdmissionPolicies::policy);
   public static final KindRules ADMISSION_POLICY_BINDING = KindRules.of(AdmissionPolicies::binding);
+  public static final KindRules MUTATING_POLICY = KindRules.of(MutatingPolicies::policy);
+  public static final KindRules MUTATING_POLICY_BINDING = KindRules.of(MutatingPolicies::binding);
   public static final KindRules API_SERVICE = KindRules.of(Extensions::service);
   public static final KindRules CUSTOM_RESOURCE_DEFINITION =
       KindRules.of(Extensions::definition, Extensions::definitionChanged);

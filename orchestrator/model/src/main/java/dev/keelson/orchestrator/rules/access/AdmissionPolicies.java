@@ -33,7 +33,12 @@ final class AdmissionPolicies {
   }
 
   static void binding(FieldValue binding) {
-    var spec = binding.at("spec");
+    reference(binding.at("spec"));
+    actions(binding.at("spec", "validationActions"));
+  }
+
+  /** What the bindings of both kinds of policies have. */
+  static void reference(FieldValue spec) {
     var name = spec.at("policyName");
     if (name.blank()) {
       name.required("");
@@ -44,7 +49,6 @@ final class AdmissionPolicies {
       parameters(spec.at("paramRef"));
     }
     resources(spec.at("matchResources"));
-    actions(spec.at("validationActions"));
   }
 
   private static void resources(FieldValue match) {

@@ -1,0 +1,43 @@
+package dev.keelson.orchestrator.admission.match;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.codec.Codec;
+import dev.keelson.orchestrator.codec.Decoded;
+import dev.keelson.orchestrator.codec.Target;
+import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.schema.Schema;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** Reads what a webhook or a policy has made of an object, as if a client had sent it. */
+public final class PatchedObjects {
+  private final Schema schema;
+  private final Codec codec;
+  private final BiConsumer<Resource, ObjectNode> defaults;
+
+  public PatchedObjects(Schema schema, BiConsumer<Resource, ObjectNode> defaults) {
+    this.schema = schema;
+    this.codec = new Codec(schema);
+    this.defaults = defaults;
+  }
+
+  /** A subresource may have an object of another kind, such as a Scale. Empty if that kind is unknown. */
+  public Optional<Target> target(Resource resource, ObjectNode object) {
+    var apiVersion = object.path("apiVersion").asText();
+    var kind = object.path("kind").asText();
+    return kind.equals(resource.kind())
+        ? Optional.of(new Target(resource.version().toString(), kind, resource.shape()))
+        : schema.kind(apiVersion, kind).map(own -> new Target(apiVersion, kind, own.shape()));
+  }
+
+  /** Only the resource's own kind has defaults. */
+  public Decoded read(Resource resource, ObjectNode object) {
+    var read = target(resource, object).map(target -> codec.decode(object, target))
+        .orElseGet(() -> new Decoded(object, List.of()));
+    if (object.path("kind").asText().equals(resource.kind())) {
+      defaults.accept(resource, read.object());
+    }
+    return read;
+  }
+}

@@ -1,0 +1,165 @@
+package dev.keelson.orchestrator.admission.policy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.admission.Lookup;
+import dev.keelson.orchestrator.admission.Mutator;
+import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.admission.match.ConvertedReview;
+import dev.keelson.orchestrator.admission.match.EvaluationContext;
+import dev.keelson.orchestrator.admission.match.ExemptWrites;
+import dev.keelson.orchestrator.admission.match.MatchScope;
+import dev.keelson.orchestrator.admission.match.PatchedObjects;
+import dev.keelson.orchestrator.admission.policy.BoundMutations.Bound;
+import dev.keelson.orchestrator.authz.Authorizer;
+import dev.keelson.orchestrator.cel.BadExpression;
+import dev.keelson.orchestrator.cel.Budget;
+import dev.keelson.orchestrator.codec.Target;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.schema.AnyShape;
+import dev.keelson.orchestrator.schema.Shape;
+import dev.keelson.orchestrator.status.Cause;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.value.Trees;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Applies the mutating policies to writes; each mutation sees the changes of the previous ones. In a second pass, a
+ * policy with {@code reinvocationPolicy: IfNeeded} is applied again if the object has changed since its first.
+ */
+public final class MutatingPolicies implements Mutator {
+  private static final FirstPass NOTHING = new FirstPass(false, () -> { });
+
+  private final BoundMutations mutations;
+  private final Lookup lookup;
+  private final Authorizer authorizer;
+  private final PatchedObjects objects;
+
+  /** A bound policy with one of its parameter objects. */
+  private record Invocation(Bound bound, Optional<ObjectNode> parameters) {}
+
+  /** {@code left} is the object as the invocation has left it. */
+  private record Invoked(Invocation invocation, ObjectNode left) {}
+
+  public MutatingPolicies(BoundMutations mutations, Lookup lookup, Authorizer authorizer, PatchedObjects objects) {
+    this.mutations = mutations;
+    this.lookup = lookup;
+    this.authorizer = authorizer;
+    this.objects = objects;
+  }
+
+  @Override
+  public void mutate(Review review) {
+    firstPass(review).finish();
+  }
+
+  @Override
+  public FirstPass firstPass(Review review) {
+    if (mutations.isEmpty() || review.object().isEmpty() || ExemptWrites.fromPolicies(review)) {
+      return NOTHING;
+    }
+    // As in Kubernetes, rules and selectors see the object before any policy has changed it.
+    var invocations = mutations.all().stream().filter(bound -> form(bound, review).isPresent())
+        .flatMap(bound -> invocations(bound, review).stream()).toList();
+    if (invocations.isEmpty()) {
+      return NOTHING;
+    }
+    var object = review.object().get();
+    var before = object.deepCopy();
+    var forms = invocations.stream().map(each -> form(each.bound(), review).orElseThrow()).toList();
+    var invoked = new ArrayList<Invoked>();
+    for (int i = 0; i < invocations.size(); i++) {
+      var invocation = invocations.get(i);
+      if (invoke(invocation, forms.get(i), review) && invocation.bound().policy().reinvoked()) {
+        invoked.add(new Invoked(invocation, object.deepCopy()));
+      }
+    }
+    return new FirstPass(!Trees.same(before, object), () -> invoked.forEach(each ->
+        form(each.invocation().bound(), review).filter(_ -> !Trees.same(each.left(), object))
+            .ifPresent(form -> invoke(each.invocation(), form, review))));
+  }
+
+  private Optional<Resource> form(Bound bound, Review review) {
+    return bound.policy().interest().of(review, lookup).filter(_ ->
+        MatchScope.ofResources(bound.binding().path("spec").path("matchResources")).of(review, lookup).isPresent());
+  }
+
+  private List<Invocation> invocations(Bound bound, Review review) {
+    var parameters = new Parameters(lookup)
+        .of(bound.policy().paramKind(), bound.binding().path("spec").path("paramRef"), review.subject().namespace());
+    if (parameters.isMissing()) {
+      fail(bound, review, Reason.FORBIDDEN, "failed to configure binding: no params found for policy binding with"
+          + " `Deny` parameterNotFoundAction");
+    }
+    return parameters.found().stream().map(each -> new Invocation(bound, each)).toList();
+  }
+
+  /** Returns whether the match conditions hold. */
+  private boolean invoke(Invocation invocation, Resource form, Review review) {
+    var policy = invocation.bound().policy();
+    var seen = ConvertedReview.as(form, review, lookup.forms());
+    var variables = EvaluationContext.of(seen, authorizer);
+    variables.put("params", EvaluationContext.value(invocation.parameters()));
+    var namespace = review.subject().namespace();
+    if (!namespace.isEmpty() && !review.subject().resource().qualified().equals("namespaces")) {
+      variables.put("namespaceObject", EvaluationContext.value(lookup.sure("", "namespaces", "", namespace)));
+    }
+    try {
+      variables.put("variables", new LazyVariables(policy.variables(), variables, new Budget(Budget.CONDITIONS)));
+      if (!policy.conditions().hold(variables)) {
+        return false;
+      }
+    } catch (BadExpression failed) {
+      fail(invocation.bound(), review, Reason.INVALID, failed.text());
+      return false;
+    }
+    var changed = seen.object().orElseThrow();
+    for (var mutation : policy.mutations()) {
+      var budget = new Budget(Budget.RULES);
+      variables.put("object", EvaluationContext.value(Optional.of(changed)));
+      variables.put("variables", new LazyVariables(policy.variables(), variables, budget));
+      try {
+        changed = apply(mutation, form, changed, variables, budget);
+      } catch (BadExpression failed) {
+        fail(invocation.bound(), review, Reason.INVALID, failed.text());
+      }
+    }
+    if (!Trees.same(changed, seen.object().orElseThrow())) {
+      var converted = ConvertedReview.converted(changed, form, review.subject().resource(), lookup.forms());
+      review.object().orElseThrow().removeAll().setAll(converted);
+    }
+    return true;
+  }
+
+  private ObjectNode apply(
+      Mutation mutation, Resource form, ObjectNode object, Map<String, Object> variables, Budget budget) {
+    var shape = objects.target(form, object).<Shape>map(Target::shape).orElse(AnyShape.ANY);
+    var patched = mutation.apply(object, shape, variables, budget);
+    if (!Stream.of("apiVersion", "kind").allMatch(field -> patched.path(field).equals(object.path(field)))) {
+      throw new BadExpression("a mutation may not change apiVersion or kind");
+    }
+    try {
+      var read = objects.read(form, patched.deepCopy());
+      if (!read.problems().isEmpty()) {
+        throw new BadExpression("strict decoding error: " + String.join(", ", read.problems()));
+      }
+      return read.object();
+    } catch (Refusal undecodable) {
+      throw new BadExpression(undecodable.text());
+    }
+  }
+
+  private static void fail(Bound bound, Review review, Reason reason, String why) {
+    if (bound.policy().strict()) {
+      var message = "policy '%s' with binding '%s' denied request: %s"
+          .formatted(bound.policy().name(), Metadata.name(bound.binding()), why);
+      throw new Refusal(reason, Reason.FORBIDDEN.code(), message,
+          review.forbidden(message).details().map(details -> details.with(List.of(new Cause("", message, "")))));
+    }
+  }
+}
