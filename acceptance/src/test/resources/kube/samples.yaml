@@ -58,6 +58,8 @@ Lease: {spec: {holderIdentity: me}}
 RuntimeClass: {handler: h}
 EndpointSlice: {addressType: IPv4, endpoints: [{addresses: [10.1.2.3]}], ports: [{port: 80}]}
 CustomResourceDefinition: {metadata: {name: samples.example.com}, spec: {group: example.com, scope: Cluster, names: {plural: samples, kind: Sample}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}
+MutatingAdmissionPolicy: {spec: {matchConstraints: {resourceRules: [{apiGroups: [example.com], apiVersions: ["*"], resources: [none], operations: [CREATE]}]}, reinvocationPolicy: Never, mutations: [{patchType: ApplyConfiguration, applyConfiguration: {expression: "Object{}"}}]}}
+MutatingAdmissionPolicyBinding: {spec: {policyName: none}}
 MutatingWebhookConfiguration: {webhooks: [{name: none.example.com, clientConfig: {url: "https://127.0.0.1:1"}, sideEffects: None, admissionReviewVersions: [v1]}]}
 ValidatingWebhookConfiguration: {webhooks: [{name: none.example.com, clientConfig: {url: "https://127.0.0.1:1"}, sideEffects: None, admissionReviewVersions: [v1]}]}
 ValidatingAdmissionPolicy: {spec: {matchConstraints: {resourceRules: [{apiGroups: [example.com], apiVersions: ["*"], resources: [none], operations: [CREATE]}]}, validations: [{expression: "true"}]}}
