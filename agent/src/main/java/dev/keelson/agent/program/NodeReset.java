@@ -41,8 +41,8 @@ import java.util.stream.Stream;
 public final class NodeReset {
   /** The entries of a data directory, in the order in which they may be deleted. */
   public static final List<String> DATA_ENTRIES = List.of("containerd", "containerd.log", "containerd.log.1", "pods",
-      "volumes", "devices", "reports", "reserve", "images", "image-pulls", "imported-images.json", "servers.json", "pki",
-      StoredRegistration.UID_FILE, StoredRegistration.REMOVED_FILE, NodeAddress.FALLBACK_FILE,
+      "volumes", "devices", "reports", "reserve", "images", "image-pulls", "imported-images.json", "servers.json",
+      "pki", StoredRegistration.UID_FILE, StoredRegistration.REMOVED_FILE, NodeAddress.FALLBACK_FILE,
       Baseline.FILE + ".new", Baseline.FILE, "lock");
   /** Lets a database in a hostPath volume close its files. */
   private static final Duration POD_GRACE = Duration.ofSeconds(2);
