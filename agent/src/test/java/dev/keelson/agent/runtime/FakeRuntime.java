@@ -41,6 +41,8 @@ import dev.keelson.agent.runtime.cri.proto.StopContainerRequest;
 import dev.keelson.agent.runtime.cri.proto.StopContainerResponse;
 import dev.keelson.agent.runtime.cri.proto.StopPodSandboxRequest;
 import dev.keelson.agent.runtime.cri.proto.StopPodSandboxResponse;
+import dev.keelson.agent.runtime.cri.proto.VersionRequest;
+import dev.keelson.agent.runtime.cri.proto.VersionResponse;
 import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -252,6 +254,11 @@ final class FakeRuntime implements AutoCloseable {
   }
 
   private final class Containers extends RuntimeServiceGrpc.RuntimeServiceImplBase {
+    @Override
+    public void version(VersionRequest request, StreamObserver<VersionResponse> caller) {
+      answer(caller, () -> VersionResponse.newBuilder().setRuntimeName("fake").build());
+    }
+
     @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> caller) {
       answer(caller, () -> request.getVerbose() ? status : status.toBuilder().clearInfo().build());

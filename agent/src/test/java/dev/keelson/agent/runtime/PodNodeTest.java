@@ -22,6 +22,7 @@ import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.StatusResponse;
+import dev.keelson.agent.runtime.gc.KeptContainer;
 import dev.keelson.agent.server.NodePods;
 import dev.keelson.agent.volume.Volumes;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -250,6 +252,20 @@ final class PodNodeTest {
       node.podChanged(Optional.empty(), Optional.of(podWithMount("Enabled")));
       awaitEventWith("volume \"v\" requested recursive read-only mode, but it is not supported by the runtime");
       assertEquals(List.of(), runtime.running().stream().filter(each -> each.startsWith("p1/a/")).toList());
+    }
+  }
+
+  @Test
+  void the_garbage_collector_sees_the_image_of_a_volume_as_used() throws Exception {
+    var pod = pod(1);
+    pod.withArray("/spec/volumes").add(FakeApi.json("{'name': 'v', 'image': {'reference': 'data'}}"));
+    pod.withArray("/spec/containers/0/volumeMounts").add(FakeApi.json("{'name': 'v', 'mountPath': '/v'}"));
+    try (var _ = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
+      node.podChanged(Optional.empty(), Optional.of(pod));
+      await(List.of(pod), "Running");
+      assertEquals(List.of("a"), new CriContents(cri, directory, "pause", Set::of).containers().stream()
+          .filter(container -> container.imageIds().contains("sha256:1")).map(KeptContainer::name).toList());
     }
   }
 

@@ -149,6 +149,13 @@ final class RuntimeConfigTest {
     assertThrows(ConfigFailure.class, () -> Namespaces.of(pod.path("spec"), sandbox(spec), Optional.empty()));
   }
 
+  @ParameterizedTest
+  @CsvSource({"Merge", "Strict"})
+  void the_runtime_gets_the_policy_for_supplemental_groups(String policy) throws Exception {
+    assertEquals(policy, security("{'securityContext': {'supplementalGroupsPolicy': '" + policy + "'},"
+        + " 'containers': [{'name': 'c'}]}", ROOTS).getSupplementalGroupsPolicy().name());
+  }
+
   @Test
   void only_the_pods_own_files_are_relabelled() throws JsonProcessingException, ConfigFailure {
     var pod = pod("{'volumes': [{'name': 's', 'secret': {}}, {'name': 'h', 'hostPath': {}}, {'name': 'v',"
