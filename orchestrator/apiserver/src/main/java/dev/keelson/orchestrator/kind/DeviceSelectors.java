@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Compiles the CEL selectors of device classes and claims. */
+/** Compiles the CEL selectors of device classes and claims, unless they are stored already. */
 final class DeviceSelectors {
   /** Validation refuses longer expressions and lists, which are not worth compiling. */
   private static final int LENGTH_MAX = 10 << 10;
@@ -36,11 +36,10 @@ final class DeviceSelectors {
     return ofRequests(template, old, release, object -> object.at("spec", "spec"));
   }
 
-  /** Requests are immutable, so only those of a new object are compiled. */
   private static List<FieldError> ofRequests(
       JsonNode object, JsonNode old, Release release, UnaryOperator<FieldValue> spec) {
     var errors = new ArrayList<FieldError>();
-    if (old.isMissingNode()) {
+    if (!object.path("spec").equals(old.path("spec"))) {
       first(ITEMS_MAX, spec.apply(FieldValue.of(object, errors, release)).at("devices", "requests")).forEach(each -> {
         first(ALTERNATIVES_MAX, each.at("firstAvailable")).forEach(DeviceSelectors::check);
         check(each.at("exactly"));

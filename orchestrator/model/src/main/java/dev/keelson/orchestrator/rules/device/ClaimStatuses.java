@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.rules.device;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.StatusConditions;
 import dev.keelson.orchestrator.rules.check.Values;
@@ -83,7 +82,7 @@ final class ClaimStatuses {
     for (var device : devices.items()) {
       identity(device);
       if (!allocated.contains(DeviceIds.of(device.node()))) {
-        device.invalid(DeviceIds.of(device.node()), "must be an allocated device in the claim");
+        device.invalid("must be an allocated device in the claim");
       }
       Lists.limit(device.at("conditions"), CONDITIONS_MAX);
       StatusConditions.check(device.at("conditions"));
@@ -97,7 +96,7 @@ final class ClaimStatuses {
     }
     var seen = new HashSet<String>();
     devices.items().stream().filter(device -> !seen.add(DeviceIds.of(device.node())))
-        .forEach(device -> device.at("deviceID").duplicate(TextNode.valueOf(DeviceIds.of(device.node()))));
+        .forEach(device -> device.at("deviceID").duplicate(device.node()));
   }
 
   private static void interfaceAddress(FieldValue address) {

@@ -11,13 +11,13 @@ import java.util.List;
 /** The rules of the kinds of {@code resource.k8s.io}. */
 public final class DeviceRules {
   private static final Change SAME_SPEC = Values.unchanging("spec");
-  private static final List<String> NOT_IN_TEMPLATES = List.of("name", "generateName", "namespace", "selfLink", "uid",
+  private static final List<String> NOT_IN_TEMPLATES = List.of("name", "generateName", "namespace", "selfLink",
       "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds",
       "ownerReferences", "finalizers", "managedFields");
 
   public static final KindRules DEVICE_CLASS = KindRules.of(DeviceRules::deviceClass);
   public static final KindRules RESOURCE_CLAIM =
-      KindRules.of(claim -> ClaimSpecs.check(claim.at("spec"))).changing(SAME_SPEC).status(ClaimStatuses::changed);
+      KindRules.of(claim -> ClaimSpecs.check(claim.at("spec")), SAME_SPEC).status(ClaimStatuses::changed);
   public static final KindRules RESOURCE_CLAIM_TEMPLATE = KindRules.of(DeviceRules::template, SAME_SPEC);
   public static final KindRules RESOURCE_SLICE = KindRules.of(slice -> Slices.check(slice.at("spec")),
       (slice, old) -> Slices.changed(slice.at("spec"), old.at("spec")));
@@ -39,6 +39,9 @@ public final class DeviceRules {
     Metadata.template(metadata.with(template.at("spec").node()));
     NOT_IN_TEMPLATES.stream().map(metadata::at).filter(field -> !field.blank())
         .forEach(field -> field.forbidden("cannot be set"));
+    if (!metadata.at("uid").blank()) {
+      metadata.at("uID").forbidden("cannot be set"); // as Kubernetes spells it here
+    }
     ClaimSpecs.check(template.at("spec", "spec"));
   }
 }
