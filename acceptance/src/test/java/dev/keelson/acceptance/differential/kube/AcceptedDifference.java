@@ -84,7 +84,7 @@ enum AcceptedDifference {
     }
   };
 
-  private static final Pattern GO_STRUCT = Pattern.compile("\\w+ value: \\[?\\{\"[A-Z]\\w*\":");
+  private static final Pattern GO_STRUCT = Pattern.compile("\\w+ value: \\[?\\{(.*?[,{])?\"[A-Z][a-z]\\w*\":");
 
   record Pair(Answer real, Answer ours) {
     Pair map(UnaryOperator<Answer> change) {
