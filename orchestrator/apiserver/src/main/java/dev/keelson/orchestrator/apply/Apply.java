@@ -65,7 +65,7 @@ final class Apply {
   private FieldManagers managers(ObjectNode old) {
     var decoded = Entries.decode(Entries.in(old)).orElseGet(FieldManagers::new);
     if (decoded.isEmpty() && !old.isEmpty()) {
-      var changes = Comparison.of(JsonNodeFactory.instance.objectNode(), live, shape);
+      var changes = Comparison.of(JsonNodeFactory.instance.objectNode(), live, shape).without(writer.ignored());
       new Update(decoded, now)
           .update(changes, new Writer(BEFORE_FIRST_APPLY, writer.apiVersion(), writer.subresource()));
     }

@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
 import dev.keelson.orchestrator.endpoint.write.Writer;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.verb.DeleteOptions;
 import dev.keelson.orchestrator.verb.Deletion;
@@ -37,6 +38,11 @@ final class DeleteEndpoint implements Endpoint {
     var write = Writer.write(call, served, options.dryRun(), options.given(), "");
     var outcome = deletion.delete(write, served.objects(), options);
     var object = outcome.object();
+    if (call.release().atLeast(Release.V1_33) && served.resource().qualified().equals("jobs.batch")
+        && options.propagation().isEmpty()) {
+      call.warn("child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove"
+          + " them or set propagationPolicy=Orphan to suppress this warning");
+    }
     if (outcome.gone() && !isShownWhenGone(served)) {
       call.reply(200, StatusJson.deleted(served.resource(), Metadata.name(object), Metadata.uid(object)));
     } else {
@@ -45,11 +51,12 @@ final class DeleteEndpoint implements Endpoint {
     }
   }
 
-  /** Pods and namespaces end in steps, and are answered as objects in each of them (ReturnDeletedObject). */
+  /** For these, Kubernetes returns the deleted object instead of a Status (ReturnDeletedObject). */
   private static boolean isShownWhenGone(Served served) {
-    return served.resource().group().isEmpty() && switch (served.resource().plural()) {
+    return !served.resource().isCustom() && switch (served.resource().plural()) {
       case "pods", "services", "serviceaccounts", "persistentvolumeclaims", "persistentvolumes", "podtemplates",
-          "resourcequotas" -> true;
+          "resourcequotas", "storageclasses", "csidrivers", "csinodes", "volumeattachments", "volumeattributesclasses",
+          "deviceclasses", "resourceclaims", "resourceclaimtemplates", "resourceslices" -> true;
       default -> false;
     };
   }

@@ -54,7 +54,7 @@ final class EveryKind {
           .version("apps/v1beta2", Conversion.NONE)
           .version("apps/v1beta1", Conversion.NONE),
       kind("apps", "DaemonSet",
-          withStatus(WorkloadDefaults::daemonSet), WorkloadRules.DAEMON_SET,
+          withStatus(TemplateGeneration::defaults), WorkloadRules.DAEMON_SET,
           NAMES, WorkloadColumns.DAEMON_SET,
           Strategy.create(TemplateGeneration::begin)
               .and(FirstStatus::daemonSet)
@@ -109,7 +109,7 @@ final class EveryKind {
           NAMES, AccessColumns.RUNTIME_CLASS, Strategy.PLAIN),
       kind("coordination.k8s.io", "Lease",
           Defaults.NONE, PolicyRules.LEASE.withAnyFinalizers(),
-          NAMES, AccessColumns.LEASE, Strategy.PLAIN));
+          NAMES, AccessColumns.LEASE, Strategy.PLAIN.without(OffFeatures::dropOfLease)));
 
   private static final List<BuiltInKind> NETWORK = List.of(
       kind("discovery.k8s.io", "EndpointSlice",
@@ -153,7 +153,8 @@ final class EveryKind {
           ClusterDefaults::storageClass, StorageRules.STORAGE_CLASS,
           NAMES, StorageColumns.STORAGE_CLASS, Strategy.PLAIN),
       kind(STORAGE, "VolumeAttachment",
-          Defaults.STATUS, StorageRules.VOLUME_ATTACHMENT, NAMES, StorageColumns.VOLUME_ATTACHMENT, Strategy.PLAIN),
+          Defaults.STATUS, StorageRules.VOLUME_ATTACHMENT, NAMES, StorageColumns.VOLUME_ATTACHMENT,
+          Strategy.create(FirstStatus::attachment)),
       kind(STORAGE, "VolumeAttributesClass",
           Defaults.NONE, StorageRules.VOLUME_ATTRIBUTES_CLASS,
           NAMES, StorageColumns.VOLUME_ATTRIBUTES_CLASS, Strategy.PLAIN));
@@ -173,10 +174,10 @@ final class EveryKind {
           Defaults.NONE, AccessRules.ROLE, NAMES, Tables.PLAIN, Strategy.PLAIN),
       kind(FLOW_CONTROL, "FlowSchema",
           withStatus(ClusterDefaults::flowSchema), AccessRules.FLOW_SCHEMA,
-          NAMES, AccessColumns.FLOW_SCHEMA, Strategy.PLAIN),
+          NAMES, AccessColumns.FLOW_SCHEMA, Strategy.create(FirstStatus::empty)),
       kind(FLOW_CONTROL, "PriorityLevelConfiguration",
           withStatus(ClusterDefaults::priorityLevel), AccessRules.PRIORITY_LEVEL_CONFIGURATION,
-          NAMES, AccessColumns.PRIORITY_LEVEL_CONFIGURATION, Strategy.PLAIN));
+          NAMES, AccessColumns.PRIORITY_LEVEL_CONFIGURATION, Strategy.create(FirstStatus::empty)));
 
   private static final List<BuiltInKind> EXTENSIONS = List.of(
       kind(ADMISSION, "MutatingWebhookConfiguration",
@@ -188,7 +189,7 @@ final class EveryKind {
       kind(ADMISSION, "ValidatingAdmissionPolicy",
           withStatus(AdmissionDefaults::policy), AccessRules.ADMISSION_POLICY.withAnyFinalizers(),
           NAMES, ExtensionColumns.VALIDATING_ADMISSION_POLICY,
-          Strategy.PLAIN.checkByRelease(PolicyExpressions::errors)),
+          Strategy.create(FirstStatus::empty).checkByRelease(PolicyExpressions::errors)),
       kind(ADMISSION, "ValidatingAdmissionPolicyBinding",
           AdmissionDefaults::binding, AccessRules.ADMISSION_POLICY_BINDING.withAnyFinalizers(),
           NAMES, ExtensionColumns.ADMISSION_POLICY_BINDING, Strategy.PLAIN),
@@ -207,7 +208,7 @@ final class EveryKind {
               .checkByRelease(Structure::errors)),
       kind("apiregistration.k8s.io", "APIService",
           withStatus(ClusterDefaults::apiService), AccessRules.API_SERVICE.withAnyFinalizers(),
-          NAMES, ExtensionColumns.API_SERVICE, Strategy.PLAIN));
+          NAMES, ExtensionColumns.API_SERVICE, Strategy.create(FirstStatus::empty)));
 
   /** They are answered, not stored. */
   private static final List<BuiltInKind> QUESTIONS = List.of(
@@ -219,7 +220,8 @@ final class EveryKind {
       plain("authorization.k8s.io", "SubjectAccessReview"));
 
   private static final Map<String, BuiltInKind> BY_NAME =
-      Stream.of(CoreKinds.ALL, DeviceKinds.ALL, WORKLOADS, POLICY, NETWORK, STORAGE_KINDS, ACCESS, EXTENSIONS, QUESTIONS)
+      Stream.of(CoreKinds.ALL, DeviceKinds.ALL, WORKLOADS, POLICY, NETWORK, STORAGE_KINDS, ACCESS, EXTENSIONS,
+              QUESTIONS)
           .flatMap(List::stream)
           .collect(Collectors.toUnmodifiableMap(kind -> name(kind.group(), kind.kind()), Function.identity()));
 

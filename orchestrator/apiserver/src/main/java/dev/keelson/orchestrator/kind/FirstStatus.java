@@ -52,6 +52,10 @@ final class FirstStatus {
     empty(budget).put("disruptionsAllowed", 0).put("currentHealthy", 0).put("desiredHealthy", 0).put("expectedPods", 0);
   }
 
+  static void attachment(ObjectNode attachment) {
+    empty(attachment).put("attached", false);
+  }
+
   static void autoscaler(ObjectNode autoscaler) {
     empty(autoscaler).put("desiredReplicas", 0).putNull("currentMetrics");
   }

@@ -20,6 +20,9 @@ final class JobSelector {
     var uid = job.path("metadata").path("uid").asText("");
     var labels = spec.withObjectProperty("template").withObjectProperty("metadata").withObjectProperty("labels");
     labels.put(UID, uid).put(UID_BEFORE, uid).put(NAME, name).put(NAME_BEFORE, name);
+    if (job.path("metadata").path("labels").isEmpty()) {
+      job.withObjectProperty("metadata").set("labels", labels.deepCopy()); // the default of a Job's labels
+    }
     spec.withObjectProperty("selector").withObjectProperty("matchLabels").put(UID, uid);
   }
 }

@@ -20,6 +20,53 @@ final class OffFeatures {
     }
   }
 
+  /** A claim has its source in both fields. A source in another namespace needs a feature that is off. */
+  static void ofClaim(ObjectNode claim, JsonNode old, Release release) {
+    dropOfVolume(claim, old, release);
+    var before = old.path("spec");
+    // Earlier versions of Keelson stored only the field that was sent, and the spec cannot change.
+    if (release == Release.V1_32 || before.has("dataSource") != before.has("dataSourceRef")
+        || !(claim.path("spec") instanceof ObjectNode spec)) {
+      return;
+    }
+    if (!spec.path("dataSourceRef").path("namespace").asText().isEmpty()) {
+      drop(spec, before, "dataSourceRef");
+    }
+    var source = spec.path("dataSource");
+    boolean known = List.of("/PersistentVolumeClaim", "snapshot.storage.k8s.io/VolumeSnapshot")
+        .contains(source.path("apiGroup").asText("") + "/" + source.path("kind").asText());
+    if (!known && !spec.has("dataSourceRef")) {
+      drop(spec, before, "dataSource");
+    }
+    if (spec.has("dataSource") && !spec.has("dataSourceRef")) {
+      spec.set("dataSourceRef", source.deepCopy());
+    } else if (!spec.has("dataSource") && spec.path("dataSourceRef") instanceof ObjectNode reference) {
+      spec.set("dataSource", reference.deepCopy().without("namespace"));
+    }
+  }
+
+  /** Dynamic kubelet configuration was removed. */
+  static void dropOfNode(JsonNode node, JsonNode old, Release release) {
+    if (release != Release.V1_32) {
+      drop(node.path("spec"), old.path("spec"), "configSource");
+      drop(node.path("status"), old.path("status"), "config");
+    }
+  }
+
+  /** CoordinatedLeaderElection. */
+  static void dropOfLease(JsonNode lease, JsonNode old, Release release) {
+    if (release != Release.V1_32) {
+      List.of("strategy", "preferredHolder").forEach(field -> drop(lease.path("spec"), old.path("spec"), field));
+    }
+  }
+
+  /** Of the references to its Secrets, a ServiceAccount keeps only the names. */
+  static void dropOfAccount(JsonNode account, JsonNode old, Release release) {
+    if (release != Release.V1_32) {
+      account.path("secrets").forEach(secret -> ((ObjectNode) secret).retain("name"));
+    }
+  }
+
   /** Of CSI drivers. 1.32 keeps all of these fields, as earlier versions of Keelson did. */
   static void dropOfDriver(JsonNode driver, JsonNode old, Release release) {
     if (release == Release.V1_32) {

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.kind;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.defaults.WorkloadDefaults;
 import dev.keelson.orchestrator.value.Trees;
 
 /**
@@ -11,6 +12,14 @@ final class TemplateGeneration {
   private static final String ANNOTATION = "deprecated.daemonset.template.generation";
 
   private TemplateGeneration() {}
+
+  /** In Kubernetes, conversion adds the annotation before field managers are recorded, so the creator owns it. */
+  static void defaults(ObjectNode daemons) {
+    WorkloadDefaults.daemonSet(daemons);
+    if (!daemons.path("metadata").path("annotations").has(ANNOTATION)) {
+      put(daemons, "0");
+    }
+  }
 
   static void begin(ObjectNode daemons) {
     put(daemons, "1");

@@ -38,6 +38,14 @@ final class Warnings {
       PodTemplates.of(resource).ifPresent(template -> PodWarnings.find(template.apply(value), found));
     }
     network(resource.kind(), value, old.isMissingNode(), found);
+    if (resource.kind().equals("Node") && !value.at("spec", "externalID").blank()) {
+      found.add(value.at("spec", "externalID"), "this field is deprecated, and is unused by Kubernetes");
+    }
+    var reclaim = value.at("spec", "persistentVolumeReclaimPolicy");
+    if (reclaim.is("Recycle")) {
+      found.add(reclaim, "The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic"
+          + " provisioning.");
+    }
   }
 
   private static void network(String kind, FieldValue object, boolean isNew, Findings found) {

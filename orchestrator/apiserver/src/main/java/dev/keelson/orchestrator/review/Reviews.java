@@ -84,7 +84,8 @@ public final class Reviews {
     }
     var audiences = new ArrayList<String>();
     review.path("spec").path("audiences").forEach(each -> audiences.add(each.asText()));
-    var status = review.putObject("status");
+    // As in Kubernetes, an error or audiences that the client sent come back unless they are replaced.
+    var status = review.withObjectProperty("status").retain("error", "audiences");
     try {
       var found = tokens.authenticate(token, audiences.isEmpty() ? apiAudiences : audiences);
       answer(status, found);

@@ -154,6 +154,9 @@ public final class Update {
 
   /** A Deployment's annotations count too, because its controller copies them to the ReplicaSets. */
   private static boolean isNewGeneration(Resource resource, ObjectNode object, ObjectNode old) {
+    if (resource.qualified().equals("priorityclasses.scheduling.k8s.io")) {
+      return false;
+    }
     if (Split.isSpecChanged(resource, object, old)) {
       return true;
     }

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.admission.Review.Subject;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.Author;
 import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
@@ -48,12 +49,17 @@ public record Write(
     Metadata.keep(object, seen, "managedFields");
   }
 
+  /** Events are served in two groups. */
+  private String group() {
+    return resource().has(Trait.HOUR) ? subject.requested().group() : resource().group();
+  }
+
   Refusal notFound() {
-    return Refusals.notFound(resource().group(), resource().plural(), subject.name());
+    return Refusals.notFound(group(), resource().plural(), subject.name());
   }
 
   Refusal modified() {
-    return Refusals.modified(resource().group(), resource().plural(), subject.name());
+    return Refusals.modified(group(), resource().plural(), subject.name());
   }
 
   void refuse(List<FieldError> errors, ObjectNode object) {

@@ -14,7 +14,8 @@ final class KindRulesTest {
     var parts = key.split(" ", -1);
     var group = parts[1].contains("/") ? parts[1].substring(0, parts[1].indexOf('/')) : "";
     var kind = parts[1].substring(parts[1].indexOf('/') + 1);
-    return parts[0].equals("ns") ? RuleErrors.namespaced(group, kind) : RuleErrors.cluster(group, kind);
+    var rules = parts[0].equals("ns") ? RuleErrors.namespaced(group, kind) : RuleErrors.cluster(group, kind);
+    return rules.in(Release.V1_32); // ApiDifferentialIT has the answers of later releases
   }
 
   @ParameterizedTest(name = "{0} {1}")

@@ -2,10 +2,11 @@ package dev.keelson.orchestrator.kind;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.orchestrator.release.Release;
 import org.junit.jupiter.api.Test;
 
 final class WorkloadRulesTest {
-  private static final RuleErrors DEPLOYMENTS = RuleErrors.namespaced("apps", "Deployment");
+  private static final RuleErrors DEPLOYMENTS = RuleErrors.namespaced("apps", "Deployment").in(Release.V1_32);
   private static final String DEPLOYMENT = """
       spec:
         selector: {matchLabels: {%s}}
@@ -37,7 +38,7 @@ final class WorkloadRulesTest {
             metadata: {labels: {a: b}}
             spec: {restartPolicy: Never, containers: [{name: c, image: i}]}
         """;
-    var jobs = RuleErrors.namespaced("batch", "Job");
+    var jobs = RuleErrors.namespaced("batch", "Job").in(Release.V1_32);
     assertEquals("", jobs.created(job.formatted("succeededIndexes: '0,2-4', succeededCount: 4")));
     assertEquals("spec.successPolicy.rules[0].succeededIndexes: Invalid value: \"0 - 2\": error parsing"
         + " succeededIndexes: cannot convert string to integer for index: \"0 \"",

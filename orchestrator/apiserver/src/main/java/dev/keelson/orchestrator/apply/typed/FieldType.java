@@ -34,7 +34,7 @@ public record FieldType(Shape shape, boolean atomic, JsonNode always) {
   /** Of a member of an object of this place's shape. */
   public FieldType member(String name) {
     return switch (shape) {
-      case StructShape struct -> struct.field(name).map(FieldType::of).orElse(ANY);
+      case StructShape struct -> struct.field(name).map(field -> of(field, struct.isCustom())).orElse(ANY);
       case MapShape map -> of(map.values());
       case AnyShape _, ListShape _, ScalarShape _ -> ANY;
     };
@@ -54,7 +54,7 @@ public record FieldType(Shape shape, boolean atomic, JsonNode always) {
   boolean isMap(JsonNode left, JsonNode right) {
     return switch (shape) {
       case StructShape _, MapShape _ -> !atomic && isObjectOrNothing(left) && isObjectOrNothing(right);
-      case AnyShape _ -> isObjectOrNothing(left) && isObjectOrNothing(right)
+      case AnyShape _ -> !atomic && isObjectOrNothing(left) && isObjectOrNothing(right)
           && (left.isObject() || right.isObject());
       case ListShape _, ScalarShape _ -> false;
     };
@@ -71,8 +71,11 @@ public record FieldType(Shape shape, boolean atomic, JsonNode always) {
   }
 
   /** A field may say of its struct otherwise than the struct says of itself. */
-  private static FieldType of(Field field) {
+  private static FieldType of(Field field, boolean custom) {
     var shape = field.shape();
+    if (shape instanceof AnyShape && !custom) {
+      return new FieldType(shape, true, always(field)); // a RawExtension is owned as a whole
+    }
     return new FieldType(shape, shape instanceof StructShape ? field.atomic() : isAtomic(shape), always(field));
   }
 

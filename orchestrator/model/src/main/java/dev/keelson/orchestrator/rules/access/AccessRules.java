@@ -13,7 +13,8 @@ public final class AccessRules {
   public static final KindRules CLUSTER_ROLE_BINDING =
       KindRules.of(Roles::clusterBinding, Roles::bindingChanged).named(NameRule.PATH_SEGMENT);
   public static final KindRules CERTIFICATE_SIGNING_REQUEST =
-      KindRules.of(SigningRequests::check, SigningRequests::changed).status(SigningRequests::statusChanged);
+      KindRules.of(SigningRequests::check, SigningRequests::changed).status(SigningRequests::statusChanged)
+          .named(NameRule.PATH_SEGMENT);
   public static final KindRules WEBHOOKS = KindRules.of(Webhooks::check);
   public static final KindRules ADMISSION_POLICY = KindRules.of(AdmissionPolicies::policy);
   public static final KindRules ADMISSION_POLICY_BINDING = KindRules.of(AdmissionPolicies::binding);

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.value.Names;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Validates admission policies and their bindings, apart from their expressions. */
 final class AdmissionPolicies {
@@ -29,6 +30,12 @@ final class AdmissionPolicies {
       match.at("resourceRules").required("");
     }
     resources(match);
+    Webhooks.conditionNames(spec.at("matchConditions"));
+    if (policy.exact() && policy.at("kind").is("ValidatingAdmissionPolicy") && spec.at("validations").blank()
+        && spec.at("auditAnnotations").blank()) {
+      Stream.of("validations", "auditAnnotations")
+          .forEach(list -> spec.at(list).required("validations or auditAnnotations must contain at least one item"));
+    }
     spec.at("validations").items().forEach(validation -> Values.supportedIfPresent(validation.at("reason"), REASONS));
   }
 
@@ -67,12 +74,15 @@ final class AdmissionPolicies {
     } else if (!name.blank() && selector.present()) {
       List.of(name, selector).forEach(each -> each.forbidden("name and selector are mutually exclusive"));
     }
+    if (name.exact() && !name.blank()) {
+      name.invalid(Names.pathSegment(name.text()));
+    }
     LabelSelectors.check(selector);
     var action = reference.at("parameterNotFoundAction");
     if (action.blank()) {
       action.required("");
     } else {
-      Values.supported(action, Set.of("Allow", "Deny"));
+      Values.supported(action, List.of("Deny", "Allow"));
     }
   }
 

@@ -24,6 +24,8 @@ final class Extensions {
     }
     if (!spec.at("group").blank()) {
       Values.subdomain(spec.at("group"));
+    } else if (spec.exact() && !spec.at("version").is("v1")) {
+      spec.at("group").required("only v1 may have an empty group and it better be legacy kube");
     }
     spec.at("version").invalid(Names.oldLabel(spec.at("version").text()));
     priority(spec.at("groupPriorityMinimum"), GROUP_PRIORITY_MAX);
@@ -38,6 +40,9 @@ final class Extensions {
     }
     Values.requiredText(spec.at("service", "namespace"));
     Values.requiredText(spec.at("service", "name"));
+    if (spec.exact()) {
+      Webhooks.port(spec.at("service", "port"));
+    }
     if (spec.at("insecureSkipTLSVerify").flag() && !spec.at("caBundle").blank()) {
       spec.at("insecureSkipTLSVerify").invalid("may not be true if caBundle is present");
     }

@@ -28,6 +28,9 @@ final class Fairness {
     } else {
       Values.subdomain(spec.at("priorityLevelConfiguration", "name"));
     }
+    if (schema.exact()) {
+      spec.at("rules").items().forEach(FlowRules::check);
+    }
   }
 
   static void level(FieldValue level) {
@@ -42,6 +45,9 @@ final class Fairness {
         percent(spec.at("exempt", "lendablePercent"));
       }
       case "Limited" -> {
+        if (level.exact() && spec.at("exempt").present()) {
+          spec.at("exempt").forbidden("must be nil if the type is Limited");
+        }
         if (limited.present()) {
           limited(limited);
         } else {

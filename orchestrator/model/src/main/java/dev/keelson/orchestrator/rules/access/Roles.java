@@ -54,16 +54,16 @@ final class Roles {
   }
 
   static void binding(FieldValue binding) {
-    reference(binding.at("roleRef"), Set.of("ClusterRole", "Role"));
+    reference(binding.at("roleRef"), List.of("Role", "ClusterRole"));
     binding.at("subjects").items().forEach(subject -> subject(subject, true));
   }
 
   static void clusterBinding(FieldValue binding) {
-    reference(binding.at("roleRef"), Set.of("ClusterRole"));
+    reference(binding.at("roleRef"), List.of("ClusterRole"));
     binding.at("subjects").items().forEach(subject -> subject(subject, false));
   }
 
-  private static void reference(FieldValue role, Set<String> kinds) {
+  private static void reference(FieldValue role, List<String> kinds) {
     Values.supported(role.at("apiGroup"), Set.of(GROUP));
     Values.supported(role.at("kind"), kinds);
     if (role.at("name").blank()) {
@@ -88,7 +88,7 @@ final class Roles {
         }
       }
       case "User", "Group" -> Values.supported(subject.at("apiGroup"), Set.of(GROUP));
-      default -> subject.at("kind").unsupported(Set.of("Group", "ServiceAccount", "User"));
+      default -> subject.at("kind").unsupported(List.of("ServiceAccount", "User", "Group"));
     }
   }
 

@@ -89,9 +89,18 @@ final class SigningRequests {
         conditions.forbidden("updates may not remove a condition of type \"" + type + "\"");
       }
     }
+    conditions(conditions);
+  }
+
+  private static void conditions(FieldValue conditions) {
     var types = new HashSet<String>();
     for (var condition : conditions.items()) {
       var type = condition.at("type");
+      if (conditions.exact()) {
+        Values.requiredText(type);
+        boolean terminal = DECISIONS.contains(type.text()) || type.is("Failed");
+        Values.oneOf(condition.at("status"), terminal ? Set.of("True") : Set.of("False", "True", "Unknown"));
+      }
       if (!types.add(type.text())) {
         type.duplicate();
       } else if (DECISIONS.contains(type.text()) && types.containsAll(DECISIONS)) {
@@ -105,6 +114,12 @@ final class SigningRequests {
       Values.unchanged(request.at("status", "certificate"), old.at("status", "certificate"));
     }
     var conditions = request.at("status", "conditions");
+    if (request.exact()) {
+      conditions(conditions);
+      if (ofType("Failed", conditions).isEmpty() && !ofType("Failed", old.at("status", "conditions")).isEmpty()) {
+        conditions.forbidden("updates may not remove a condition of type \"Failed\"");
+      }
+    }
     for (var type : DECISIONS) {
       var before = ofType(type, old.at("status", "conditions"));
       var after = ofType(type, conditions);

@@ -9,7 +9,9 @@ import java.net.URISyntaxException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Validates admission webhooks. */
 final class Webhooks {
@@ -32,9 +34,12 @@ final class Webhooks {
     name(webhook.at("name"));
     if (webhook.at("admissionReviewVersions").blank()) {
       webhook.at("admissionReviewVersions").required("must specify one of v1, v1beta1");
+    } else if (webhook.exact()) {
+      reviewVersions(webhook.at("admissionReviewVersions"));
     }
+    conditionNames(webhook.at("matchConditions"));
     var effects = webhook.at("sideEffects");
-    if (effects.blank()) {
+    if (!effects.present()) {
       effects.required("must specify one of None, NoneOnDryRun");
     } else {
       Values.supported(effects, Set.of("None", "NoneOnDryRun"));
@@ -52,6 +57,35 @@ final class Webhooks {
     client(webhook.at("clientConfig"));
   }
 
+  private static void reviewVersions(FieldValue versions) {
+    var seen = new HashSet<String>();
+    for (var version : versions.items()) {
+      if (seen.add(version.text())) {
+        version.invalid(Names.oldLabel(version.text()));
+      } else {
+        version.invalid("duplicate version");
+      }
+    }
+    if (!seen.contains("v1") && !seen.contains("v1beta1")) {
+      versions.invalid("must include at least one of v1, v1beta1");
+    }
+  }
+
+  /** Of webhooks and policies. Their expressions are checked where they are compiled. */
+  static void conditionNames(FieldValue conditions) {
+    var seen = new HashSet<String>();
+    for (var condition : conditions.exact() ? conditions.items() : List.<FieldValue>of()) {
+      var name = condition.at("name");
+      Values.requiredText(name);
+      if (!name.blank()) {
+        Values.qualifiedName(name);
+      }
+      if (!name.blank() && !seen.add(name.text())) {
+        name.duplicate();
+      }
+    }
+  }
+
   private static void name(FieldValue name) {
     if (name.blank()) {
       name.required("");
@@ -67,6 +101,8 @@ final class Webhooks {
       var list = rule.at(field);
       if (list.blank()) {
         list.required("");
+      } else if (field.equals("resources") && rule.exact()) {
+        resources(list);
       } else if (list.size() > 1 && Values.texts(list).contains("*")) {
         list.invalid("if '*' is present, must not specify other "
             + (field.startsWith("api") ? "API " + field.substring(3).toLowerCase(Locale.ROOT) : field));
@@ -74,6 +110,29 @@ final class Webhooks {
     }
     rule.at("operations").items().forEach(operation -> Values.supported(operation, OPERATIONS));
     Values.supportedIfPresent(rule.at("scope"), Set.of("*", "Cluster", "Namespaced"));
+  }
+
+  /** Wildcards must not overlap with the other entries. */
+  private static void resources(FieldValue resources) {
+    var earlier = new HashSet<String>();
+    var lastPlain = "";
+    for (var resource : resources.items()) {
+      Values.requiredText(resource);
+      var parts = resource.text().split("/", 2);
+      if (parts.length == 1) {
+        lastPlain = resource.blank() ? lastPlain : resource.text();
+      } else {
+        Stream.of(parts[0] + "/*", "*/" + parts[1]).filter(earlier::contains).forEach(wildcard ->
+            resource.invalid("if '" + wildcard + "' is present, must not specify " + resource.text()));
+      }
+      earlier.add(resource.text());
+    }
+    if (resources.size() > 1 && earlier.contains("*/*")) {
+      resources.invalid("if '*/*' is present, must not specify other resources");
+    }
+    if (earlier.contains("*") && !lastPlain.equals("*")) {
+      resources.invalid("if '*' is present, must not specify other resources without subresources");
+    }
   }
 
   /** Of webhooks, here and of conversions. */
@@ -91,21 +150,22 @@ final class Webhooks {
 
   private static void address(FieldValue address) {
     try {
-      var uri = new URI(address.text());
+      var uri = new URI(address.text().equals("https://") ? "https:///" : address.text().replace(" ", "%20"));
       if (!"https".equals(uri.getScheme())) {
-        address.invalid("'https' is the only allowed URL scheme; desired format: https://host[/path]");
+        address.invalid(address.exact() ? Objects.toString(uri.getScheme(), "") : address.text(),
+            "'https' is the only allowed URL scheme; desired format: https://host[/path]");
       }
       if (uri.getHost() == null) {
-        address.invalid("host must be specified; desired format: https://host[/path]");
+        address.invalid("", "host must be specified; desired format: https://host[/path]");
       }
       if (uri.getUserInfo() != null) {
-        address.invalid("user information is not permitted in the URL");
+        address.invalid(uri.getUserInfo().replaceFirst(":.*", ""), "user information is not permitted in the URL");
       }
       if (uri.getFragment() != null) {
-        address.invalid("fragments are not permitted in the URL");
+        address.invalid(uri.getFragment(), "fragments are not permitted in the URL");
       }
       if (uri.getQuery() != null) {
-        address.invalid("query parameters are not permitted in the URL");
+        address.invalid(uri.getQuery(), "query parameters are not permitted in the URL");
       }
     } catch (URISyntaxException wrong) {
       address.invalid("url must be a valid URL: " + wrong.getReason() + "; desired format: https://host[/path]");
@@ -113,14 +173,31 @@ final class Webhooks {
   }
 
   private static void service(FieldValue service) {
-    Values.requiredText(service.at("name"));
-    Values.requiredText(service.at("namespace"));
-    if (service.at("port").present()) {
-      Values.portNumber(service.at("port"));
-    }
+    // Kubernetes confuses the paths of these two.
+    Values.requiredText(service.at("name").shownAs(service.at("namespace")));
+    Values.requiredText(service.at("namespace").shownAs(service.at("name")));
+    port(service.at("port"));
     var path = service.at("path");
-    if (!path.blank() && !path.text().startsWith("/")) {
+    if (path.blank() || path.is("/")) {
+      return;
+    }
+    if (!path.text().startsWith("/")) {
       path.invalid("must start with a '/'");
+    }
+    var segments = path.text().substring(1).replaceFirst("/$", "").split("/", -1);
+    for (int i = 0; path.exact() && i < segments.length; i++) {
+      var segment = "segment[" + i + "]";
+      if (segments[i].isEmpty()) {
+        path.invalid(segment + " may not be empty");
+      } else {
+        Names.subdomain(segments[i]).forEach(problem -> path.invalid(segment + ": " + problem));
+      }
+    }
+  }
+
+  static void port(FieldValue port) {
+    if (port.present() && !port.passes(Values::portNumber)) {
+      port.invalid("port is not valid: must be between 1 and 65535, inclusive");
     }
   }
 }

@@ -230,6 +230,23 @@ public final class FieldValue {
     return !node.isMissingNode() ? ValueText.sorted(node, release) : TextNode.valueOf("");
   }
 
+  /** Whether Kubernetes' answers are matched in every detail. For 1.32, those of earlier versions of Keelson stay. */
+  public boolean exact() {
+    return release.atLeast(Release.V1_33);
+  }
+
+  /** Runs a check without reporting its errors. */
+  public boolean passes(Check check) {
+    var found = new ArrayList<FieldError>();
+    check.on(new FieldValue(parent, step, node, found, release));
+    return found.isEmpty();
+  }
+
+  /** The same value under another name, for the paths that Kubernetes misspells. */
+  public FieldValue shownAs(FieldValue place) {
+    return exact() ? place.with(node) : this;
+  }
+
   /** A number that is absent is shown as 0. */
   public FieldValue orZero() {
     return present() ? this : with(IntNode.valueOf(0));

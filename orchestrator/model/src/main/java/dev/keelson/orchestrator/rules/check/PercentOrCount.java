@@ -8,7 +8,9 @@ public final class PercentOrCount {
 
   public static void check(FieldValue part) {
     if (part.node().isTextual()) {
-      if (!Identifiers.percentage(part.text()).isEmpty()) {
+      if (part.exact()) {
+        part.invalid(Identifiers.percentage(part.text()));
+      } else if (!Identifiers.percentage(part.text()).isEmpty()) {
         part.invalid("must be an integer or percentage (e.g '5%%')");
       }
     } else {
@@ -17,7 +19,10 @@ public final class PercentOrCount {
   }
 
   public static boolean isZero(FieldValue part) {
-    return part.node().isTextual() ? percent(part) == 0 : part.number() == 0;
+    if (part.node().isTextual() && (percent(part) >= 0 || !part.exact())) {
+      return percent(part) == 0;
+    }
+    return part.number() == 0;
   }
 
   public static void notOverAll(FieldValue part) {

@@ -77,8 +77,9 @@ public final class Values {
     }
   }
 
+  /** An empty text only survives decoding in an optional field, where Kubernetes refuses it. */
   public static void supportedIfPresent(FieldValue text, Collection<String> values) {
-    if (!text.blank()) {
+    if (!text.blank() || (text.present() && text.exact())) {
       supported(text, values);
     }
   }

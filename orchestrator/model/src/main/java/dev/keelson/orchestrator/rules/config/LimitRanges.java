@@ -6,8 +6,10 @@ import dev.keelson.orchestrator.value.Labels;
 import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Validates limit ranges: the order of min, default request, default and max for each resource. */
 final class LimitRanges {
@@ -70,15 +72,25 @@ final class LimitRanges {
     wrongWhenMore(min, request, request, "min value", "default request value");
     wrongWhenMore(request, max, request, "default request value", "max value");
     wrongWhenMore(request, initial, request, "default request value", "default limit value");
-    wrongWhenMore(min, initial, initial, "min value", "default value");
-    wrongWhenMore(initial, max, initial, "default value", "max value");
+    wrongWhenMore(min, initial, limit.exact() ? min.shownAs(initial) : initial, "min value", "default value");
+    wrongWhenMore(initial, max, limit.exact() ? max.shownAs(initial) : initial, "default value", "max value");
     var ratio = limit.at("maxLimitRequestRatio").key(name);
     Amounts.of(ratio).filter(amount -> amount.amount().compareTo(BigDecimal.ONE) < 0)
         .ifPresent(amount -> ratio.invalid("ratio " + ratio.text() + " is less than 1"));
+    if (limit.exact() && Stream.of(min, max, ratio).allMatch(FieldValue::present)) {
+      double widest = amount(max) / amount(min);
+      if (amount(ratio) > widest) {
+        ratio.invalid(String.format(Locale.ROOT, "ratio %s is greater than max/min = %f", ratio.text(), widest));
+      }
+    }
     if (!Amounts.mayBeOvercommitted(name) && Amounts.compare(initial, request) != 0) {
       request.invalid("default value " + initial.text() + " must equal to defaultRequest value " + request.text()
           + " in " + name);
     }
+  }
+
+  private static double amount(FieldValue amount) {
+    return Amounts.of(amount).map(quantity -> quantity.amount().doubleValue()).orElse(0.0);
   }
 
   private static void wrongWhenMore(FieldValue less, FieldValue more, FieldValue blamed, String lessName,

@@ -88,7 +88,13 @@ final class Maps {
       return;
     }
     try {
-      if (!JSON.readTree(value.node().binaryValue()).isObject()) {
+      var text = new String(value.node().binaryValue(), StandardCharsets.UTF_8).strip();
+      if (text.isEmpty()) {
+        value.invalid("<secret contents redacted>", "unexpected end of JSON input");
+      } else if (Character.isLetter(text.charAt(0)) && "tfn".indexOf(text.charAt(0)) < 0) {
+        value.invalid("<secret contents redacted>",
+            "invalid character '" + text.charAt(0) + "' looking for beginning of value");
+      } else if (!JSON.readTree(text).isObject()) {
         value.invalid("<secret contents redacted>", "json: cannot unmarshal into an object");
       }
     } catch (JsonProcessingException notJson) {
@@ -117,7 +123,8 @@ final class Maps {
       map.at("immutable").forbidden(FROZEN);
     }
     for (var field : fields) {
-      if (!SemanticEquality.same(map.at(field).node(), old.at(field).node())) {
+      if (!SemanticEquality.same(map.at(field).node(), old.at(field).node())
+          || !map.at(field).keys().equals(old.at(field).keys())) {
         map.at(field).forbidden(FROZEN);
       }
     }

@@ -25,7 +25,16 @@ final class Nodes {
     }
     var networks = node.at("spec", "podCIDRs");
     networks.items().forEach(Addresses::network);
-    Values.unique(networks);
+    if (!node.exact()) {
+      Values.unique(networks);
+    } else if (networks.size() > 2 || (networks.size() == 2 && !isDualStack(networks))) {
+      networks.invalid("may specify no more than one CIDR for each IP family");
+    }
+  }
+
+  private static boolean isDualStack(FieldValue networks) {
+    return networks.items().stream().allMatch(network -> network.passes(Addresses::network))
+        && networks.at(0).text().contains(":") != networks.at(1).text().contains(":");
   }
 
   private static void taints(FieldValue taints) {
@@ -52,6 +61,9 @@ final class Nodes {
     }
     if (!before.at("providerID").blank() && !spec.at("providerID").is(before.at("providerID").text())) {
       spec.at("providerID").forbidden("node updates may not change providerID except from \"\" to valid");
+    }
+    if (node.exact() && !spec.at("externalID").is(before.at("externalID").text())) {
+      spec.at("externalID").forbidden("may not be updated");
     }
     var addresses = new HashSet<String>();
     for (var address : node.at("status", "addresses").items()) {

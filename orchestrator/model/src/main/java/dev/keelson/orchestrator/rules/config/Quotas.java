@@ -35,7 +35,8 @@ final class Quotas {
     expressions.items().forEach(expression -> expression(expression, expressions));
     expressions.items().forEach(expression -> applied(expression.at("scopeName").text(), spec.at("hard"),
         expressions.with(spec.at("scopeSelector").node())));
-    opposites(scopes, expressions.items().stream().map(expression -> expression.at("scopeName").text()).toList());
+    opposites(scopes.exact() ? expressions : scopes,
+        expressions.items().stream().map(expression -> expression.at("scopeName").text()).toList());
     amounts(quota.at("status", "hard"));
     amounts(quota.at("status", "used"));
   }
@@ -73,7 +74,7 @@ final class Quotas {
     if (!SCOPES.contains(scope.text())) {
       all.at("scopeName").with(scope.node()).invalid("unsupported scope");
     }
-    if (!OF_ANY_VALUE.contains(scope.text()) && !operator.is("Exists")) {
+    if (SCOPES.contains(scope.text()) && !OF_ANY_VALUE.contains(scope.text()) && !operator.is("Exists")) {
       operator.invalid("must be 'Exists' when scope is any of ResourceQuotaScopeTerminating,"
           + " ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or"
           + " ResourceQuotaScopeCrossNamespacePodAffinity");
@@ -96,7 +97,7 @@ final class Quotas {
   static void changed(FieldValue quota, FieldValue old) {
     var scopes = quota.at("spec", "scopes");
     if (!new HashSet<>(Values.texts(scopes)).equals(new HashSet<>(Values.texts(old.at("spec", "scopes"))))) {
-      scopes.invalid(Values.IMMUTABLE);
+      scopes.orEmptyMap().invalid(Values.IMMUTABLE);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.rules.pod;
 
+import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.KindRules;
 
 /** The rules of pods and PodTemplates. */
@@ -9,4 +10,9 @@ public final class PodRules {
   public static final KindRules POD_TEMPLATE = KindRules.of(template -> PodSpecs.template(template.at("template")));
 
   private PodRules() {}
+
+  /** For persistent volumes, which share most types of sources with pods. */
+  public static void volumeSource(FieldValue volume, String type) {
+    Volumes.source(volume, type);
+  }
 }

@@ -94,7 +94,10 @@ final class Volumes {
     }
     sources.stream().skip(1).map(other -> Exact.at(volume.at(MISSPELLED.getOrDefault(other, other)), volume.at(other)))
         .forEach(other -> other.forbidden("may not specify more than 1 volume type"));
-    var type = sources.getFirst();
+    source(volume, sources.getFirst());
+  }
+
+  static void source(FieldValue volume, String type) {
     var source = Exact.at(volume.at(type.equals("gcePersistentDisk") ? "persistentDisk" : type), volume.at(type));
     REQUIRED.getOrDefault(type, List.of()).forEach(field -> Values.requiredText(source.at(field)));
     switch (type) {

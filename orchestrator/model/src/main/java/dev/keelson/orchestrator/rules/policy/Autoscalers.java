@@ -3,19 +3,12 @@ package dev.keelson.orchestrator.rules.policy;
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
-import dev.keelson.orchestrator.value.Names;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Validates horizontal pod autoscalers. */
 final class Autoscalers {
   private static final int WINDOW_SECONDS_MAX = 3_600;
   private static final int PERIOD_SECONDS_MAX = 1_800;
-
-  /** Where a metric of a type is described. */
-  private static final Map<String, String> SOURCES = Map.of("ContainerResource", "containerResource", "External",
-      "external", "Object", "object", "Pods", "pods", "Resource", "resource");
 
   private Autoscalers() {}
 
@@ -32,67 +25,19 @@ final class Autoscalers {
     if (min.present() && max.number() < min.number()) {
       max.orZero().invalid("must be greater than or equal to `minReplicas`");
     }
-    target(spec.at("scaleTargetRef"));
-    spec.at("metrics").items().forEach(Autoscalers::metric);
+    Metrics.reference(spec.at("scaleTargetRef"), !spec.at("scaleTargetRef", "kind").is("ReplicationController"));
+    spec.at("metrics").items().forEach(Metrics::check);
+    if (spec.exact() && min.present() && min.number() == 0 && spec.at("metrics").items().stream()
+        .noneMatch(metric -> metric.at("type").is("Object") || metric.at("type").is("External"))) {
+      spec.at("metrics").forbidden(
+          "must specify at least one Object or External metric to support scaling to zero replicas");
+    }
     var cpu = spec.at("targetCPUUtilizationPercentage");
     if (cpu.present() && cpu.number() < 1) {
       cpu.invalid("must be greater than 0");
     }
     rules(spec.at("behavior", "scaleUp"));
     rules(spec.at("behavior", "scaleDown"));
-  }
-
-  private static void target(FieldValue target) {
-    for (var field : List.of("kind", "name")) {
-      if (target.at(field).blank()) {
-        target.at(field).required("");
-      } else {
-        target.at(field).invalid(Names.pathSegment(target.at(field).text()));
-      }
-    }
-  }
-
-  private static void metric(FieldValue metric) {
-    var type = metric.at("type");
-    if (type.blank()) {
-      type.required("must specify a metric source type");
-      return;
-    }
-    var field = SOURCES.get(type.text());
-    if (field == null) {
-      type.unsupported(SOURCES.keySet());
-      return;
-    }
-    var source = metric.at(field);
-    if (!source.present()) {
-      source.required("must populate information for the given metric source");
-      return;
-    }
-    var named = field.equals("resource") || field.equals("containerResource");
-    if (named && source.at("name").blank()) {
-      source.at("name").required("must specify a resource name");
-    } else if (!named && source.at("metric", "name").blank()) {
-      source.at("metric", "name").required("");
-    }
-    metricTarget(source.at("target"));
-  }
-
-  private static void metricTarget(FieldValue target) {
-    if (target.at("type").blank()) {
-      target.at("type").required("must specify a metric target type");
-    } else {
-      Values.supported(target.at("type"), Set.of("AverageValue", "Utilization", "Value"));
-    }
-    for (var field : List.of("value", "averageValue")) {
-      var amount = target.at(field);
-      if (Amounts.of(amount).map(quantity -> quantity.amount().signum() <= 0).orElse(false)) {
-        amount.invalid("must be positive");
-      }
-    }
-    var part = target.at("averageUtilization");
-    if (part.present() && part.number() < 1) {
-      part.invalid("must be greater than 0");
-    }
   }
 
   private static void rules(FieldValue rules) {

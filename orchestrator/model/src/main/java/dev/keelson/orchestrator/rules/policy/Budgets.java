@@ -1,11 +1,16 @@
 package dev.keelson.orchestrator.rules.policy;
 
+import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.LabelSelectors;
 import dev.keelson.orchestrator.rules.check.PercentOrCount;
+import dev.keelson.orchestrator.rules.check.StatusConditions;
 import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.rules.pod.Scheduling;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Validates disruption budgets, priority classes, runtime classes and leases. */
 final class Budgets {
@@ -33,6 +38,14 @@ final class Budgets {
     Values.supportedIfPresent(spec.at("unhealthyPodEvictionPolicy"), Set.of("AlwaysAllow", "IfHealthyBudget"));
   }
 
+  static void budgetStatus(FieldValue budget, FieldValue old) {
+    if (budget.exact()) {
+      StatusConditions.check(budget.at("status", "conditions"));
+      Stream.of("disruptionsAllowed", "currentHealthy", "desiredHealthy", "expectedPods")
+          .forEach(field -> Values.notNegative(budget.at("status", field)));
+    }
+  }
+
   static void priority(FieldValue priority) {
     var name = priority.at("metadata", "name");
     var value = priority.at("value");
@@ -44,12 +57,12 @@ final class Budgets {
     } else if (value.number() > PRIORITY_MAX) {
       value.forbidden("maximum allowed value of a user defined priority is " + PRIORITY_MAX);
     }
-    Values.supportedIfPresent(priority.at("preemptionPolicy"), Set.of("Never", "PreemptLowerPriority"));
+    Values.supportedIfPresent(priority.at("preemptionPolicy"), List.of("PreemptLowerPriority", "Never"));
   }
 
   static void priorityChanged(FieldValue priority, FieldValue old) {
     if (priority.at("value").number() != old.at("value").number()) {
-      priority.at("Value").forbidden("may not be changed in an update.");
+      priority.at(priority.exact() ? "value" : "Value").forbidden("may not be changed in an update.");
     }
     Values.unchanged(priority.at("preemptionPolicy"), old.at("preemptionPolicy"));
   }
@@ -57,7 +70,22 @@ final class Budgets {
   static void runtime(FieldValue runtime) {
     Values.label(runtime.at("handler"));
     Values.labels(runtime.at("scheduling", "nodeSelector"));
-    Scheduling.tolerations(runtime.at("scheduling", "tolerations"));
+    var tolerations = runtime.at("scheduling", "tolerations");
+    Scheduling.tolerations(tolerations.shownAs(tolerations.at("tolerations")));
+    if (!runtime.exact()) {
+      return;
+    }
+    var seen = new HashSet<List<String>>();
+    for (var toleration : tolerations.items()) {
+      if (!seen.add(Stream.of("key", "operator", "value", "effect").map(name -> toleration.at(name).text()).toList())) {
+        toleration.duplicate();
+      }
+    }
+    var overhead = runtime.at("overhead", "podFixed").shownAs(runtime.at("overhead", "limits"));
+    for (var name : overhead.keys()) {
+      Amounts.containerResource(name, overhead.key(name));
+      Amounts.amount(name, overhead.key(name));
+    }
   }
 
   static void lease(FieldValue lease) {

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.rules.storage;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.Difference;
@@ -9,6 +10,7 @@ import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.check.Values;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Validates persistent volume claims. */
 final class Claims {
@@ -24,7 +26,7 @@ final class Claims {
     }
     LabelSelectors.check(spec.at("selector"));
     modes(spec.at("accessModes"));
-    var requests = spec.at("resources", "requests");
+    var requests = spec.at("resources", "requests").shownAs(spec.at("resources"));
     if (requests.key("storage").present()) {
       Amounts.positive(requests.key("storage"));
     } else {
@@ -56,9 +58,18 @@ final class Claims {
         Values.requiredText(source.at("name"));
         Values.requiredText(source.at("kind"));
         if (source.at("apiGroup").blank() && !source.at("kind").is("PersistentVolumeClaim")) {
-          source.invalid("must be 'PersistentVolumeClaim' when referencing the default apiGroup");
+          source.invalid(source.at("kind").text(),
+              "must be 'PersistentVolumeClaim' when referencing the default apiGroup");
+        } else if (spec.exact() && !source.at("apiGroup").blank()) {
+          Values.subdomain(source.at("apiGroup"));
         }
       }
+    }
+    var source = spec.at("dataSource");
+    var reference = spec.at("dataSourceRef");
+    if (spec.exact() && source.present() && reference.present() && reference.at("namespace").blank()
+        && !Stream.of("apiGroup", "kind", "name").allMatch(field -> source.at(field).is(reference.at(field).text()))) {
+      spec.invalid(JsonNodeFactory.instance.objectNode(), "must match dataSourceRef");
     }
   }
 
@@ -84,10 +95,11 @@ final class Claims {
     }
     var size = spec.at("resources", "requests").at("storage");
     if (Amounts.compare(before.at("resources", "requests", "storage"), size) > 0
-        && Amounts.compare(old.at("status", "capacity", "storage"), size) > 0) {
+        && (Amounts.compare(old.at("status", "capacity", "storage"), size) > 0
+            || (claim.exact() && Amounts.of(size).filter(amount -> amount.amount().signum() <= 0).isPresent()))) {
       size.forbidden("field can not be less than status.capacity");
     }
-    Values.unchanged(spec.at("volumeMode"), before.at("volumeMode"));
+    Values.unchanged(spec.at("volumeMode").shownAs(claim.at("volumeMode")), before.at("volumeMode"));
     VolumeAttributes.ofChangedClaim(claim, old);
   }
 

@@ -29,7 +29,7 @@ final class PersistentVolumes {
     capacity(spec.at("capacity"));
     Values.supportedIfPresent(spec.at("persistentVolumeReclaimPolicy"), POLICIES);
     affinity(spec.at("nodeAffinity"));
-    source(spec);
+    VolumeSources.check(spec);
     if (!spec.at("storageClassName").blank()) {
       Values.subdomain(spec.at("storageClassName"));
     }
@@ -40,8 +40,9 @@ final class PersistentVolumes {
   private static void capacity(FieldValue capacity) {
     if (capacity.blank()) {
       capacity.required("");
-    } else if (!capacity.key("storage").present() || capacity.size() > 1) {
-      capacity.unsupported(capacity.node(), List.of("storage"));
+    }
+    if ((!capacity.key("storage").present() || capacity.size() > 1) && (capacity.exact() || !capacity.blank())) {
+      capacity.unsupported(capacity.orEmptyMap().node(), List.of("storage"));
     }
     capacity.entries().forEach(Amounts::positive);
   }
@@ -57,40 +58,6 @@ final class PersistentVolumes {
     }
   }
 
-  private static List<String> sources(FieldValue spec) {
-    return spec.keys().stream().filter(field -> !NO_SOURCES.contains(field) && spec.at(field).present()).toList();
-  }
-
-  private static void source(FieldValue spec) {
-    var sources = sources(spec);
-    if (sources.isEmpty()) {
-      spec.required("must specify a volume type");
-    }
-    sources.stream().skip(1).forEach(other -> spec.at(other).forbidden("may not specify more than 1 volume type"));
-    var path = spec.at("hostPath");
-    if (path.present()) {
-      Values.requiredText(path.at("path"));
-      if (path.at("path").is("/") && spec.at("persistentVolumeReclaimPolicy").is("Recycle")) {
-        spec.at("persistentVolumeReclaimPolicy")
-            .forbidden("may not be 'recycle' for a hostPath mount of '/'");
-      }
-    }
-    if (spec.at("nfs").present()) {
-      Values.requiredText(spec.at("nfs", "server"));
-      Values.requiredText(spec.at("nfs", "path"));
-    }
-    if (spec.at("local").present()) {
-      Values.requiredText(spec.at("local", "path"));
-      if (!spec.at("nodeAffinity").present()) {
-        spec.at("nodeAffinity").required("Local volume requires node affinity");
-      }
-    }
-    if (spec.at("csi").present()) {
-      Values.requiredText(spec.at("csi", "driver"));
-      Values.requiredText(spec.at("csi", "volumeHandle"));
-    }
-  }
-
   static void changed(FieldValue volume, FieldValue old) {
     var spec = volume.at("spec");
     var before = old.at("spec");
@@ -102,10 +69,10 @@ final class PersistentVolumes {
             + Difference.of(right, left));
       }
     }
-    Values.unchanged(spec.at("volumeMode"), before.at("volumeMode"));
+    Values.unchanged(spec.at("volumeMode").shownAs(volume.at("volumeMode")), before.at("volumeMode"));
     VolumeAttributes.ofChangedVolume(spec, before);
     if (before.at("nodeAffinity").present()) {
-      Values.unchanged(spec.at("nodeAffinity"), before.at("nodeAffinity"),
+      Values.unchanged(spec.at("nodeAffinity").shownAs(volume.at("nodeAffinity")), before.at("nodeAffinity"),
           "field is immutable, except for updating from beta label to GA");
     }
   }

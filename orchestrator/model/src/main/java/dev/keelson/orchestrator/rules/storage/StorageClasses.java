@@ -1,15 +1,24 @@
 package dev.keelson.orchestrator.rules.storage;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.LabelSelectors;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.value.Names;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Validates storage classes, and the objects of CSI drivers. */
 final class StorageClasses {
+  private static final int DRIVER_NAME_LENGTH_MAX = 63;
   private static final int PARAMETERS_MAX = 512;
   private static final int UPDATE_PERIOD_SECONDS_MIN = 10;
   private static final Set<String> FS_GROUP_POLICIES = Set.of("File", "None", "ReadWriteOnceWithFSType");
@@ -28,6 +37,30 @@ final class StorageClasses {
     }
     Values.supported(storageClass.at("reclaimPolicy"), Set.of("Delete", "Retain"));
     Values.oneOf(storageClass.at("volumeBindingMode"), Set.of("Immediate", "WaitForFirstConsumer"));
+    if (storageClass.exact()) {
+      if (storageClass.at("parameters").key("").present()) {
+        storageClass.at("parameters").invalid("", "field can not be empty.");
+      }
+      topologies(storageClass.at("allowedTopologies"));
+    }
+  }
+
+  private static void topologies(FieldValue terms) {
+    var seen = new HashSet<Map<String, Set<String>>>();
+    for (var term : terms.items()) {
+      var valuesByKey = new HashMap<String, Set<String>>();
+      for (var requirement : term.at("matchLabelExpressions").items()) {
+        Values.requiredText(requirement.at("values"));
+        Values.unique(requirement.at("values"));
+        Values.qualifiedName(requirement.at("key"));
+        if (valuesByKey.put(requirement.at("key").text(), Set.copyOf(Values.texts(requirement.at("values")))) != null) {
+          requirement.at("key").duplicate();
+        }
+      }
+      if (!seen.add(valuesByKey) || valuesByKey.isEmpty()) {
+        term.at("matchLabelExpressions").duplicate(TextNode.valueOf(""));
+      }
+    }
   }
 
   static void changed(FieldValue storageClass, FieldValue old) {
@@ -42,7 +75,12 @@ final class StorageClasses {
   static void attachment(FieldValue attachment) {
     var spec = attachment.at("spec");
     driverName(spec.at("attacher"));
-    Values.requiredText(spec.at("nodeName"));
+    if (spec.exact()) {
+      Values.subdomain(spec.at("nodeName"));
+      Stream.of(spec.at("source", "persistentVolumeName")).filter(name -> !name.blank()).forEach(Values::subdomain);
+    } else {
+      Values.requiredText(spec.at("nodeName"));
+    }
     var sources = List.of("inlineVolumeSpec", "persistentVolumeName").stream()
         .filter(field -> spec.at("source", field).present()).count();
     if (sources == 0) {
@@ -52,11 +90,14 @@ final class StorageClasses {
     }
   }
 
-  private static void driverName(FieldValue name) {
-    if (name.blank()) {
-      name.required("");
-    } else {
-      Values.subdomain(name);
+  /** Capitals are allowed. */
+  static void driverName(FieldValue name) {
+    Values.requiredText(name);
+    if (name.exact() && name.text().length() > DRIVER_NAME_LENGTH_MAX) {
+      name.tooLong(DRIVER_NAME_LENGTH_MAX);
+    }
+    if (name.exact() || !name.blank()) {
+      name.invalid(Names.subdomain(name.text().toLowerCase(Locale.ROOT)));
     }
   }
 
@@ -68,9 +109,32 @@ final class StorageClasses {
       }
     }
     Values.supportedIfPresent(spec.at("fsGroupPolicy"), FS_GROUP_POLICIES);
-    spec.at("volumeLifecycleModes").items()
-        .forEach(mode -> Values.supported(mode, Set.of("Ephemeral", "Persistent")));
+    var modes = spec.at("volumeLifecycleModes");
+    modes.items().forEach(mode -> Values.supported(mode.shownAs(modes), List.of("Persistent", "Ephemeral")));
     newerDriverFields(spec);
+    if (spec.exact()) {
+      tokenRequests(spec.at("tokenRequests"));
+    }
+  }
+
+  private static void tokenRequests(FieldValue requests) {
+    var audiences = new HashSet<String>();
+    for (var request : requests.items()) {
+      var seconds = request.at("expirationSeconds");
+      if (!audiences.add(request.at("audience").text())) {
+        request.at("audience").duplicate();
+      } else if (seconds.present() && seconds.number() < Duration.ofMinutes(10).toSeconds()) {
+        seconds.invalid("may not specify a duration less than 10 minutes");
+      } else if (seconds.number() > 1L << 32) {
+        seconds.invalid("may not specify a duration larger than 2^32 seconds");
+      }
+    }
+  }
+
+  static void driverChanged(FieldValue driver, FieldValue old) {
+    var spec = driver.at("spec");
+    Values.unchanged(spec.at("attachRequired").shownAs(spec.at("attachedRequired")), old.at("spec", "attachRequired"));
+    Values.unchanging("volumeLifecycleModes").on(spec, old.at("spec"));
   }
 
   private static void newerDriverFields(FieldValue spec) {
@@ -94,10 +158,25 @@ final class StorageClasses {
       if (!names.add(driver.at("name").text())) {
         driver.at("name").duplicate();
       }
+      if (node.exact()) {
+        Values.notNegative(driver.at("allocatable", "count"));
+        var keys = new HashSet<String>();
+        for (var key : driver.at("topologyKeys").items()) {
+          Values.qualifiedName(key.shownAs(driver));
+          if (!keys.add(key.text())) {
+            key.shownAs(driver).duplicate();
+          }
+        }
+      }
     }
   }
 
   static void capacity(FieldValue capacity) {
-    Values.requiredText(capacity.at("storageClassName"));
+    if (capacity.exact()) {
+      LabelSelectors.check(capacity.at("nodeTopology"));
+      Values.subdomain(capacity.at("storageClassName"));
+    } else {
+      Values.requiredText(capacity.at("storageClassName"));
+    }
   }
 }

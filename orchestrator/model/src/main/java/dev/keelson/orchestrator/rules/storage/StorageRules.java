@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.rules.storage;
 
+import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.rules.check.Values;
 
@@ -11,11 +12,15 @@ public final class StorageRules {
   public static final KindRules VOLUME_ATTRIBUTES_CLASS =
       KindRules.of(VolumeAttributes::check, VolumeAttributes::changed);
   public static final KindRules VOLUME_ATTACHMENT = KindRules.of(StorageClasses::attachment, Values.unchanging("spec"));
-  public static final KindRules CSI_DRIVER = KindRules.of(StorageClasses::driver, (driver, old) ->
-      Values.unchanging("attachRequired", "volumeLifecycleModes").on(driver.at("spec"), old.at("spec")));
+  public static final KindRules CSI_DRIVER = KindRules.of(StorageClasses::driver, StorageClasses::driverChanged);
   public static final KindRules CSI_NODE = KindRules.of(StorageClasses::node);
   public static final KindRules CSI_STORAGE_CAPACITY =
       KindRules.of(StorageClasses::capacity, Values.unchanging("nodeTopology", "storageClassName"));
 
   private StorageRules() {}
+
+  /** The spec of a claim template, as in a StatefulSet. */
+  public static void claimTemplate(FieldValue template) {
+    Claims.check(template);
+  }
 }

@@ -17,11 +17,11 @@ final class Counts {
     var replicas = status.at("replicas").number();
     for (var field : fields) {
       if (status.at(field).number() > replicas) {
-        status.at(field).invalid("cannot be greater than status.replicas");
+        status.at(field).orZero().invalid("cannot be greater than status.replicas");
       }
     }
     if (status.at("availableReplicas").number() > status.at("readyReplicas").number()) {
-      status.at("availableReplicas").invalid("cannot be greater than readyReplicas");
+      status.at("availableReplicas").orZero().invalid("cannot be greater than readyReplicas");
     }
   }
 

@@ -80,7 +80,7 @@ final class CronJobs {
       spec.at("selector").invalid("`selector` will be auto-generated");
     }
     if (spec.at("manualSelector").flag()) {
-      spec.at("manualSelector").unsupported(List.of("nil", "false"));
+      spec.at("manualSelector").unsupported(spec.at("manualSelector").node(), List.of("nil", "false"));
     }
   }
 }

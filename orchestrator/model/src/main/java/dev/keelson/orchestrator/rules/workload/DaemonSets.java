@@ -28,7 +28,7 @@ final class DaemonSets {
         rolling.required("");
       }
     } else if (!strategy.at("type").is("OnDelete")) {
-      strategy.at("type").unsupported(List.of("RollingUpdate", "OnDelete"));
+      Templates.unknownStrategy(strategy, List.of("RollingUpdate", "OnDelete"));
     }
   }
 
@@ -60,6 +60,8 @@ final class DaemonSets {
   static void revision(FieldValue revision) {
     if (!revision.at("data").present()) {
       revision.at("data").required("data is mandatory");
+    } else if (revision.exact() && !revision.at("data").node().isObject()) {
+      revision.at("data").required("data must be a valid JSON object");
     }
     Values.notNegative(revision.at("revision"));
   }

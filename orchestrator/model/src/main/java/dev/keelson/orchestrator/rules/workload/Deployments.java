@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.rules.workload;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.PercentOrCount;
 import dev.keelson.orchestrator.rules.check.Values;
-import java.util.Set;
+import java.util.List;
 
 /** Validates deployments. */
 final class Deployments {
@@ -12,9 +12,7 @@ final class Deployments {
   static void check(FieldValue deployment) {
     var spec = deployment.at("spec");
     Values.notNegative(spec.at("replicas"));
-    Templates.selector(spec, "deployment");
-    Templates.matched(spec);
-    Templates.serving(spec.at("template"), "ReplicaSet");
+    Templates.replicated(spec);
     strategy(spec.at("strategy"));
     Values.notNegative(spec.at("minReadySeconds"));
     if (spec.at("revisionHistoryLimit").present()) {
@@ -37,7 +35,7 @@ final class Deployments {
         rolling.forbidden("may not be specified when strategy `type` is 'Recreate'");
       }
     } else if (!type.is("RollingUpdate")) {
-      type.unsupported(Set.of("Recreate", "RollingUpdate"));
+      Templates.unknownStrategy(strategy, List.of("Recreate", "RollingUpdate"));
     } else if (!rolling.present()) {
       rolling.required("this should be defaulted and never be nil");
     } else {

@@ -36,7 +36,12 @@ final class FailurePolicies {
     if (codes.present()) {
       codes(codes, spec);
     }
-    conditions.items().forEach(condition -> Values.qualifiedName(condition.at("type")));
+    for (var condition : conditions.items()) {
+      Values.qualifiedName(condition.at("type"));
+      if (rule.exact()) {
+        Values.supported(condition.at("status"), Set.of("False", "True", "Unknown"));
+      }
+    }
     if (codes.present() && !conditions.blank()) {
       rule.invalidWhole("specifying both OnExitCodes and OnPodConditions is not supported");
     } else if (!codes.present() && conditions.blank()) {

@@ -1,19 +1,24 @@
 package dev.keelson.orchestrator.rules.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.release.Feature;
+import dev.keelson.orchestrator.rules.check.DomainPaths;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.LabelSelectors;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.rules.pod.PodSpecs;
+import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.value.Names;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Validates jobs. */
 final class Jobs {
   private static final int INDEXED_PARALLELISM_MAX = 100_000;
+  private static final int MANAGER_LENGTH_MAX = 63;
   private static final List<String> NOT_NEGATIVE = List.of("parallelism", "completions", "activeDeadlineSeconds",
       "backoffLimit", "ttlSecondsAfterFinished", "backoffLimitPerIndex", "maxFailedIndexes");
   private static final List<String> FIXED =
@@ -36,6 +41,21 @@ final class Jobs {
     }
     SuccessPolicies.check(spec); // it never changes
     selected(spec);
+    if (job.exact() && !spec.at("manualSelector").flag() && Templates.isUsable(spec)) {
+      generated(spec);
+    }
+  }
+
+  /** The selector may ask only for labels that the server generates. */
+  private static void generated(FieldValue spec) {
+    var labels = JsonNodeFactory.instance.objectNode();
+    for (var key : List.of("job-name", "controller-uid")) {
+      Stream.of(key, "batch.kubernetes.io/" + key)
+          .forEach(name -> labels.put(name, spec.at("template", "metadata", "labels").key(name).text()));
+    }
+    if (spec.at("selector").present() && !LabelSelector.of(spec.at("selector").node()).matches(labels)) {
+      spec.at("selector").invalid("`selector` not auto-generated");
+    }
   }
 
   private static void selected(FieldValue spec) {
@@ -52,6 +72,12 @@ final class Jobs {
     NOT_NEGATIVE.forEach(field -> Values.notNegative(spec.at(field)));
     if (spec.at("maxFailedIndexes").present() && !spec.at("backoffLimitPerIndex").present()) {
       spec.at("backoffLimitPerIndex").required("when maxFailedIndexes is specified");
+    }
+    if (spec.exact() && spec.at("managedBy").present()) {
+      DomainPaths.check(spec.at("managedBy"));
+      if (spec.at("managedBy").text().length() > MANAGER_LENGTH_MAX) {
+        spec.at("managedBy").tooLong(MANAGER_LENGTH_MAX);
+      }
     }
     Values.supportedIfPresent(spec.at("completionMode"), List.of("NonIndexed", "Indexed"));
     if (spec.at("completionMode").is("Indexed")) {

@@ -12,9 +12,7 @@ final class Replicas {
     var spec = set.at("spec");
     Values.notNegative(spec.at("replicas"));
     Values.notNegative(spec.at("minReadySeconds"));
-    Templates.selector(spec, "deployment");
-    Templates.matched(spec);
-    Templates.serving(spec.at("template"), "ReplicaSet");
+    Templates.replicated(spec);
   }
 
   static void setChanged(FieldValue set, FieldValue old) {

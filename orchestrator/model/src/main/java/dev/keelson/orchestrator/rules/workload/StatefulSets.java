@@ -2,23 +2,32 @@ package dev.keelson.orchestrator.rules.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Metadata;
 import dev.keelson.orchestrator.rules.check.PercentOrCount;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.pod.PodSpecs;
+import dev.keelson.orchestrator.rules.storage.StorageRules;
 import java.util.List;
-import java.util.Set;
 
 /** Validates stateful sets. */
 final class StatefulSets {
-  private static final Set<String> RETENTION = Set.of("Delete", "Retain");
+  private static final List<String> RETENTION = List.of("Retain", "Delete");
   private static final List<String> MUTABLE = List.of("replicas", "ordinals", "template", "updateStrategy",
       "revisionHistoryLimit", "persistentVolumeClaimRetentionPolicy", "minReadySeconds");
 
   private StatefulSets() {}
 
-  static void check(FieldValue set) {
+  static void created(FieldValue set) {
+    check(set);
+    if (set.release().atLeast(Release.V1_34)) {
+      set.at("spec", "volumeClaimTemplates").items().forEach(StorageRules::claimTemplate);
+    }
+  }
+
+  private static void check(FieldValue set) {
     var spec = set.at("spec");
     var policy = spec.at("podManagementPolicy");
     if (policy.blank()) {
@@ -33,10 +42,35 @@ final class StatefulSets {
     Values.notNegative(spec.at("minReadySeconds"));
     Values.notNegative(spec.at("ordinals", "start"));
     Templates.selector(spec, "statefulset");
+    if (spec.exact() && !spec.at("serviceName").blank()) {
+      Values.label(spec.at("serviceName"));
+    }
     Templates.matched(spec);
-    // What only a pod's own validation refuses is left to the pods, as in Kubernetes up to 1.33.
-    Metadata.template(spec.at("template"));
+    if (!Templates.isUsable(spec)) {
+      spec.at("selector").invalid("");
+    } else if (spec.release().atLeast(Release.V1_34)) {
+      PodSpecs.template(withClaims(spec));
+    } else {
+      // What only a pod's own validation refuses is left to the pods, as in Kubernetes up to 1.33.
+      Metadata.template(spec.at("template"));
+    }
     Templates.restartsAlways(spec.at("template"), "StatefulSet");
+  }
+
+  /** The template as its pods have it: each claim template is a volume, and replaces one of the same name. */
+  private static FieldValue withClaims(FieldValue spec) {
+    var template = spec.at("template");
+    if (spec.at("volumeClaimTemplates").blank() || !(template.node().deepCopy() instanceof ObjectNode copy)) {
+      return template;
+    }
+    var volumes = copy.withObjectProperty("spec").putArray("volumes");
+    var names = spec.at("volumeClaimTemplates").items().stream().map(claim -> claim.at("metadata", "name").text())
+        .distinct().toList();
+    names.forEach(name ->
+        volumes.addObject().put("name", name).putObject("persistentVolumeClaim").put("claimName", name));
+    template.at("spec", "volumes").items().stream().filter(volume -> !names.contains(volume.at("name").text()))
+        .forEach(volume -> volumes.add(volume.node()));
+    return template.with(copy);
   }
 
   private static void strategy(FieldValue strategy) {

@@ -4,17 +4,22 @@ import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.LabelSelectors;
 import dev.keelson.orchestrator.rules.pod.PodSpecs;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import java.util.List;
 import java.util.Set;
 
 /** Validates a pod template and the selector that must match it. */
 final class Templates {
+  private static final String MISMATCH = "`selector` does not match template `labels`";
+
   private Templates() {}
 
   /** @param kind as in "empty selector is invalid for deployment" */
   static void selector(FieldValue spec, String kind) {
     var selector = spec.at("selector");
     if (!selector.present()) {
-      selector.required("");
+      if (!spec.exact() || !kind.equals("daemonset")) {
+        selector.required("");
+      }
       return;
     }
     LabelSelectors.check(selector);
@@ -23,14 +28,34 @@ final class Templates {
     }
   }
 
+  /** An invalid selector is not compared, and an absent one matches nothing. */
   static void matched(FieldValue spec) {
-    matched(spec, LabelSelector.of(spec.at("selector").node()));
+    if (spec.exact() && !spec.at("selector").present()) {
+      spec.at("template", "metadata", "labels").orEmptyMap().invalid(MISMATCH);
+    } else if (isUsable(spec)) {
+      matched(spec, LabelSelector.of(spec.at("selector").node()));
+    }
+  }
+
+  static boolean isUsable(FieldValue spec) {
+    return !spec.exact() || spec.at("selector").passes(LabelSelectors::check);
+  }
+
+  /** Of Deployments and ReplicaSets, whose template is only checked if the selector is valid. */
+  static void replicated(FieldValue spec) {
+    selector(spec, "deployment");
+    if (isUsable(spec)) {
+      matched(spec);
+      serving(spec.at("template"), "ReplicaSet");
+    } else {
+      spec.at("selector").invalid("invalid label selector");
+    }
   }
 
   static void matched(FieldValue spec, LabelSelector selector) {
     var labels = spec.at("template", "metadata", "labels");
     if (!selector.isEverything() && !selector.matches(labels.node())) {
-      labels.orEmptyMap().invalid("`selector` does not match template `labels`");
+      labels.orEmptyMap().invalid(MISMATCH);
     }
   }
 
@@ -48,6 +73,14 @@ final class Templates {
     }
     if (template.at("spec", "activeDeadlineSeconds").present()) {
       template.at("spec", "activeDeadlineSeconds").forbidden("activeDeadlineSeconds in " + kind + " is not Supported");
+    }
+  }
+
+  static void unknownStrategy(FieldValue strategy, List<String> types) {
+    if (strategy.exact()) {
+      strategy.unsupported(strategy.node(), types);
+    } else {
+      strategy.at("type").unsupported(types);
     }
   }
 }

@@ -12,7 +12,7 @@ public final class WorkloadRules {
       .changing(Replicas::setChanged).status(Replicas::statusChanged);
   public static final KindRules REPLICATION_CONTROLLER =
       KindRules.of(Replicas::controller).status(Replicas::statusChanged);
-  public static final KindRules STATEFUL_SET = KindRules.of(StatefulSets::check)
+  public static final KindRules STATEFUL_SET = KindRules.of(StatefulSets::created)
       .changing(StatefulSets::changed).status(StatefulSets::statusChanged);
   public static final KindRules DAEMON_SET = KindRules.of(DaemonSets::check)
       .changing(DaemonSets::changed).status(DaemonSets::statusChanged);
