@@ -1,6 +1,10 @@
 # Probes of each kind. One that hangs counts as failed, and its container is started again.
 # $ kubectl get pod probed -o jsonpath='{.status.containerStatuses[*].ready}'
 # > true true
+# $ kubectl get --raw /api/v1/nodes/$(kubectl get pod probed -o jsonpath={.spec.nodeName})/proxy/metrics/probes | grep -c '^prober_probe_total{container="web",.*pod="probed",.*result="successful"} [1-9]'
+# > 3
+# $ kubectl get --raw /api/v1/nodes/$(kubectl get pod probed -o jsonpath={.spec.nodeName})/proxy/metrics | grep -cE '^(kubelet_(pod_start|pleg_relist)_duration_seconds_count|kubelet_(pod_worker|cgroup_manager)_duration_seconds_count.operation_type="(sync|create)".|kubelet_runtime_operations_total.operation_type="run_podsandbox".|kubeproxy_sync_proxy_rules_duration_seconds_count|rest_client_requests_total.code="200",method="GET".) [1-9]'
+# > 7
 # $ kubectl describe pod unready
 # ~ Readiness probe failed: HTTP probe failed with statuscode: 404
 # $ kubectl get pod unready --no-headers | tr -s ' '

@@ -103,7 +103,7 @@ final class ArchitectureTest {
       .should().dependOnClassesThat(resideInAPackage("dev.keelson..").and(not(resideInAnyPackage(
           "dev.keelson.agent..", "dev.keelson.serving.accept..", "dev.keelson.serving.http.tls..",
           "dev.keelson.serving.http", "dev.keelson.serving.http.client..",
-          "dev.keelson.api.proto.health..", "dev.keelson.gotext..",
+          "dev.keelson.api.proto.health..", "dev.keelson.gotext..", "dev.keelson.serving.metrics..",
           "dev.keelson.orchestrator.client..", "dev.keelson.orchestrator.value..", "dev.keelson.orchestrator.status..",
           "dev.keelson.orchestrator.selector..", "dev.keelson.orchestrator.object..",
           "dev.keelson.orchestrator.pod..", "dev.keelson.orchestrator.release.."))));

@@ -4,9 +4,11 @@ import dev.keelson.agent.eviction.PodEviction.Eviction;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.value.Backoff;
+import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -89,6 +91,10 @@ public final class Evictor implements AutoCloseable {
   private void evict(Eviction eviction) {
     LOG.atWarn().addKeyValue("pod", eviction.podUid()).log("Evicting pod: {}", eviction.message());
     ending.evict(eviction.podUid(), REASON, eviction.message(), eviction.graceMax());
+  }
+
+  public List<Family> metrics() {
+    return podEviction.metrics();
   }
 
   @Override

@@ -2,10 +2,12 @@ package dev.keelson.agent.eviction;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.PodPriority;
+import dev.keelson.agent.metrics.Counts;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.agent.stats.PodDiskUsage;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,10 +36,16 @@ final class PodEviction {
 
   private static final int DEFAULT_GRACE_SECONDS = 30;
 
+  // Kubelet's signals for pods that exceed their own limits.
+  private static final String POD_LIMIT = "ephemeralpodfs.limit";
+  private static final String CONTAINER_LIMIT = "ephemeralcontainerfs.limit";
+  private static final String VOLUME_LIMIT = "emptydirfs.limit";
+
   private final NodeView nodeView;
   private final PressureTracker pressureTracker;
   private final EvictionPolicy policy;
   private final Consumer<String> reclaiming;
+  private final Counts evicted = new Counts("kubelet_evictions", "Evicted pods, by signal.", "eviction_signal");
 
   /** Pods that were evicted and have not ended, by uid. */
   private final Map<String, Leaving> leaving = new HashMap<>();
@@ -57,6 +66,14 @@ final class PodEviction {
     this.policy = policy;
     this.reclaiming = reclaiming;
     this.pressureTracker = new PressureTracker(policy);
+    // An alert on the rate would miss the first eviction if its series began with 1.
+    Stream.concat(Threshold.SIGNALS.keySet().stream(), Stream.of(POD_LIMIT, CONTAINER_LIMIT, VOLUME_LIMIT))
+        .forEach(evicted::of);
+  }
+
+  /** Any thread. */
+  List<Family> metrics() {
+    return List.of(evicted.family());
   }
 
   /** All pods that exceed their own limits, or one pod if the node is short of a resource. */
@@ -104,7 +121,11 @@ final class PodEviction {
       try {
         var own = StorageLimits.excess(pod, written.get(i));
         var message = own.isPresent() ? own : nodeView.volumeExcess(pod);
-        message.ifPresent(text -> evictions.add(new Eviction(Metadata.uid(pod), text)));
+        if (message.isPresent()) {
+          evictions.add(new Eviction(Metadata.uid(pod), message.get()));
+          evicted.of(own.isEmpty() ? VOLUME_LIMIT
+              : StorageLimits.exceedsTotal(pod, written.get(i)) ? POD_LIMIT : CONTAINER_LIMIT).increment();
+        }
       } catch (IOException | RuntimeException failed) {
         LOG.atWarn().addKeyValue("pod", Metadata.uid(pod)).log("Failed to check the pod's storage limits: {}",
             failed.toString());
@@ -123,7 +144,9 @@ final class PodEviction {
     if (resourceCapacity == null || !threshold.isUnresolved(resourceCapacity)) {
       return Optional.empty();
     }
-    return Victim.first(nodeView.victims(resource), resource).map(victim -> new Eviction(Metadata.uid(victim.pod()),
+    var first = Victim.first(nodeView.victims(resource), resource);
+    first.ifPresent(_ -> evicted.of(Threshold.signal(resource)).increment());
+    return first.map(victim -> new Eviction(Metadata.uid(victim.pod()),
         EvictionText.shortage(threshold, resourceCapacity, victim), grace(victim.pod(), threshold)));
   }
 

@@ -33,11 +33,17 @@ final class StorageLimits {
   /** Kubelet's eviction message; empty if the pod is within its limits. */
   static Optional<String> excess(JsonNode pod, PodDiskUsage diskUsage) {
     var limit = PodAmounts.limits(pod.path("spec")).get(STORAGE);
-    if (limit.value() > 0 && diskUsage.total().bytes() > limit.value()) {
+    if (exceedsTotal(pod, diskUsage)) {
       return Optional.of(
           "Pod ephemeral local storage usage exceeds the total limit of containers " + limit.text() + ". ");
     }
     return container(pod, diskUsage.containers());
+  }
+
+  /** Whether the pod as a whole is over its limit. */
+  static boolean exceedsTotal(JsonNode pod, PodDiskUsage diskUsage) {
+    long limit = PodAmounts.limits(pod.path("spec")).get(STORAGE).value();
+    return limit > 0 && diskUsage.total().bytes() > limit;
   }
 
   private static Optional<String> container(JsonNode pod, Map<String, Footprint> containers) {

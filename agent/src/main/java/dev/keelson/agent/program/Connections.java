@@ -48,8 +48,8 @@ final class Connections {
   }
 
   /** Returns the listener for the pods of this node. */
-  Listener open(NetworkSettings podNetwork, Informer nodes, NodeDns dns, NodeSelfTest selfTest, Closer parts)
-      throws IOException {
+  Listener open(NetworkSettings podNetwork, Informer nodes, NodeDns dns, NodeSelfTest selfTest, Closer parts,
+      AgentMetrics metrics) throws IOException {
     boolean connected = PodNetwork.isConfigured(NETWORKS);
     var policies = parts.add(NetworkPolicies.start(new PolicySettings(settings.name(), Tools.HERE), client, nodes,
         SystemTime.CLOCK, random, reporter("network policy enforcement")));
@@ -66,7 +66,9 @@ final class Connections {
         settings.port(), dns.address(), Tools.HERE), services, nodes, SystemTime.CLOCK,
         reporter("service proxy")));
     parts.add(selfTest.start(nodes, dns, network.ready()));
-    parts.add(ProxyListeners.start(settings.name(), cluster.proxyMode(), proxy, services, nodes, SystemTime.CLOCK));
+    parts.add(ProxyListeners.start(settings.name(), cluster.proxyMode(), proxy, services, nodes, SystemTime.CLOCK,
+        () -> metrics.withProcess(proxy.metrics())));
+    metrics.add(proxy::metrics);
     parts.add(BalancerAddresses.start(new BalancerSettings(settings.name(), settings.address(), Tools.HERE),
         services, nodes, SystemTime.CLOCK, reporter("load balancer")));
     dns.awaitFirstStart(proxy.ready());

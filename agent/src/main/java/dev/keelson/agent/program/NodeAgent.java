@@ -13,6 +13,8 @@ import dev.keelson.agent.device.Devices;
 import dev.keelson.agent.device.Drivers;
 import dev.keelson.agent.linux.OomScore;
 import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.agent.metrics.PodMetrics;
+import dev.keelson.agent.metrics.RuntimeMetrics;
 import dev.keelson.agent.network.podnetwork.FormerNetworks;
 import dev.keelson.agent.network.podnetwork.NetworkSettings;
 import dev.keelson.agent.node.Heartbeats;
@@ -22,6 +24,7 @@ import dev.keelson.agent.node.NodeInfo;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.node.RemovedNodes;
 import dev.keelson.agent.node.StoredRegistration;
+import dev.keelson.agent.node.join.MemberTransport;
 import dev.keelson.agent.node.machine.LinuxMachine;
 import dev.keelson.agent.node.machine.MachinePaths;
 import dev.keelson.agent.node.readiness.Readiness;
@@ -58,13 +61,16 @@ import dev.keelson.agent.runtime.containerd.ToolPaths;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.VersionResponse;
+import dev.keelson.agent.server.MetricSources;
 import dev.keelson.agent.server.NodeServer;
 import dev.keelson.agent.server.NodeServerSettings;
 import dev.keelson.agent.server.StatsProvider;
+import dev.keelson.agent.volume.VolumeMetrics;
 import dev.keelson.agent.volume.Volumes;
 import dev.keelson.agent.volume.local.LocalVolumes;
 import dev.keelson.gotext.Product;
 import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.MeteredTransport;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
@@ -113,14 +119,15 @@ final class NodeAgent {
   private final Closer parts;
   private final SecureRandom random = new SecureRandom();
   private final Readiness readiness = new Readiness();
+  private final AgentMetrics metrics = new AgentMetrics();
   private final CompletableFuture<Throwable> fault;
   private final AgentLife life;
 
   NodeAgent(AgentSettings settings, NodeAccess access, Closer parts, AgentLife life) {
     this.settings = settings;
     this.access = access;
-    this.client = new RestClient(access.own());
-    this.cluster = new RestClient(access.cluster());
+    this.client = new RestClient(new MeteredTransport(access.own(), metrics.requests(), SystemTime.CLOCK));
+    this.cluster = new RestClient(new MeteredTransport(access.cluster(), metrics.requests(), SystemTime.CLOCK));
     this.parts = parts;
     this.life = life;
     this.fault = life.fault();
@@ -192,7 +199,7 @@ final class NodeAgent {
     heartbeats.awaitRegistered();
     LOG.info("Registered as node {}", settings.name());
     var network = new Connections(settings, cluster, random, events, readiness, fault::complete)
-        .open(networkSettings(), nodes, names, selfTest, parts);
+        .open(networkSettings(), nodes, names, selfTest, parts, metrics);
     parts.add(LocalVolumes.start(cluster, client, settings.data().resolve("volumes"), settings.name(), events,
         SystemTime.CLOCK, random));
     reports.catchUp();
@@ -202,8 +209,8 @@ final class NodeAgent {
     upkeep.start(node, LOGS, events, now -> {
       pressures.set(now);
       heartbeats.reportNow();
-    }, parts);
-    startServer(cri, pods, upkeep.figures(machine, parts), podGroups.driver(), nodes, equipment.volumes());
+    }, parts, metrics);
+    startServer(cri, pods, upkeep.figures(machine, parts), podGroups.driver(), nodes, equipment);
   }
 
   private Heartbeats register(LinuxMachine machine, VersionResponse runtime, Map<String, String> allocatable,
@@ -252,8 +259,14 @@ final class NodeAgent {
     long memoryBytes = Quantity.parse(allocatable.getOrDefault("memory", "0")).value();
     var volumes = parts.add(
         Volumes.open(settings.data().resolve("pods"), client, settings.name(), memoryBytes, SystemTime.CLOCK));
+    var calls = new RuntimeMetrics(SystemTime.CLOCK);
+    cri.reportTo(calls);
+    metrics.add(calls::families);
+    var podMetrics = new PodMetrics(SystemTime.CLOCK);
+    metrics.add(podMetrics::families);
     return new PodDependencies(cri, cgroups, volumes, objects, new Environment(objects, allocatable),
-        parts.add(Prober.start(commands, SystemTime.CLOCK, random)), new Hooks(commands, SystemTime.CLOCK), devices());
+        parts.add(Prober.start(commands, SystemTime.CLOCK, random)), new Hooks(commands, SystemTime.CLOCK), devices(),
+        podMetrics);
   }
 
   private Devices devices() throws IOException {
@@ -327,13 +340,21 @@ final class NodeAgent {
   }
 
   private void startServer(Cri cri, RuntimePods pods, StatsProvider figures, CgroupDriver driver, Informer nodes,
-      Volumes volumes) throws IOException {
+      PodDependencies equipment) throws IOException {
+    var volumes = equipment.volumes();
     var credentials = new ServingIdentity(settings);
     var certificate = parts.add(credentials.certificate(client, life.flags().certificateRequests()));
     var serverSettings = new NodeServerSettings(settings.name(), credentials.listen(), certificate.initial(),
         credentials.authorities(), Path.of("/var/log"), credentials.configuration(driver), settings.flags());
-    var server = parts.add(
-        NodeServer.open(serverSettings, client, pods, new CriStreams(cri), figures, SystemTime.CLOCK));
+    var volumeMetrics =
+        new VolumeMetrics(volumes, SystemTime.CLOCK, task -> Thread.ofPlatform().name("claims").daemon().start(task));
+    metrics.add(() -> volumeMetrics.read(pods.pods()));
+    metrics.add(certificate::metrics);
+    if (access.own() instanceof MemberTransport member) {
+      metrics.add(member::metrics);
+    }
+    var server = parts.add(NodeServer.open(serverSettings, client, pods, new CriStreams(cri), figures,
+        new MetricSources(metrics::all, equipment.prober()::metrics), SystemTime.CLOCK));
     certificate.start(server::present);
     for (var follower : access.followRotations(settings, server, certificate, volumes)) {
       parts.add(follower);

@@ -51,7 +51,8 @@ final class NodeMaintenance {
    *
    * @param pressed is called with the resources that are short, whenever they change
    */
-  void start(PodNode node, Path logs, EventRecorder events, Consumer<Set<Pressure>> pressed, Closer parts) {
+  void start(PodNode node, Path logs, EventRecorder events, Consumer<Set<Pressure>> pressed, Closer parts,
+      AgentMetrics metrics) {
     var disks = new NodeDisks(pressed);
     var housekeeper = parts.add(GarbageCollector.start(
         runtimeContents, podDependencies.cgroups(), gauge, this::podUids,
@@ -61,8 +62,9 @@ final class NodeMaintenance {
         new LocalNodeView(gauge, podDependencies.cgroups(), disk(), housekeeper, this::running);
     Consumer<String> reclaiming = resource -> events.record(NodeEvents.reference(settings.name()), EventType.WARNING,
         "EvictionThresholdMet", "Attempting to reclaim " + resource);
-    parts.add(Evictor.start(dependencies, settings.limits().eviction(), node::refuse, reclaiming,
+    var evictor = parts.add(Evictor.start(dependencies, settings.limits().eviction(), node::refuse, reclaiming,
         disks::evictionPressures, SystemTime.CLOCK));
+    metrics.add(evictor::metrics);
   }
 
   StatsProvider figures(LinuxMachine machine, Closer parts) {

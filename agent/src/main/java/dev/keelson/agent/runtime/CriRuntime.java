@@ -1,6 +1,7 @@
 package dev.keelson.agent.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.metrics.Timer;
 import dev.keelson.agent.pod.Action;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.Signal;
@@ -75,9 +76,11 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   @Override
   public Optional<RuntimePod> track(ObjectNode object, PodRun run) {
     var uid = Metadata.uid(object);
-    var tasks = clearing.getOrDefault(uid, new PodTasks(threads));
+    var tasks = clearing.getOrDefault(uid, new PodTasks(threads, podDependencies.metrics()));
     if (!awaited.remove(uid)) {
-      return Optional.of(new RuntimePod(object, run, tasks, new Absent(), 0));
+      var pod = new RuntimePod(object, run, tasks, new Absent(), 0);
+      pod.firstStart = Optional.of(podDependencies.metrics().podStart());
+      return Optional.of(pod);
     }
     var sandbox = before.sandbox(uid)
         .<SandboxState>map(found -> new Present(found.getId(), before.running(found.getId()))).orElseGet(Absent::new);
@@ -113,6 +116,12 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
     sandboxes.find(pod);
     resizes.verify(pod);
     changed(pod);
+  }
+
+  @Override
+  public void started(RuntimePod pod) {
+    pod.firstStart.ifPresent(Timer.Span::close);
+    pod.firstStart = Optional.empty();
   }
 
   @Override
@@ -183,6 +192,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   @Override
   public void gone(RuntimePod pod) {
     pod.markGone();
+    podDependencies.prober().forget(pod.pod());
     references.release(pod);
     sandboxes.forget(pod, containers.forget(pod));
     clearing.values().removeIf(PodTasks::isIdle);

@@ -139,13 +139,20 @@ public final class PodNode implements AutoCloseable {
   private void look() {
     try {
       if (ask(pods -> pods.pods().isEmpty())) {
+        podDependencies.metrics().relistSkipped();
         return;
       }
-      var now = Inventory.read(podDependencies.cri());
+      var now = relist();
       loop.post(() -> lifecycle.pods().forEach(
           pod -> lifecycle.guarded(pod.pod(), () -> runtime.observe(pod, now, formerNetworks))));
     } catch (CriFailure absent) {
       LOG.debug("Failed to list the containers of the runtime: {}", absent.text());
+    }
+  }
+
+  private Inventory relist() throws CriFailure {
+    try (var _ = podDependencies.metrics().relist()) {
+      return Inventory.read(podDependencies.cri());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.keelson.agent.runtime;
 
+import dev.keelson.agent.metrics.PodMetrics;
 import dev.keelson.agent.runtime.PodThreads.Work;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -15,10 +16,12 @@ final class PodTasks {
   private record Task(Work work, boolean removal) {}
 
   private final PodThreads threads;
+  private final PodMetrics metrics;
   private final Queue<Task> waiting = new ArrayDeque<>();
   private boolean busy;
 
-  PodTasks(PodThreads threads) {
+  PodTasks(PodThreads threads, PodMetrics metrics) {
+    this.metrics = metrics;
     this.threads = threads;
   }
 
@@ -53,7 +56,13 @@ final class PodTasks {
     var next = waiting.poll();
     busy = next != null;
     if (next != null) {
-      threads.start(next.work(), this::startNext);
+      threads.start(() -> run(next), this::startNext);
+    }
+  }
+
+  private void run(Task task) throws InterruptedException {
+    try (var _ = metrics.task(task.removal() ? "kill" : "sync")) {
+      task.work().run();
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.keelson.agent.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.metrics.Timer;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.lifecycle.TrackedPod;
 import dev.keelson.agent.runtime.RuntimeContainer.Active;
@@ -19,6 +20,10 @@ import java.util.Optional;
 final class RuntimePod extends TrackedPod {
   final PodTasks tasks;
   final TaskState taskState = new TaskState();
+
+  /** Measures the pod's first start; empty once it runs, and for a pod that an earlier agent started. */
+  Optional<Timer.Span> firstStart = Optional.empty();
+
   private final Map<String, RuntimeContainer> containers = new HashMap<>();
   private SandboxState sandbox;
   private int sandboxAttempts;

@@ -2,29 +2,32 @@ package dev.keelson.agent.server;
 
 import dev.keelson.serving.metrics.Family;
 import dev.keelson.serving.metrics.Family.Kind;
-import dev.keelson.serving.metrics.ProcessMetrics;
 import dev.keelson.serving.metrics.Registry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** {@code /metrics}: metrics of the agent itself, under kubelet's names. */
 final class NodeMetrics {
   private static final List<String> STATES = List.of("running", "waiting", "terminated");
 
   private final NodePods nodePods;
-  private final Registry registry;
+  private final List<Family> own;
+  private final Supplier<List<Family>> others;
 
-  NodeMetrics(String nodeName, NodePods nodePods) {
+  NodeMetrics(String nodeName, NodePods nodePods, Supplier<List<Family>> others) {
+    this.others = others;
     this.nodePods = nodePods;
-    var families = new ArrayList<>(new ProcessMetrics().families());
+    var families = new ArrayList<Family>();
     families.add(Family.info("kubelet_node_name", "The node's name. The count is always 1.", "node", () -> nodeName));
     families.add(Family.gauge("kubelet_running_pods", "Number of pods that have a running pod sandbox",
         () -> PodLists.running(nodePods.pods()).path("items").size()));
     families.add(Family.labelled("kubelet_running_containers", Kind.GAUGE, "Number of containers by their state",
         this::containers));
-    this.registry = new Registry(families);
+    this.own = List.copyOf(families);
   }
 
   private Map<Map<String, String>, Double> containers() {
@@ -39,6 +42,6 @@ final class NodeMetrics {
   }
 
   byte[] page() {
-    return registry.page();
+    return new Registry(Stream.concat(own.stream(), others.get().stream()).toList()).page();
   }
 }

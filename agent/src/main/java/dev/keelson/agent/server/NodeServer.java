@@ -46,7 +46,7 @@ public final class NodeServer implements AutoCloseable {
    */
   public static NodeServer open(
       NodeServerSettings settings, ApiClient client, NodePods nodePods, Streams streams, StatsProvider stats,
-      InstantSource clock)
+      MetricSources metrics, InstantSource clock)
       throws IOException {
     var identity = settings.identity();
     var tls = Tls.of(identity.key(), identity.chain(), settings.clientAuthorities());
@@ -55,7 +55,7 @@ public final class NodeServer implements AutoCloseable {
     var visitors = new ClientAuthentication(() -> certificates, client, clock);
     var rights = new NodeAuthorization(settings.nodeName(), new AccessReviews(client, clock));
     var threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("node-api-", 0).factory());
-    var pages = new RequestHandlers(settings, nodePods, streams, stats, clock);
+    var pages = new RequestHandlers(settings, nodePods, streams, stats, metrics, clock);
     try {
       var front = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(),
           new RequestDispatcher(visitors, rights, pages, threads), HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX),

@@ -28,10 +28,11 @@ final class RequestHandlers {
   private final LogDirectory directory;
   private final StreamHandlers streams;
   private final NodeMetrics metrics;
+  private final MetricSources sources;
   private final ZPages zpages;
 
   RequestHandlers(NodeServerSettings settings, NodePods nodePods, Streams streams, StatsProvider stats,
-      InstantSource clock) {
+      MetricSources sources, InstantSource clock) {
     this.settings = settings;
     this.nodePods = nodePods;
     this.stats = stats;
@@ -39,7 +40,8 @@ final class RequestHandlers {
     this.logs = new ContainerLogsHandler(nodePods, clock);
     this.directory = new LogDirectory(settings.logs());
     this.streams = new StreamHandlers(nodePods, streams, clock);
-    this.metrics = new NodeMetrics(settings.nodeName(), nodePods);
+    this.metrics = new NodeMetrics(settings.nodeName(), nodePods, sources.agent());
+    this.sources = sources;
   }
 
   void answer(HttpCall call, Route route) {
@@ -80,6 +82,7 @@ final class RequestHandlers {
   private void metrics(HttpCall call, Route route) {
     switch (String.join("/", route.rest())) {
       case "" -> call.respond(200, Registry.CONTENT_TYPE, metrics.page());
+      case "probes" -> call.respond(200, Registry.CONTENT_TYPE, new Registry(sources.probes().get()).page());
       case "cadvisor" -> reply(call, Registry.CONTENT_TYPE, stats.cadvisor());
       case "resource" -> reply(call, Registry.CONTENT_TYPE, stats.resource());
       default -> throw notFound();

@@ -66,9 +66,14 @@ final class Claim implements VolumeKind {
     }
   }
 
-  private JsonNode persistentVolume(ObjectNode pod, JsonNode volume) throws ConfigFailure, InterruptedException {
-    var name = volume.path("persistentVolumeClaim").path("claimName")
+  /** The name of the PersistentVolumeClaim behind a volume. */
+  static String name(ObjectNode pod, JsonNode volume) {
+    return volume.path("persistentVolumeClaim").path("claimName")
         .asText(Metadata.name(pod) + "-" + volume.path("name").asText());
+  }
+
+  private JsonNode persistentVolume(ObjectNode pod, JsonNode volume) throws ConfigFailure, InterruptedException {
+    var name = name(pod, volume);
     var key = new ObjectKey(Metadata.namespace(pod), name);
     var claim = objects.object(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, key)
         .orElseThrow(() -> new ConfigFailure("persistentvolumeclaim \"" + name + "\" not found"));

@@ -6,6 +6,7 @@ import dev.keelson.agent.linux.FileTree;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.linux.NativeLinux;
+import dev.keelson.agent.linux.Space;
 import dev.keelson.agent.node.readiness.PartHealth;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.pod.environment.EnvFile;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,6 +47,8 @@ public final class Volumes implements AutoCloseable {
   private final KeyedLocks<String> busy = new KeyedLocks<>();
   private final Updates updates = new Updates(this::update, this::updateAll);
   private final Reporting reporting = new Reporting();
+  private final StorageOperations operations = new StorageOperations();
+  private final InstantSource clock;
   private final Linux linux;
   private final Mounting mounting;
   private final SubPaths parts;
@@ -61,6 +65,7 @@ public final class Volumes implements AutoCloseable {
     try (var directories = Files.list(pods)) {
       this.found = directories.map(directory -> directory.getFileName().toString()).toList();
     }
+    this.clock = clock;
     this.linux = linux;
     this.mounting = new Mounting(linux);
     this.parts = new SubPaths(linux);
@@ -157,7 +162,32 @@ public final class Volumes implements AutoCloseable {
   }
 
   private void prepare(ObjectNode pod, JsonNode volume) throws VolumeFailure, InterruptedException {
-    attempt(volume, () -> kind(volume).prepare(directory(pod), pod, volume));
+    var began = clock.instant();
+    boolean succeeded = false;
+    try {
+      attempt(volume, () -> kind(volume).prepare(directory(pod), pod, volume));
+      succeeded = true;
+    } finally {
+      operations.mounted(volume, succeeded, Duration.between(began, clock.instant()));
+    }
+  }
+
+  /** Where a volume is; empty unless it is set up. Does not wait for a pod that is busy. */
+  Optional<Path> prepared(ObjectNode pod, JsonNode volume) {
+    try {
+      return Optional.of(kind(volume).place(directory(pod), volume))
+          .filter(place -> Files.isDirectory(directory(pod).directory()) && Files.exists(place));
+    } catch (ConfigFailure | IOException | RuntimeException absent) {
+      return Optional.empty();
+    }
+  }
+
+  Space space(Path path) throws IOException {
+    return linux.space(path);
+  }
+
+  StorageOperations operations() {
+    return operations;
   }
 
   /** A piece of work for one volume. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.Pods;
 import dev.keelson.agent.eviction.PodEviction.Eviction;
 import dev.keelson.agent.linux.Footprint;
+import dev.keelson.agent.metrics.Page;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.node.machine.Capacity;
 import dev.keelson.agent.node.machine.Resource;
@@ -121,6 +122,7 @@ final class PodEvictionTest {
     assertEquals(List.of(new Eviction("greedier", "The node was low on resource: memory. Threshold quantity: 100Mi,"
         + " available: 99Mi. Container c0 was using 300Mi, request is 100Mi, has larger consumption of memory. ")),
         podEviction.look(now));
+    assertEquals(1, Page.of(podEviction.metrics()).value("kubelet_evictions{eviction_signal='memory.available'}"));
     node.pods.removeIf(pod -> pod.at("/metadata/uid").asText().startsWith("greed"));
     assertEquals(Optional.of("important"), victimAfter(Duration.ofSeconds(10)));
   }
@@ -219,6 +221,9 @@ final class PodEvictionTest {
     pod.withObject("/spec").putArray("volumes")
         .add(Pods.json("{'name': 'cache', 'emptyDir': {'sizeLimit': '2Mi'}}"));
     assertEquals(List.of(new Eviction("p", "a volume is full")), podEviction.look(now));
+    var page = Page.of(podEviction.metrics());
+    assertEquals(1, page.value("kubelet_evictions{eviction_signal='emptydirfs.limit'}"));
+    assertEquals(0, page.value("kubelet_evictions{eviction_signal='memory.available'}"));
   }
 
   private void limited(String uid) {

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.device.Devices;
 import dev.keelson.agent.device.Drivers;
+import dev.keelson.agent.metrics.PodMetrics;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.environment.Environment;
 import dev.keelson.agent.pod.environment.FakeApi;
@@ -116,7 +117,7 @@ final class PodNodeTest {
     var objects = new ReferencedObjects(shelf);
     var commands = new CriCommands(cri);
     return new PodDependencies(cri, cgroups, volumes, objects, new Environment(objects, Map.of()),
-        Prober.start(commands, clock, new Random(1)), new Hooks(commands, clock), devices);
+        Prober.start(commands, clock, new Random(1)), new Hooks(commands, clock), devices, new PodMetrics(clock));
   }
 
   private RuntimeSettings settings() {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.agent.metrics.PodMetrics;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +18,7 @@ final class PodTasksTest {
   private final List<Throwable> faults = new ArrayList<>();
   private final List<String> done = new ArrayList<>();
   private final PodThreads threads = new PodThreads(started::add, faults::add);
-  private final PodTasks tasks = new PodTasks(threads);
+  private final PodTasks tasks = new PodTasks(threads, new PodMetrics(() -> Instant.EPOCH));
 
   private void runStarted() {
     while (!started.isEmpty()) {

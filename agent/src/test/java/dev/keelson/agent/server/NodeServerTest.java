@@ -19,6 +19,7 @@ import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.pki.PkiDirectory;
 import dev.keelson.orchestrator.pki.ServingNames;
+import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -92,7 +93,9 @@ final class NodeServerTest {
       public List<ObjectNode> pods() {
         return List.of(nodePod().pod());
       }
-    }, new NoStreams(), new FixedStats(), Clock.systemUTC());
+    }, new NoStreams(), new FixedStats(), new MetricSources(
+        () -> List.of(Family.gauge("of_agent", "", () -> 2)), () -> List.of(Family.gauge("of_probes", "", () -> 3))),
+        Clock.systemUTC());
     stranger = client(Optional.empty());
     var form = CertificateForm.client("admin", List.of("system:masters"), Duration.ofDays(1));
     admin = client(Optional.of(ISSUER.identity(keys.signer().orElseThrow(), form)));
@@ -271,6 +274,8 @@ final class NodeServerTest {
     assertEquals("200 {\"samples\":[]}", ask(admin, "/stats/history"));
     assertEquals("404 404 page not found", ask(admin, "/nothing"));
     assertTrue(ask(admin, "/metrics").contains("\nkubelet_running_pods 1\n"));
+    assertTrue(ask(admin, "/metrics").contains("\nof_agent 2\n"));
+    assertTrue(ask(admin, "/metrics/probes").endsWith("\nof_probes 3\n"));
     assertTrue(ask(admin, "/pods").startsWith("200 {\"kind\":\"PodList\""));
     assertEquals("200 {\"kind\":\"PodList\",\"apiVersion\":\"v1\",\"metadata\":{},\"items\":[{\"metadata\":{\"name\":"
         + "\"p\",\"namespace\":\"default\",\"uid\":\"u\"},\"spec\":{\"containers\":[{\"name\":\"c\",\"image\":\"i\","

@@ -11,6 +11,7 @@ import dev.keelson.agent.linux.FileTree;
 import dev.keelson.agent.linux.OddTrees;
 import dev.keelson.agent.linux.OpenDirectory;
 import dev.keelson.agent.linux.Removal;
+import dev.keelson.agent.metrics.Page;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import java.io.IOException;
@@ -42,6 +43,36 @@ final class ClaimTest {
     stage.volumes.remove("u1");
     assertFalse(Files.exists(stage.pods.resolve("u1"), LinkOption.NOFOLLOW_LINKS));
     assertArrayEquals(new byte[] {'x'}, Files.readAllBytes(stage.elsewhere.resolve("data")));
+  }
+
+  @Test
+  void a_claim_reports_its_own_files_and_the_size_of_its_file_system_while_it_is_mounted() throws Exception {
+    var metrics = new VolumeMetrics(stage.volumes, () -> stage.now, Runnable::run);
+    var pods = List.of(pod("{'name': 'v', 'persistentVolumeClaim': {'claimName': 'c'}}"));
+    var labels = "{namespace='ns',persistentvolumeclaim='c'}";
+    var plugin = "'kubernetes.io/local-volume'";
+    var total = "volume_manager_total_volumes{plugin_name=" + plugin + ",state='%s_state_of_world'}";
+    stage.refusal(pods.getFirst());
+    var page = Page.of(metrics.read(pods));
+    assertEquals(1, page.value(total.formatted("desired")));
+    assertEquals(0, page.value(total.formatted("actual")));
+    assertEquals(1,
+        page.value("storage_operation_errors_total{operation_name='volume_mount',volume_plugin=" + plugin + "}"));
+
+    claim("{'local': {'path': '" + stage.elsewhere + "'}, 'claimRef': {'uid': 'c1'}}");
+    stage.place(pods.getFirst());
+    page = Page.of(metrics.read(pods));
+    assertEquals(1, page.value(total.formatted("actual")));
+    assertEquals((double) stage.linux.space(stage.elsewhere).bytes(),
+        page.value("kubelet_volume_stats_capacity_bytes" + labels));
+
+    Files.writeString(stage.elsewhere.resolve("data"), "x");
+    assertEquals(1, Page.of(metrics.read(pods)).value("kubelet_volume_stats_inodes_used" + labels));
+    stage.now = stage.now.plusSeconds(60);
+    assertEquals(2, Page.of(metrics.read(pods)).value("kubelet_volume_stats_inodes_used" + labels));
+
+    stage.volumes.remove("u1");
+    assertFalse(Page.of(metrics.read(pods)).text().contains("kubelet_volume_stats"));
   }
 
   private void claim(String volume) {

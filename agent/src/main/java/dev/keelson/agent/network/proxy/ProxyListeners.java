@@ -4,7 +4,9 @@ import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Informer;
 import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.serving.metrics.Family;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -23,10 +25,10 @@ public final class ProxyListeners implements AutoCloseable {
 
   /** Opens the ports as soon as the node is known. */
   public static ProxyListeners start(String nodeName, ProxySettings.Mode mode, ServiceProxy proxy,
-      ServiceBook services, Informer nodes, InstantSource clock) {
+      ServiceBook services, Informer nodes, InstantSource clock, Supplier<List<Family>> metrics) {
     var key = ObjectKey.of(nodeName);
     var listeners = new ProxyListeners(() -> new Ports(HealthPorts.start(nodeName, services, proxy::isHealthy),
-        ProxyPorts.open(mode, proxy::isHealthy, () -> nodes.indexer().get(key), clock)));
+        ProxyPorts.open(mode, proxy::isHealthy, () -> nodes.indexer().get(key), clock, metrics)));
     listeners.silence = nodes.listen((_, after) -> after.filter(node -> ObjectKey.of(node).equals(key))
         .ifPresent(node -> listeners.set(ClusterNetwork.of(node).serviceProxy())));
     return listeners;

@@ -2,8 +2,11 @@ package dev.keelson.agent.network.proxy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.serving.metrics.Family;
+import dev.keelson.serving.metrics.Registry;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -33,10 +36,12 @@ public final class ProxyPorts implements AutoCloseable {
   private final BooleanSupplier healthy;
   private final Supplier<Optional<? extends JsonNode>> node;
   private final InstantSource clock;
+  private final Supplier<List<Family>> metrics;
   private final List<HealthPort> open = new ArrayList<>();
 
   ProxyPorts(ProxySettings.Mode mode, BooleanSupplier healthy, Supplier<Optional<? extends JsonNode>> node,
-      InstantSource clock) {
+      InstantSource clock, Supplier<List<Family>> metrics) {
+    this.metrics = metrics;
     this.mode = mode;
     this.healthy = healthy;
     this.node = node;
@@ -50,8 +55,8 @@ public final class ProxyPorts implements AutoCloseable {
    * @param node as the API has it
    */
   public static ProxyPorts open(ProxySettings.Mode mode, BooleanSupplier healthy,
-      Supplier<Optional<? extends JsonNode>> node, InstantSource clock) {
-    var ports = new ProxyPorts(mode, healthy, node, clock);
+      Supplier<Optional<? extends JsonNode>> node, InstantSource clock, Supplier<List<Family>> metrics) {
+    var ports = new ProxyPorts(mode, healthy, node, clock, metrics);
     ports.open.add(HealthPort.open(HEALTH, ports::health));
     ports.open.add(HealthPort.open(STATUS, ports::status));
     return ports;
@@ -82,6 +87,8 @@ public final class ProxyPorts implements AutoCloseable {
 
   HealthPort.Answer status(String path) {
     return switch (path) {
+      case "/metrics" -> new HealthPort.Answer("200 OK", "Content-Type: " + Registry.CONTENT_TYPE + "\r\n",
+          new String(new Registry(metrics.get()).page(), StandardCharsets.UTF_8));
       case "/proxyMode" -> HealthPort.Answer.text("200 OK", mode.name().toLowerCase(Locale.ROOT));
       case "/healthz" -> HealthPort.Answer.text("200 OK", "ok");
       default -> HealthPort.Answer.text("404 Not Found", "404 page not found\n");

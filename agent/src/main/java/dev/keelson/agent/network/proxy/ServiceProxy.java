@@ -59,6 +59,7 @@ public final class ServiceProxy implements AutoCloseable {
   private final RuleReporter reporter;
   private final AtomicBoolean nodesChanged = new AtomicBoolean(true);
   private final RuleSync rounds;
+  private final ProxyMetrics metrics;
   private final AtomicReference<Optional<NodeLocation>> place = new AtomicReference<>(Optional.empty());
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final Tools tools;
@@ -76,6 +77,7 @@ public final class ServiceProxy implements AutoCloseable {
     addresses = new ClusterAddresses(settings.dns().map(InetSocketAddress::getAddress));
     plans = new ServicePlans(services, addresses, reporter);
     reserved = new ReservedTraffic(settings);
+    metrics = new ProxyMetrics(clock);
     rounds = new RuleSync("services", new Writing(), HEALING, clock, reporter);
   }
 
@@ -91,6 +93,7 @@ public final class ServiceProxy implements AutoCloseable {
   public static ServiceProxy start(ProxySettings settings, ServiceBook services, Informer nodes, InstantSource clock,
       RuleReporter reporter) {
     var proxy = new ServiceProxy(settings, services, nodes, clock, reporter);
+    proxy.silences.add(services.listenToSlices(proxy.metrics::sliceChanged));
     proxy.silences.add(services.listen(proxy::note));
     proxy.silences.add(nodes.listen((_, after) -> after
         .filter(node -> ObjectKey.of(node).name().equals(settings.nodeName())).ifPresent(proxy::follow)));
@@ -122,6 +125,10 @@ public final class ServiceProxy implements AutoCloseable {
   private final class Writing implements RuleSync.Work {
     @Override
     public void apply() throws ToolFailure, InterruptedException {
+      metrics.measure(this::writeChanges);
+    }
+
+    private void writeChanges() throws ToolFailure, InterruptedException {
       var here = place.get();
       if (here.isEmpty()) {
         return;
@@ -140,9 +147,13 @@ public final class ServiceProxy implements AutoCloseable {
 
     @Override
     public void rewrite() throws ToolFailure, InterruptedException {
+      metrics.measure(this::writeAll);
+    }
+
+    private void writeAll() throws ToolFailure, InterruptedException {
       plans.retryRefused();
       reserved.findServers(addresses.serverPorts());
-      apply();
+      writeChanges();
       backend.rewrite();
       reserved.rewrite();
       for (var flow : reserved.unredirectedFlows()) {
@@ -248,6 +259,11 @@ public final class ServiceProxy implements AutoCloseable {
   /** Completes when services that there were at the start can be reached. */
   public CompletableFuture<Void> ready() {
     return ready;
+  }
+
+  /** None while the cluster uses another proxy. Any thread. */
+  public List<dev.keelson.serving.metrics.Family> metrics() {
+    return enabled.get() ? metrics.families() : List.of();
   }
 
   /** Whether the rules have been written, and changes can be written too. Any thread. */

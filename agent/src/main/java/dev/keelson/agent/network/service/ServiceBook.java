@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.Listener;
 import dev.keelson.orchestrator.object.Metadata;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ public final class ServiceBook implements AutoCloseable {
   private final Informer slices;
   private final Map<ObjectKey, Map<ObjectKey, ObjectNode>> slicesOf = new ConcurrentHashMap<>();
   private final List<Consumer<ObjectKey>> listeners = new CopyOnWriteArrayList<>();
+  private final List<Listener> sliceListeners = new CopyOnWriteArrayList<>();
 
   private ServiceBook(ApiClient client, RandomGenerator random) {
     services = Informer.start(client, SERVICES, Selection.ALL, random);
@@ -55,6 +57,12 @@ public final class ServiceBook implements AutoCloseable {
     return () -> listeners.remove(listener);
   }
 
+  /** Calls the listener for each later change of a slice, just before the listeners of its service. */
+  public Runnable listenToSlices(Listener listener) {
+    sliceListeners.add(listener);
+    return () -> sliceListeners.remove(listener);
+  }
+
   public Optional<ObjectNode> service(ObjectKey key) {
     return services.indexer().get(key);
   }
@@ -75,6 +83,7 @@ public final class ServiceBook implements AutoCloseable {
         }));
     after.ifPresent(slice -> slicesOf.computeIfAbsent(serviceOf(slice), _ -> new ConcurrentHashMap<>())
         .put(ObjectKey.of(slice), slice));
+    sliceListeners.forEach(listener -> listener.changed(before, after));
     before.map(ServiceBook::serviceOf).ifPresent(this::notifyListeners);
     after.map(ServiceBook::serviceOf).filter(key -> !before.map(ServiceBook::serviceOf).equals(Optional.of(key)))
         .ifPresent(this::notifyListeners);

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.LearnedServers;
 import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +39,7 @@ public final class MemberTransport implements Transport, AutoCloseable {
   private final InstantSource clock;
   private final Consumer<String> expired;
   private final Thread keeper;
+  private final LongAdder renewalErrors = new LongAdder();
   private volatile ServerRing servers;
 
   private MemberTransport(Membership membership, LearnedServers learned, InstantSource clock, Consumer<String> expired)
@@ -102,6 +105,7 @@ public final class MemberTransport implements Transport, AutoCloseable {
       LOG.info("Renewed this node's client certificate");
       return until(membership.renewalDue());
     } catch (IOException | Refusal | Unreachable failed) {
+      renewalErrors.increment();
       LOG.warn("Failed to renew this node's client certificate; will retry: {}", failed.getMessage());
       boolean outage = failed instanceof Unreachable || (failed instanceof Refusal refusal && refusal.code() >= 500);
       return outage ? OUTAGE_PAUSE : RETRY_PERIOD;
@@ -124,6 +128,22 @@ public final class MemberTransport implements Transport, AutoCloseable {
   private Duration until(Instant due) {
     var left = Duration.between(clock.instant(), due);
     return left.compareTo(RETRY_PERIOD) > 0 ? RETRY_PERIOD : left.plusSeconds(1);
+  }
+
+  public List<Family> metrics() {
+    return List.of(
+        Family.gauge("kubelet_certificate_manager_client_ttl_seconds",
+            "Time until the client certificate expires; +Inf if it cannot be read.", this::secondsLeft),
+        Family.counter("kubelet_certificate_manager_client_expiration_renew_errors",
+            "Failed renewals of the client certificate.", renewalErrors::doubleValue));
+  }
+
+  private double secondsLeft() {
+    try {
+      return (double) Duration.between(clock.instant(), membership.expiry()).toSeconds();
+    } catch (IOException unreadable) {
+      return Double.POSITIVE_INFINITY; // The renewal logs it, and counts an error.
+    }
   }
 
   @Override

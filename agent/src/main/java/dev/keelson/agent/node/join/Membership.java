@@ -111,6 +111,10 @@ public final class Membership {
     for (int i = servers.size(); Files.deleteIfExists(directory.resolve("server-" + i + SUFFIX)); i++) { }
   }
 
+  Instant expiry() throws IOException {
+    return credentials().getFirst().identity().certificate().getNotAfter().toInstant();
+  }
+
   /** When the node must renew its credentials, while the old ones are still valid. */
   Instant renewalDue() throws IOException {
     return renewalDue(credentials().getFirst().identity().certificate());

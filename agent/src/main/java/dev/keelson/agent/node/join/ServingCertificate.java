@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.pki.ServingNames;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.user.Names;
+import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +52,7 @@ public final class ServingCertificate implements AutoCloseable {
   private final ApiClient client;
   private final InstantSource clock;
   private final Semaphore rotations = new Semaphore(0);
+  private final LongAdder renewalErrors = new LongAdder();
   /** Written only by the thread, once it runs. */
   private volatile Optional<Identity> signed;
   /** The cluster's CAs after a rotation, the one that signs first; empty before. */
@@ -154,8 +157,7 @@ public final class ServingCertificate implements AutoCloseable {
     annotate();
     if (signed.filter(identity -> clock.instant().isBefore(Membership.renewalDue(identity.certificate())))
         .filter(this::isOfPresentAuthority).isEmpty() && mayRequest()) {
-      var identity = new CertificateRequester(client, clock)
-          .serving(settings.nodeName(), settings.names(), untilExpiry(APPROVAL_MAX));
+      var identity = request();
       server.present(identity);
       signed = Optional.of(identity);
       LOG.info("Using a serving certificate signed by the cluster, valid until {}", expiry(identity));
@@ -164,6 +166,26 @@ public final class ServingCertificate implements AutoCloseable {
       NodeCredentials.store(identity, settings.file());
       annotate();
     }
+  }
+
+  private Identity request() throws IOException, InterruptedException {
+    try {
+      return new CertificateRequester(client, clock)
+          .serving(settings.nodeName(), settings.names(), untilExpiry(APPROVAL_MAX));
+    } catch (IOException | Refusal | Unreachable failed) {
+      renewalErrors.increment();
+      throw failed;
+    }
+  }
+
+  public List<Family> metrics() {
+    return List.of(
+        Family.gauge("kubelet_certificate_manager_server_ttl_seconds",
+            "Time until the serving certificate expires; +Inf while it is self-signed.",
+            () -> signed.map(identity -> (double) Duration.between(clock.instant(), expiry(identity)).toSeconds())
+                .orElse(Double.POSITIVE_INFINITY)),
+        Family.counter("kubelet_server_expiration_renew_errors", "Failed requests for a serving certificate.",
+            renewalErrors::doubleValue));
   }
 
   /** Only the requests of the node's own user are approved automatically. */

@@ -1,5 +1,6 @@
 package dev.keelson.agent.pod.lifecycle;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Action;
 import dev.keelson.agent.pod.PodMachine;
@@ -171,12 +172,20 @@ public final class PodLifecycle<S extends TrackedPod> {
     boolean remove = tracked.run.isRemovable() && !tracked.removed;
     if (remove || tracked.overruled || !Coverage.covers(tracked.reported, status)) {
       tracked.wasResized |= !Coverage.resizeConditions(tracked.reported).isEmpty();
+      if (hasStarted(status) && !hasStarted(tracked.reported)) {
+        runtime.started(tracked);
+      }
       tracked.reported = status;
       tracked.overruled = false;
       tracked.removed = remove;
       var patch = tracked.wasResized ? StatusPatch.removingResizeConditions(status) : status;
       outbox.accept(ObjectKey.of(tracked.pod), new Report(tracked.uid(), patch, tracked.run.isRemovable()));
     }
+  }
+
+  private static boolean hasStarted(JsonNode status) {
+    var phase = status.path("phase").asText();
+    return phase.equals("Running") || phase.equals("Succeeded");
   }
 
   public Collection<S> pods() {

@@ -45,4 +45,7 @@ public interface PodRuntime<S extends TrackedPod> {
 
   /** Of the node that the pod is on. */
   List<String> hostAddresses(S tracked);
+
+  /** The pod has left the phase Pending, and has not failed. */
+  default void started(S pod) {}
 }

@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.probe.ProbedContainer.Asking;
 import dev.keelson.agent.pod.spec.ContainerSpec;
+import dev.keelson.serving.metrics.Family;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -22,6 +24,7 @@ public final class Prober implements AutoCloseable {
   private final RandomGenerator random;
   private final ProbeLoop probeLoop;
   private final Instant startedAt;
+  private final ProbeMetrics metrics;
 
   /** Owned by the drive's thread. */
   private final Map<String, ProbedContainer> containers = new HashMap<>();
@@ -31,6 +34,7 @@ public final class Prober implements AutoCloseable {
     this.clock = clock;
     this.random = random;
     this.probeLoop = probeLoop;
+    this.metrics = new ProbeMetrics(clock);
     this.startedAt = clock.instant();
   }
 
@@ -50,7 +54,10 @@ public final class Prober implements AutoCloseable {
   public void begin(ObjectNode pod, ContainerSpec container, String containerId, String podAddress, Instant since,
       Consumer<Signal> signals, BiConsumer<String, String> warn) {
     var questions = new ProbeHandlers(commands, clock, container.json(), containerId, podAddress);
-    var asked = Arrays.stream(ProbeKind.values()).flatMap(kind -> asking(kind, container.json(), questions)).toList();
+    var asked = Arrays.stream(ProbeKind.values()).flatMap(kind -> asking(kind, container.json(), questions))
+        .map(each -> new Asking(
+            each.probe(), metrics.measured(pod, container.name(), each.probe().kind(), each.handler())))
+        .toList();
     if (!asked.isEmpty()) {
       boolean started = hasStarted(pod, containerId);
       probeLoop.post(() -> begin(containerId,
@@ -100,6 +107,15 @@ public final class Prober implements AutoCloseable {
         container.end();
       }
     });
+  }
+
+  /** Removes the metrics of a pod that is gone. */
+  public void forget(ObjectNode pod) {
+    metrics.forget(pod);
+  }
+
+  public List<Family> metrics() {
+    return metrics.families();
   }
 
   @Override

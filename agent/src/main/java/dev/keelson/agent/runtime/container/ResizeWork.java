@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.ContainerResources;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.cgroup.Usage;
+import dev.keelson.agent.metrics.PodMetrics;
 import dev.keelson.agent.pod.environment.ResourceFields;
 import dev.keelson.agent.pod.resize.ResizeResult;
 import dev.keelson.agent.runtime.config.ContainerRequest;
@@ -24,11 +25,13 @@ import java.util.TreeMap;
 public final class ResizeWork {
   private final Cri cri;
   private final PodCgroups cgroups;
+  private final PodMetrics metrics;
   private final long machineMemoryBytes;
 
   public ResizeWork(PodDependencies podDependencies, RuntimeSettings settings) {
     this.cri = podDependencies.cri();
     this.cgroups = podDependencies.cgroups();
+    this.metrics = podDependencies.metrics();
     this.machineMemoryBytes = settings.memoryBytes();
   }
 
@@ -56,7 +59,9 @@ public final class ResizeWork {
         }
       }
       if (errors.isEmpty()) {
-        cgroups.resize(pod);
+        try (var _ = metrics.cgroup("update")) {
+          cgroups.resize(pod);
+        }
         updates.stream().filter(each -> !updated.contains(each.name())).toList()
             .forEach(each -> update(each, each.target(), updated).ifPresent(errors::add));
       }

@@ -86,7 +86,7 @@ public final class SandboxWork {
       }
       var handler = handler(pod);
       allocateUsers(pod, handler);
-      var config = config(pod, attempt, podDependencies.cgroups().prepare(pod));
+      var config = config(pod, attempt, createCgroup(pod));
       Files.createDirectories(Path.of(config.getLogDirectory()));
       return made(pod, config, podDependencies.cri().sandboxes().run(config, handler));
     } catch (DeviceFailure failed) {
@@ -258,10 +258,16 @@ public final class SandboxWork {
   public void release(String uid) {
     podDependencies.devices().releaseEventually(uid);
     podDependencies.volumes().remove(uid);
-    try {
+    try (var _ = podDependencies.metrics().cgroup("destroy")) {
       podDependencies.cgroups().remove(uid);
     } catch (IOException busy) {
       // A process in the cgroup is still exiting; the cleanup at the next start removes it.
+    }
+  }
+
+  private String createCgroup(ObjectNode pod) throws IOException {
+    try (var _ = podDependencies.metrics().cgroup("create")) {
+      return podDependencies.cgroups().prepare(pod);
     }
   }
 

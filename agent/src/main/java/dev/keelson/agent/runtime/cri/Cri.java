@@ -1,6 +1,7 @@
 package dev.keelson.agent.runtime.cri;
 
 import dev.keelson.agent.grpc.UnixChannel;
+import dev.keelson.agent.metrics.RuntimeMetrics;
 import dev.keelson.agent.runtime.cri.proto.RuntimeConfigRequest;
 import dev.keelson.agent.runtime.cri.proto.RuntimeConfigResponse;
 import dev.keelson.agent.runtime.cri.proto.RuntimeServiceGrpc;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A connection to a container runtime, which is opened again when it is lost. */
 public final class Cri implements AutoCloseable {
@@ -38,6 +40,7 @@ public final class Cri implements AutoCloseable {
   private final Semaphore making = new Semaphore(MAKING_MAX, true);
   private final UnixChannel channel;
   private volatile Consumer<String> removals = id -> {};
+  private volatile Optional<RuntimeMetrics> metrics = Optional.empty();
 
   private Cri(Path socket) {
     this.channel = new UnixChannel(socket, ANSWER_BYTES_MAX);
@@ -51,6 +54,11 @@ public final class Cri implements AutoCloseable {
   /** From now on, {@code listener} gets the id of each sandbox that the runtime has removed. */
   public void onRemoved(Consumer<String> listener) {
     removals = listener;
+  }
+
+  /** From now on, calls are counted and timed. */
+  public void reportTo(RuntimeMetrics metrics) {
+    this.metrics = Optional.of(metrics);
   }
 
   public Sandboxes sandboxes() {
@@ -96,7 +104,8 @@ public final class Cri implements AutoCloseable {
 
   <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
     try {
-      return channel.call(method, request, limit);
+      Supplier<A> call = () -> channel.call(method, request, limit);
+      return metrics.map(each -> each.measure(method.getFullMethodName(), call)).orElseGet(call);
     } catch (StatusRuntimeException refused) {
       throw new CriFailure(refused);
     }

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.serving.metrics.Family;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +20,7 @@ class ProxyPortsTest {
   private static HealthPort.Answer health(boolean healthy, String node, String path) {
     Optional<ObjectNode> known = Optional.of(SampleCluster.read(node));
     return new ProxyPorts(ProxySettings.Mode.NFTABLES, () -> healthy, () -> known,
-        () -> Instant.parse("2026-01-02T03:04:05.000000006Z")).health(path);
+        () -> Instant.parse("2026-01-02T03:04:05.000000006Z"), List::of).health(path);
   }
 
   @Test
@@ -37,7 +39,9 @@ class ProxyPortsTest {
 
   @Test
   void people_hear_how_packets_are_led() throws Exception {
-    var ports = new ProxyPorts(ProxySettings.Mode.IPTABLES, () -> true, Optional::empty, () -> Instant.EPOCH);
+    var ports = new ProxyPorts(ProxySettings.Mode.IPTABLES, () -> true, Optional::empty, () -> Instant.EPOCH,
+        () -> List.of(Family.gauge("rules", "", () -> 2)));
+    assertTrue(ports.status("/metrics").body().endsWith("\nrules 2\n"));
     try (var port = HealthPort.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), ports::status);
         var client = new Socket(InetAddress.getLoopbackAddress(), port.port())) {
       client.getOutputStream().write("GET /proxyMode?x HTTP/1.1\r\nHost: n\r\n\r\n".getBytes(StandardCharsets.UTF_8));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.metrics.Page;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.spec.PodSpec;
 import java.io.IOException;
@@ -85,6 +86,26 @@ final class ProberTest {
         + "Unhealthy: Readiness probe failed: exit 1, ready false", received(10));
     exitCodes.clear();
     assertEquals("20 readiness, ready true", received(5));
+  }
+
+  @Test
+  void results_are_counted_across_restarts_until_the_pod_is_gone() {
+    var prober = prober();
+    var pod = pod(probe("readiness", ""));
+    pod.withObject("/metadata").put("namespace", "ns").put("uid", "u");
+    begin(prober, pod, drive.now());
+    received(15);
+    prober.end("id");
+    exitCodes.put("readiness", 1);
+    begin(prober, pod, drive.now());
+    received(5);
+    var page = Page.of(prober.metrics());
+    var series = "prober_probe_total{container='c',namespace='ns',pod='p',pod_uid='u',probe_type='Readiness',result=";
+    assertEquals(2, page.value(series + "'successful'}"));
+    assertEquals(1, page.value(series + "'failed'}"));
+    prober.forget(pod);
+    received(10);
+    assertEquals("", Page.of(prober.metrics()).text());
   }
 
   @Test

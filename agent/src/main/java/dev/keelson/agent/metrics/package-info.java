@@ -1,0 +1,11 @@
+/**
+ * Counters and histograms for the agent's work, with kubelet's names, labels and buckets.
+ *
+ * <p>Each part of the agent owns its series, and any thread may count. Nothing runs between scrapes.
+ *
+ * <p>Must not know: HTTP, the other packages of the agent.
+ */
+@NullMarked
+package dev.keelson.agent.metrics;
+
+import org.jspecify.annotations.NullMarked;

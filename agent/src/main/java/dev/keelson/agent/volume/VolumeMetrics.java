@@ -1,0 +1,95 @@
+package dev.keelson.agent.volume;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.linux.Footprint;
+import dev.keelson.agent.linux.Space;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.serving.metrics.Family;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The number of volumes, and the statistics of claims. Any thread.
+ *
+ * <p>The size that a claim requests is not enforced: it is full when its file system is. So capacity and free space are
+ * those of the file system, and only the usage is the claim's own.
+ */
+public final class VolumeMetrics {
+  private static final Logger LOG = LoggerFactory.getLogger(VolumeMetrics.class);
+
+  private final Volumes volumes;
+  private final ClaimUsage usage;
+
+  /** @param executor counts the files of claims, one task at a time */
+  public VolumeMetrics(Volumes volumes, InstantSource clock, Executor executor) {
+    this.volumes = volumes;
+    this.usage = new ClaimUsage(clock, executor);
+  }
+
+  /** Reads the volumes of these pods, which are all of the node. */
+  public List<Family> read(Collection<ObjectNode> pods) {
+    var totals = new HashMap<Map<String, String>, Double>();
+    var claims = new HashMap<Map<String, String>, Path>();
+    for (var pod : pods) {
+      boolean ended = List.of("Succeeded", "Failed").contains(pod.at("/status/phase").asText());
+      for (var volume : UsedVolumes.all(pod)) {
+        StorageOperations.plugin(volume).ifPresent(plugin -> {
+          var place = volumes.prepared(pod, volume);
+          totals.merge(state(plugin, "desired_state_of_world"), ended ? 0.0 : 1.0, Double::sum);
+          totals.merge(state(plugin, "actual_state_of_world"), place.isEmpty() ? 0.0 : 1.0, Double::sum);
+          place.filter(_ -> plugin.equals(StorageOperations.CLAIMS)).ifPresent(data -> claims.put(
+              Map.of("namespace", Metadata.namespace(pod), "persistentvolumeclaim", Claim.name(pod, volume)), data));
+        });
+      }
+    }
+    var families = new ArrayList<>(volumes.operations().families());
+    families.add(Family.labelled("volume_manager_total_volumes", Family.Kind.GAUGE,
+        "Volumes that pods need, and that are set up.", () -> totals));
+    families.addAll(statistics(claims));
+    return families;
+  }
+
+  private static Map<String, String> state(String plugin, String state) {
+    return Map.of("plugin_name", plugin, "state", state);
+  }
+
+  private List<Family> statistics(Map<Map<String, String>, Path> claims) {
+    var counted = usage.of(Set.copyOf(claims.values()));
+    var spaces = new HashMap<Map<String, String>, Space>();
+    var footprints = new HashMap<Map<String, String>, Footprint>();
+    claims.forEach((labels, data) -> {
+      Optional.ofNullable(counted.get(data)).ifPresent(footprint -> footprints.put(labels, footprint));
+      try {
+        spaces.put(labels, volumes.space(data));
+      } catch (IOException failed) {
+        LOG.debug("Failed to read the file system statistics of {}: {}", data, failed.toString());
+      }
+    });
+    return List.of(
+        gauge("capacity_bytes", "Size of the claim's file system.", spaces, Space::bytes),
+        gauge("available_bytes", "Free space of the claim's file system.", spaces, Space::bytesFree),
+        gauge("used_bytes", "Space that the claim's files use.", footprints, Footprint::bytes),
+        gauge("inodes", "Inodes of the claim's file system.", spaces, Space::files),
+        gauge("inodes_free", "Free inodes of the claim's file system.", spaces, Space::filesFree),
+        gauge("inodes_used", "Inodes that the claim's files use.", footprints, Footprint::files));
+  }
+
+  private static <T> Family gauge(String name, String help, Map<Map<String, String>, T> claims,
+      ToLongFunction<T> value) {
+    return Family.labelled("kubelet_volume_stats_" + name, Family.Kind.GAUGE, help, () -> claims.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, each -> (double) value.applyAsLong(each.getValue()))));
+  }
+}
