@@ -5,6 +5,8 @@
 # > started
 # $ kubectl exec database -- stat -c %g:%a /data /data/private /data/private/key
 # > 1000:2777\n1000:2700\n1000:600
+# $ kubectl get --raw /api/v1/nodes/$(kubectl get pod database -o jsonpath={.spec.nodeName})/proxy/metrics | grep -F "namespace=\"$(kubectl get pvc data -o jsonpath={.metadata.namespace})\"" | grep -c '^kubelet_volume_stats_capacity_bytes{.*persistentvolumeclaim="data"} [1-9]'
+# > 1
 # $ kubectl describe pod writer
 # ~ The requested fsGroup is 3000, but the volume
 apiVersion: v1
