@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.rules.Rules;
-import dev.keelson.orchestrator.rules.pod.Ratchets;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.verb.Kinds;
@@ -59,10 +58,22 @@ public final class BuiltInKinds implements Kinds {
 
   @Override
   public List<FieldError> checkCreate(Resource resource, ObjectNode object) {
-    var kind = BuiltInKind.of(resource);
-    var errors = and(rules.create(kind.rules(), resource.namespaced(), object),
+    var errors = checkCreate(rules, resource, object);
+    return !errors.isEmpty() && isFromTemplate(resource, object)
+        && checkCreate(rules.lenient(), resource, object).isEmpty() ? List.of() : errors;
+  }
+
+  private List<FieldError> checkCreate(Rules checks, Resource resource, ObjectNode object) {
+    var errors = and(checks.create(BuiltInKind.of(resource).rules(), resource.namespaced(), object),
         beyondRules(resource, object, MissingNode.getInstance()));
-    return and(errors, rules.addresses(resource.kind(), "", object, MissingNode.getInstance()));
+    return and(errors, checks.addresses(resource.kind(), "", object, MissingNode.getInstance()));
+  }
+
+  /** An earlier version of Keelson may have stored the template, and its workload must keep running. */
+  private static boolean isFromTemplate(Resource resource, ObjectNode object) {
+    return (PodTemplates.of(resource).isPresent() || resource.kind().equals("PersistentVolumeClaim"))
+        && object.path("metadata").path("ownerReferences").valueStream()
+            .anyMatch(owner -> owner.path("controller").asBoolean(false));
   }
 
   /** New events say more of themselves than those of the core group, which they are stored as. */
@@ -101,9 +112,7 @@ public final class BuiltInKinds implements Kinds {
   }
 
   private List<FieldError> beyondRules(Resource resource, ObjectNode object, JsonNode old) {
-    var ofPods = PodTemplates.of(resource)
-        .map(template -> Ratchets.errors(object, old, value -> template.apply(value).at("spec"), release));
-    return and(BuiltInKind.of(resource).strategy().languages().errors(object, old, release), ofPods.orElse(List.of()));
+    return BuiltInKind.of(resource).strategy().languages().errors(object, old, release);
   }
 
   private static List<FieldError> and(List<FieldError> errors, List<FieldError> more) {

@@ -25,19 +25,26 @@ import java.util.List;
  */
 public final class Rules {
   private final Release release;
+  private final boolean lenient;
 
-  private Rules(Release release) {
+  private Rules(Release release, boolean lenient) {
     this.release = release;
+    this.lenient = lenient;
   }
 
   public static Rules of(Release release) {
-    return new Rules(release);
+    return new Rules(release, false);
+  }
+
+  /** Without the checks that earlier versions of Keelson lacked. */
+  public Rules lenient() {
+    return new Rules(release, true);
   }
 
   /** Of an object that is to be created; a name has been generated and defaults are filled in. */
   public List<FieldError> create(KindRules rules, boolean namespaced, ObjectNode object) {
     var errors = new ArrayList<FieldError>();
-    var value = FieldValue.of(object, errors, release);
+    var value = value(object, errors);
     if (rules.metadataLast()) {
       rules.check().on(value);
     }
@@ -73,8 +80,8 @@ public final class Rules {
   public List<FieldError> resize(ObjectNode pod, ObjectNode old) {
     // Only the spec's rules are ratcheted: a pod that cannot be resized has the same error when nothing changes.
     var errors = new ArrayList<FieldError>();
-    var value = FieldValue.of(pod, errors, release);
-    var before = FieldValue.of(old, new ArrayList<>(), release);
+    var value = value(pod, errors);
+    var before = value(old, new ArrayList<>());
     PodResizes.possible(value, before);
     if (errors.isEmpty()) {
       errors.addAll(changed(pod, old, (now, _) -> Pods.common(now)));
@@ -96,7 +103,7 @@ public final class Rules {
    */
   public List<FieldError> addresses(String kind, String subresource, JsonNode object, JsonNode old) {
     var errors = new ArrayList<FieldError>();
-    var value = FieldValue.of(object, errors, release);
+    var value = value(object, errors);
     switch (subresource) {
       case "" -> StrictAddresses.check(kind, value, value.with(old));
       case "status" -> StrictAddresses.checkStatus(kind, value, value.with(old));
@@ -119,20 +126,35 @@ public final class Rules {
     }
   }
 
-  /** An earlier version of Keelson may have stored what is invalid now. Its errors do not block other changes. */
+  /**
+   * An earlier version of Keelson may have stored what is invalid now. Its errors do not block other changes. Their
+   * paths change when list items move, so such an object may also get any change that the earlier checks accept.
+   */
   private List<FieldError> changed(ObjectNode object, ObjectNode old, Change change) {
     var errors = errors(object, old, change);
+    if (errors.isEmpty()) {
+      return errors;
+    }
+    var stored = new HashSet<>(errors(old, old, change));
+    if (!stored.isEmpty() && lenient().errors(object, old, change).isEmpty()) {
+      return List.of();
+    }
     // A full list may hide new errors behind the old ones.
-    if (!errors.isEmpty() && errors.size() < FieldError.REPORTED_MAX) {
-      errors.removeAll(new HashSet<>(errors(old, old, change)));
+    if (errors.size() < FieldError.REPORTED_MAX) {
+      errors.removeAll(stored);
     }
     return errors;
   }
 
+  private FieldValue value(JsonNode object, List<FieldError> errors) {
+    var value = FieldValue.of(object, errors, release);
+    return lenient ? value.lenient() : value;
+  }
+
   private List<FieldError> errors(ObjectNode object, ObjectNode old, Change change) {
     var errors = new ArrayList<FieldError>();
-    var value = FieldValue.of(object, errors, release);
-    var before = FieldValue.of(old, new ArrayList<>(), release);
+    var value = value(object, errors);
+    var before = value(old, new ArrayList<>());
     Metadata.updated(value.at("metadata"), before.at("metadata"));
     change.on(value, before);
     return errors;

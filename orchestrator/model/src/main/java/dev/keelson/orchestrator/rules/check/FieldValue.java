@@ -26,19 +26,22 @@ public final class FieldValue {
   private final JsonNode node;
   private final List<FieldError> errors;
   private final Release release;
+  private final boolean exact;
 
   private FieldValue(
-      @Nullable FieldValue parent, String step, JsonNode node, List<FieldError> errors, Release release) {
+      @Nullable FieldValue parent, String step, JsonNode node, List<FieldError> errors, Release release,
+      boolean exact) {
     this.parent = parent;
     this.step = step;
     this.node = node;
     this.errors = errors;
     this.release = release;
+    this.exact = exact;
   }
 
   /** A whole object. */
   public static FieldValue of(JsonNode object, List<FieldError> errors, Release release) {
-    return new FieldValue(null, "", object, errors, release);
+    return new FieldValue(null, "", object, errors, release, release.atLeast(Release.V1_33));
   }
 
   /** For rules that are the same in every release. */
@@ -56,7 +59,7 @@ public final class FieldValue {
   }
 
   public FieldValue at(String field) {
-    return new FieldValue(this, parent == null ? field : "." + field, node.path(field), errors, release);
+    return new FieldValue(this, parent == null ? field : "." + field, node.path(field), errors, release, exact);
   }
 
   public FieldValue at(String first, String second) {
@@ -69,17 +72,17 @@ public final class FieldValue {
 
   /** An item of a list. */
   public FieldValue at(int index) {
-    return new FieldValue(this, "[" + index + "]", node.path(index), errors, release);
+    return new FieldValue(this, "[" + index + "]", node.path(index), errors, release, exact);
   }
 
   /** An entry of a map. */
   public FieldValue key(String key) {
-    return new FieldValue(this, "[" + key + "]", node.path(key), errors, release);
+    return new FieldValue(this, "[" + key + "]", node.path(key), errors, release, exact);
   }
 
   /** Another value in the same place: the old one, or one that was put together for a check. */
   public FieldValue with(JsonNode value) {
-    return new FieldValue(parent, step, value, errors, release);
+    return new FieldValue(parent, step, value, errors, release, exact);
   }
 
   /** The items of a list; none where there is no list. */
@@ -230,15 +233,23 @@ public final class FieldValue {
     return !node.isMissingNode() ? ValueText.sorted(node, release) : TextNode.valueOf("");
   }
 
-  /** Whether Kubernetes' answers are matched in every detail. For 1.32, those of earlier versions of Keelson stay. */
+  /**
+   * Whether Kubernetes' answers are matched in every detail. For 1.32, those of earlier versions of Keelson stay. Every
+   * check that those versions lacked must depend on this, so that {@link #lenient} accepts what they have stored.
+   */
   public boolean exact() {
-    return release.atLeast(Release.V1_33);
+    return exact;
+  }
+
+  /** The same value without the checks that earlier versions of Keelson lacked. The release's features stay on. */
+  public FieldValue lenient() {
+    return new FieldValue(parent, step, node, errors, release, false);
   }
 
   /** Runs a check without reporting its errors. */
   public boolean passes(Check check) {
     var found = new ArrayList<FieldError>();
-    check.on(new FieldValue(parent, step, node, found, release));
+    check.on(new FieldValue(parent, step, node, found, release, exact));
     return found.isEmpty();
   }
 

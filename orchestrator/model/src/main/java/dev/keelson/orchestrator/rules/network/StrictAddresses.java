@@ -14,7 +14,7 @@ public final class StrictAddresses {
 
   /** The old object is missing at creation. */
   public static void check(String kind, FieldValue object, FieldValue old) {
-    boolean strict = object.enabled(Feature.STRICT_IP_CIDR_VALIDATION);
+    boolean strict = object.exact() && object.enabled(Feature.STRICT_IP_CIDR_VALIDATION);
     if (kind.equals("EndpointSlice") && object.at("addressType").is("IPv6")) {
       if (object.release().atLeast(Release.V1_33)) {
         ratchet(each -> AddressFields.addresses(kind, each), object, old, IpForms::nonCanonicalAddress);

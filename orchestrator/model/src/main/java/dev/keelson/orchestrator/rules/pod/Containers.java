@@ -72,7 +72,16 @@ final class Containers {
       } else {
         ONLY_FOR_SERVING.stream().map(container::at).filter(FieldValue::present).forEach(field ->
             field.forbidden("may not be set for init containers without restartPolicy=Always"));
+        notRestartedByResize(container);
       }
+    }
+  }
+
+  private static void notRestartedByResize(FieldValue container) {
+    if (container.exact() && container.enabled(Feature.IN_PLACE_POD_VERTICAL_SCALING_INIT_CONTAINERS)) {
+      container.at("resizePolicy").items().stream().map(each -> each.at("restartPolicy"))
+          .filter(policy -> policy.is("RestartContainer"))
+          .forEach(policy -> policy.invalid("must not be set to 'RestartContainer' for non-sidecar initContainers"));
     }
   }
 

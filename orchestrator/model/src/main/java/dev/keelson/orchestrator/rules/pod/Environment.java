@@ -66,7 +66,7 @@ final class Environment {
       reference.at("apiVersion").required("");
     } else if (path.blank()) {
       path.required("");
-    } else if (!reference.at("apiVersion").is("v1") && Exact.applies(reference)) {
+    } else if (!reference.at("apiVersion").is("v1") && reference.exact()) {
       path.invalid("error converting fieldPath: unsupported pod version: " + reference.at("apiVersion").text());
     } else if (path.text().endsWith("']") && path.text().contains("['")) {
       subscript(reference, path.text());

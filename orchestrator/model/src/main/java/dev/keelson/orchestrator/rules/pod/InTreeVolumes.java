@@ -9,7 +9,7 @@ final class InTreeVolumes {
   private InTreeVolumes() {}
 
   static void check(String type, FieldValue source) {
-    if (!Exact.applies(source)) {
+    if (!source.exact()) {
       return;
     }
     switch (type) {

@@ -23,8 +23,15 @@ final class LabelKeys {
       affinity.at("preferredDuringSchedulingIgnoredDuringExecution").items()
           .forEach(weighted -> merged(weighted.at("podAffinityTerm")));
     }
-    spec.at("topologySpreadConstraints").items()
-        .forEach(spec.enabled(Feature.SPREAD_SELECTOR_MERGE) ? LabelKeys::merged : LabelKeys::unmerged);
+    for (var constraint : spec.at("topologySpreadConstraints").items()) {
+      if (!spec.enabled(Feature.SPREAD_SELECTOR_MERGE)) {
+        unmerged(constraint);
+      } else if (spec.exact()) {
+        merged(constraint);
+      } else {
+        names(constraint, MATCH); // a key that is listed twice is now in the selector twice
+      }
+    }
   }
 
   /** The server has already added a pod's keys to the selector, so only a second occurrence there is an error. */

@@ -23,8 +23,8 @@ final class OperatingSystems {
       return;
     }
     var name = spec.at("os", "name");
-    Values.oneOf(name.blank() ? name : Exact.at(spec.at("os"), name), NAMES);
-    if (!Exact.applies(spec)) {
+    Values.oneOf(name.blank() ? name : name.shownAs(spec.at("os")), NAMES);
+    if (!spec.exact()) {
       return;
     }
     var contexts = Containers.all(spec).stream().map(container -> container.at("securityContext")).toList();

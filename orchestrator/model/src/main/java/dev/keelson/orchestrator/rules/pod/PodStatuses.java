@@ -43,7 +43,7 @@ final class PodStatuses {
     old.node().forEach(condition -> stored.add(condition.path("type").asText("")));
     for (var condition : conditions.items()) {
       var type = condition.at("type");
-      if (Exact.applies(type) && !stored.contains(type.text())) {
+      if (type.exact() && !stored.contains(type.text())) {
         Values.qualifiedName(condition.at("Type").with(type.node()));
       }
       generation(condition.at("observedGeneration"));
@@ -51,7 +51,7 @@ final class PodStatuses {
   }
 
   private static void addresses(FieldValue status) {
-    if (!Exact.applies(status)) {
+    if (!status.exact()) {
       return;
     }
     for (var list : List.of("podIPs", "hostIPs")) {

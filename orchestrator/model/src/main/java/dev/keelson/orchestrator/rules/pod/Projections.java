@@ -22,7 +22,7 @@ final class Projections {
     for (var source : projected.at("sources").items()) {
       // A source is empty if its feature is off.
       var present = TYPES.stream().filter(type -> source.at(type).present()).toList();
-      if (present.size() > 1 && !Exact.applies(source)) {
+      if (present.size() > 1 && !source.exact()) {
         source.at(present.get(1)).forbidden("may not specify more than 1 volume type");
         continue;
       }
@@ -40,7 +40,7 @@ final class Projections {
         source.at("items").items().forEach(Projections::keyToPath);
       }
       case "downwardAPI" -> downwardFiles(source);
-      case "serviceAccountToken" -> token(source, Exact.at(projected.at("path"), source.at("path")));
+      case "serviceAccountToken" -> token(source, source.at("path").shownAs(projected.at("path")));
       default -> Values.requiredText(source.at("path"));
     }
   }
@@ -71,7 +71,7 @@ final class Projections {
   }
 
   static void downwardFiles(FieldValue source) {
-    source.at("items").items().forEach(item -> downwardFile(Exact.at(source, item)));
+    source.at("items").items().forEach(item -> downwardFile(item.shownAs(source)));
   }
 
   private static void downwardFile(FieldValue item) {

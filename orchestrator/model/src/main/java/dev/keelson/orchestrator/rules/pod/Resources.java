@@ -93,9 +93,9 @@ final class Resources {
         resources.invalidWhole("cannot be compared with the containers' resources, which are not all quantities");
       }
     }
-    var overhead = Exact.at(spec.at("overhead", "limits"), spec.at("overhead"));
+    var overhead = spec.at("overhead").shownAs(spec.at("overhead", "limits"));
     for (var name : overhead.keys()) {
-      if (Exact.applies(spec)) {
+      if (spec.exact()) {
         Amounts.containerResource(name, overhead.key(name));
       }
       Amounts.amount(name, overhead.key(name));

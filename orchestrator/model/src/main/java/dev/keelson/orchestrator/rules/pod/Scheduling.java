@@ -155,7 +155,7 @@ public final class Scheduling {
       var key = constraint.at("topologyKey");
       if (key.blank()) {
         key.required("can not be empty");
-      } else if (!Exact.applies(key)) {
+      } else if (!key.exact()) {
         Values.qualifiedName(key);
       }
       var action = constraint.at("whenUnsatisfiable");

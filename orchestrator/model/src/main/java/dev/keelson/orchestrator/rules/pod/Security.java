@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.rules.pod;
 
+import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
 import java.util.HashSet;
@@ -29,11 +30,13 @@ final class Security {
     profiles(context);
     Values.supportedIfPresent(context.at("supplementalGroupsPolicy"), Set.of("Merge", "Strict"));
     // MountOption needs the feature SELinuxMount, which is off by default.
-    Values.supportedIfPresent(context.at("seLinuxChangePolicy"), Set.of("Recursive"));
+    Values.supportedIfPresent(context.at("seLinuxChangePolicy"),
+        spec.exact() ? Set.of("Recursive") : Set.of("Recursive", "MountOption"));
   }
 
   static void userNamespace(FieldValue spec) {
-    if (!hasUserNamespace(spec)) {
+    if (!spec.at("hostUsers").present() || spec.at("hostUsers").flag()) {
+      maskedProc(spec);
       return;
     }
     var why = "when `hostUsers` is false";
@@ -47,8 +50,12 @@ final class Security {
         .forEach(devices -> devices.forbidden(why));
   }
 
-  static boolean hasUserNamespace(FieldValue spec) {
-    return spec.at("hostUsers").present() && !spec.at("hostUsers").flag();
+  private static void maskedProc(FieldValue spec) {
+    if (spec.exact() && spec.enabled(Feature.PROC_MOUNT_TYPE)) {
+      Containers.all(spec).stream().map(container -> container.at("securityContext", "procMount"))
+          .filter(mount -> mount.is("Unmasked"))
+          .forEach(mount -> mount.invalid("`hostUsers` must be false to use `Unmasked`"));
+    }
   }
 
   static void container(FieldValue context) {
@@ -100,7 +107,7 @@ final class Security {
     if (type.is("Localhost") && local.blank()) {
       local.required("must be set when " + name + " type is Localhost");
     } else if (!type.is("Localhost") && local.present()) {
-      local.invalid(Exact.applies(local) && name.equals("seccomp") ? profile.node() : local.node(),
+      local.invalid(local.exact() && name.equals("seccomp") ? profile.node() : local.node(),
           "can only be set when " + name + " type is Localhost");
     } else if (local.present() && name.equals("seccomp")) {
       Paths.descending(local);

@@ -41,7 +41,7 @@ final class VolumeMounts {
       if (devicePaths.contains(path.text())) {
         path.invalid("must not already exist as a path in volumeDevices");
       }
-      var unindexed = Exact.at(container.at("volumeMounts"), mount);
+      var unindexed = mount.shownAs(container.at("volumeMounts"));
       subPaths(unindexed, volumes.images().contains(name.text()));
       if (!mount.at("subPath").blank() && !mount.at("subPathExpr").blank()) {
         mount.at("subPathExpr").invalid("subPathExpr and subPath are mutually exclusive");

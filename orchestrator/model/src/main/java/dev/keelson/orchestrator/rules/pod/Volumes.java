@@ -65,7 +65,7 @@ final class Volumes {
       if (names.contains(name.text())) {
         name.duplicate();
       }
-      if (volume.errorCount() > errors && Exact.applies(volume)) {
+      if (volume.errorCount() > errors && volume.exact()) {
         continue; // mounts of an invalid volume are errors too
       }
       names.add(name.text());
@@ -86,19 +86,20 @@ final class Volumes {
   }
 
   private static void source(FieldValue volume) {
-    var sources = (Exact.applies(volume) ? TYPES : volume.keys()).stream()
+    var sources = (volume.exact() ? TYPES : volume.keys()).stream()
         .filter(type -> !type.equals(NAME) && volume.node().hasNonNull(type)).toList();
     if (sources.isEmpty()) {
       volume.required("must specify a volume type");
       return;
     }
-    sources.stream().skip(1).map(other -> Exact.at(volume.at(MISSPELLED.getOrDefault(other, other)), volume.at(other)))
+    sources.stream().skip(1)
+        .map(other -> volume.at(other).shownAs(volume.at(MISSPELLED.getOrDefault(other, other))))
         .forEach(other -> other.forbidden("may not specify more than 1 volume type"));
     source(volume, sources.getFirst());
   }
 
   static void source(FieldValue volume, String type) {
-    var source = Exact.at(volume.at(type.equals("gcePersistentDisk") ? "persistentDisk" : type), volume.at(type));
+    var source = volume.at(type).shownAs(volume.at(type.equals("gcePersistentDisk") ? "persistentDisk" : type));
     REQUIRED.getOrDefault(type, List.of()).forEach(field -> Values.requiredText(source.at(field)));
     switch (type) {
       case "hostPath" -> hostPath(source);
@@ -136,10 +137,10 @@ final class Volumes {
     if (spec.at("accessModes").blank()) {
       spec.at("accessModes").required("at least 1 access mode is required");
     }
-    if (Exact.applies(source) && !spec.at("resources", "requests", "storage").present()) {
+    if (source.exact() && !spec.at("resources", "requests", "storage").present()) {
       spec.at("resources").key("storage").required("");
     }
-    if (Exact.applies(source) && !template.at("metadata", NAME).blank()) {
+    if (source.exact() && !template.at("metadata", NAME).blank()) {
       template.at("metadata", NAME).forbidden("cannot be set");
     }
   }
