@@ -55,12 +55,14 @@ final class Manifest {
     var hash = hash(pod + "\nhost:" + nodeName + "\nfile:" + place);
     place(pod, hash, nodeName);
     PodDefaults.pod(pod);
-    var errors = Rules.of(Release.LATEST).create(PodRules.POD, true, pod);
+    pod.withObjectProperty("status").put("phase", "Pending");
+    // Pods that an earlier agent started must keep running. Pod-level resources could change their cgroup.
+    pod.withObjectProperty("spec").remove("resources");
+    var errors = Rules.of(Release.LATEST).lenient().create(PodRules.POD, true, pod);
     if (!errors.isEmpty()) {
       throw new BadManifest(
           errors.stream().map(each -> each.path() + ": " + each.body()).collect(Collectors.joining(", ")));
     }
-    pod.withObjectProperty("spec").remove("resources"); // PodLevelResources is off; the API server drops it too
     return pod;
   }
 

@@ -43,7 +43,12 @@ final class ManifestTest {
   }
 
   @Test
-  void pod_level_resources_are_dropped_as_by_the_api_server() throws Exception {
+  void a_pod_that_earlier_agents_ran_stays_valid() throws Exception {
+    assertTrue(pod(WEB + "    securityContext: {procMount: Unmasked}\n").toString().contains("Unmasked"));
+  }
+
+  @Test
+  void pod_level_resources_are_dropped() throws Exception {
     assertFalse(pod(WEB + "  resources: {requests: {cpu: 1}}\n").path("spec").has("resources"));
   }
 
