@@ -33,6 +33,22 @@ public final class PodReferences {
     return spec.path("resourceClaims").isEmpty() ? Optional.empty() : Optional.of("resourceclaims");
   }
 
+  /** The same for the references that NodeRestriction has known since 1.34. */
+  public static Optional<String> firstImplied(JsonNode spec) {
+    for (var volume : spec.path("volumes")) {
+      if (volume.has("csi")) {
+        return Optional.of("csidrivers (via CSI volumes)");
+      }
+      if (volume.has("glusterfs")) {
+        return Optional.of("endpoints (via glusterFS volumes)");
+      }
+      if (volume.has("ephemeral")) {
+        return Optional.of("persistentvolumeclaims (via ephemeral volumes)");
+      }
+    }
+    return Optional.empty();
+  }
+
   /** A field of such a name is nowhere in a volume or container for another purpose. */
   private static boolean names(List<JsonNode> places, List<String> fields) {
     return places.stream().anyMatch(place -> fields.stream().anyMatch(field -> place.findValue(field) != null));

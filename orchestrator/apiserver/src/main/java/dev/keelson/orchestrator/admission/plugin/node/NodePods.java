@@ -6,17 +6,21 @@ import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.pod.PodReferences;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import java.util.Optional;
 
 /** What a node may do with pods: report the status of its own, delete them, and create mirrors of static pods. */
 final class NodePods {
   private static final String MIRROR = "kubernetes.io/config.mirror";
 
   private final Lookup lookup;
+  private final Release release;
 
-  NodePods(Lookup lookup) {
+  NodePods(Lookup lookup, Release release) {
     this.lookup = lookup;
+    this.release = release;
   }
 
   void check(Review review, String node) {
@@ -114,8 +118,9 @@ final class NodePods {
     }
   }
 
-  private static void checkReferences(Review review, String node, JsonNode spec) {
-    PodReferences.first(spec).ifPresent(kind -> {
+  private void checkReferences(Review review, String node, JsonNode spec) {
+    var implied = release.atLeast(Release.V1_34) ? PodReferences.firstImplied(spec) : Optional.<String>empty();
+    PodReferences.first(spec).or(() -> implied).ifPresent(kind -> {
       throw cannot(review, node, "can not create pods that reference " + kind);
     });
   }

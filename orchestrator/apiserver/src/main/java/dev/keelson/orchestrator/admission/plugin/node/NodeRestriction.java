@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.user.User;
 import java.util.Locale;
 
@@ -18,9 +19,9 @@ public final class NodeRestriction implements Mutator {
   private final NodeTokens tokens;
   private final NodeVolumes volumes;
 
-  public NodeRestriction(Lookup lookup) {
+  public NodeRestriction(Lookup lookup, Release release) {
     this.lookup = lookup;
-    this.pods = new NodePods(lookup);
+    this.pods = new NodePods(lookup, release);
     this.tokens = new NodeTokens(lookup);
     this.volumes = new NodeVolumes(lookup);
   }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.orchestrator.admission.FakeLookup;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.admission.Reviews;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.user.User;
 import java.util.List;
@@ -31,7 +32,8 @@ class NodeRestrictionTest {
           + "'annotations':{'volume.kubernetes.io/selected-node':'w1'}}}")
       .with("", "persistentvolumeclaims", "{'metadata':{'namespace':'n','name':'other',"
           + "'annotations':{'volume.kubernetes.io/selected-node':'w2'}}}")
-      .with("", "pods", "{'metadata':{'namespace':'n','name':'other','uid':'p2'},'spec':{'nodeName':'w2'}}"));
+      .with("", "pods", "{'metadata':{'namespace':'n','name':'other','uid':'p2'},'spec':{'nodeName':'w2'}}"),
+      Release.LATEST);
 
   private static Reviews node(String version, String path) {
     return Reviews.of(version, path).by(new User("system:node:w1", "", List.of("system:nodes"), Map.of()));
@@ -93,6 +95,8 @@ class NodeRestrictionTest {
     "'volumes':[{'name':'v','secret':{'secretName':'s'}}]|secrets",
     "'containers':[{'envFrom':[{'secretRef':{'name':'s'}}]}]|secrets",
     "'imagePullSecrets':[{'name':'s'}]|secrets",
+    "'volumes':[{'csi':{'driver':'d'}}]|csidrivers (via CSI volumes)",
+    "'volumes':[{'ephemeral':{}}]|persistentvolumeclaims (via ephemeral volumes)",
     "'initContainers':[{'env':[{'valueFrom':{'configMapKeyRef':{'name':'c'}}}]}]|configmaps",
     "'volumes':[{'projected':{'sources':[{'clusterTrustBundle':{}}]}}]|clustertrustbundles",
     "'volumes':[{'persistentVolumeClaim':{'claimName':'c'}}]|persistentvolumeclaims"})
@@ -258,10 +262,19 @@ class NodeRestrictionTest {
   }
 
   @Test
+  void a_mirror_pod_may_have_a_csi_volume_before_1_34() {
+    var earlier = new NodeRestriction(
+        new FakeLookup().with("", "nodes", "{'metadata':{'name':'w1','uid':'u1'}}"), Release.V1_33);
+    var pod = mirror(OWNER, "'nodeName':'w1','volumes':[{'csi':{'driver':'d'}}]");
+    assertDoesNotThrow(() -> earlier.mutate(node("v1", "pods").create(pod)));
+  }
+
+  @Test
   void a_node_does_not_replace_the_default_storage_class() {
     var classes = node("storage.k8s.io/v1", "storageclasses");
     var beside = new NodeRestriction(
-        new FakeLookup().with("storage.k8s.io", "storageclasses", LOCAL_CLASS.replace("'local'", "'fast'")));
+        new FakeLookup().with("storage.k8s.io", "storageclasses", LOCAL_CLASS.replace("'local'", "'fast'")),
+        Release.LATEST);
     assertDoesNotThrow(() -> beside.mutate(classes.create(LOCAL_CLASS.replace("true", "false"))));
     assertEquals("storageclasses.storage.k8s.io \"local\" is forbidden: node \"w1\" cannot create a default storage"
         + " class because one already exists",
