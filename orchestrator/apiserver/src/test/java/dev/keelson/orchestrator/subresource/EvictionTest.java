@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.status.Refusal;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,5 +24,13 @@ final class EvictionTest {
     var refusal = assertThrows(Refusal.class, () -> Eviction.charged(budget, "web-1", "2026-01-01T00:00:00Z"));
     assertEquals(429, refusal.code());
     assertEquals(retryAfterSeconds, refusal.details().orElseThrow().retryAfterSeconds());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'observedGeneration: 2', 3", "'', ''"})
+  void the_condition_has_the_generation_if_the_status_tracks_it(String status, String observed) {
+    var pod = Yaml.object("{metadata: {generation: 3}, status: {" + status + "}}");
+    Eviction.mark(pod, "2026-01-01T00:00:00Z");
+    assertEquals(observed, pod.at("/status/conditions/0/observedGeneration").asText());
   }
 }

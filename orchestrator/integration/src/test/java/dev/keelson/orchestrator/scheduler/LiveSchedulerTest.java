@@ -88,6 +88,7 @@ final class LiveSchedulerTest {
           Patch.merge(Yaml.node("{metadata: {labels: {touched: 'yes'}}}")));
       cluster.await("said again", () -> cluster.condition("p").equals("False Unschedulable: " + message));
       cluster.await("event", () -> cluster.hasEvent("p", "FailedScheduling", message));
+      assertEquals(1, cluster.pod("p").at("/status/conditions/0/observedGeneration").asLong());
       cluster.node("n2", "cpu: 2, memory: 4Gi, pods: 10");
 
       cluster.await("p on n2", () -> cluster.nodeOf("p").equals("n2"));

@@ -54,6 +54,19 @@ class ResourceQuotasTest {
   }
 
   @Test
+  void a_resize_is_charged_for_its_increase() {
+    quota("q", "", "'pods':'1','requests.cpu':'800m'", "'pods':'1','requests.cpu':'500m'");
+    var resize = Reviews.of("v1", "pods/resize");
+    assertEquals("pods \"p\" is forbidden: exceeded quota: q, requested: requests.cpu=400m, used: requests.cpu=500m,"
+        + " limited: requests.cpu=800m", refused(resize.update(pod(""), pod("").replace("500m", "900m"))));
+    plugin.check(resize.update(pod(""), pod("").replace("500m", "800m")));
+    assertEquals("{'pods':'1','requests.cpu':'800m'}", used("q"));
+    // A decrease frees nothing until the node has applied it and the controller has counted again.
+    plugin.check(resize.update(pod("").replace("500m", "800m"), pod("")));
+    assertEquals("{'pods':'1','requests.cpu':'800m'}", used("q"));
+  }
+
+  @Test
   void what_is_too_much_is_refused_with_the_account() {
     quota("q", "", "'pods':'10','requests.cpu':'2'", "'pods':'10','requests.cpu':'1800m'");
     assertEquals("pods \"p\" is forbidden: exceeded quota: q, requested: pods=1,requests.cpu=500m, used:"
