@@ -26,6 +26,7 @@ public final class PodFields {
           lines(pod.path("metadata").path(path.substring("metadata.".length())));
       case "spec.nodeName", "spec.serviceAccountName" ->
           pod.path("spec").path(path.substring("spec.".length())).asText("");
+      case "spec.host" -> pod.path("spec").path("nodeName").asText("");
       case "status.hostIP" -> addresses.host().stream().findFirst().orElse("");
       case "status.hostIPs" -> String.join(",", addresses.host());
       case "status.podIP" -> addresses.pod().stream().findFirst().orElse("");

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.endpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.call.ApiCall;
@@ -10,9 +11,12 @@ import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
 import dev.keelson.orchestrator.endpoint.write.Writer;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.StructShape;
+import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.subresource.Eviction;
 import dev.keelson.orchestrator.value.Times;
 import dev.keelson.orchestrator.verb.DeleteOptions;
@@ -20,6 +24,7 @@ import dev.keelson.orchestrator.verb.Deletion;
 import dev.keelson.orchestrator.verb.Write;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 
 /** POST to a pod's eviction: a deletion that disruption budgets may reject. */
@@ -53,11 +58,28 @@ final class EvictionEndpoint implements Endpoint {
     var eviction = bodies.read(call, target, options.validation());
     Writer.checkPod(call, served, eviction, "Eviction");
     admission.create(call, served, call.target().name(), eviction, options);
+    if (call.release().atLeast(Release.V1_33)) {
+      checkOptions(call, eviction.path("deleteOptions"), options.dryRun());
+    }
     var deleteOptions = DeleteOptions.of(
         Optional.of(eviction.path("deleteOptions")).filter(JsonNode::isObject), call.query(), call.release());
     boolean dry = options.dryRun() || deleteOptions.dryRun();
     evict(Writer.write(call, served, dry, deleteOptions.given(), ""), served, deleteOptions, dry);
     call.reply(201, StatusJson.created());
+  }
+
+  private static void checkOptions(ApiCall call, JsonNode options, boolean dryRequest) {
+    var unsafe = "ignoreStoreReadErrorWithClusterBreakingPotential";
+    if (options.path(unsafe).asBoolean()) {
+      throw Refusals.invalid(GROUP, "Eviction", call.target().name(), List.of(FieldError.invalid(
+          "deleteOptions." + unsafe, BooleanNode.TRUE,
+          "can not be set for pod eviction, try after removing the option")));
+    }
+    var dry = options.path("dryRun").valueStream().map(JsonNode::asText).toList();
+    if (dryRequest && !dry.stream().allMatch("All"::equals)) {
+      throw Refusals.badRequest(
+          "Non-matching dry-run options in request and content: [All] and [" + String.join(" ", dry) + "]");
+    }
   }
 
   /** A pod that may go because it does no work must not have begun with it meanwhile. */

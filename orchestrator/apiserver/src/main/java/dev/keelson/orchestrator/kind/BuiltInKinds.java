@@ -27,6 +27,9 @@ public final class BuiltInKinds implements Kinds {
   @Override
   public void defaults(Resource resource, ObjectNode object) {
     BuiltInKind.of(resource).fillIn(resource.version().version(), object);
+    if (resource.kind().equals("Pod")) {
+      PodStrategy.statusDefaults(object, release);
+    }
   }
 
   @Override
@@ -49,6 +52,7 @@ public final class BuiltInKinds implements Kinds {
       case "VolumeAttachment/status" -> OffFeatures.dropOfAttachmentStatus(object, old, release);
       case "PersistentVolume/status" -> StatusUpdates.persistentVolume(object, old, now.get());
       case "ResourceClaim/status" -> DeviceKinds.claimStatus(object, old, release);
+      case "Node/status" -> OffFeatures.dropOfNodeStatus(object, old, release);
       case "Pod/status" -> PodStrategy.status(object, old, release);
       case "Pod/binding" -> PodStrategy.binding(object, old, release);
       case "Pod/resize" -> PodStrategy.resize(object, old, release);

@@ -89,6 +89,13 @@ final class OffFeatures {
     }
   }
 
+  /** NodeDeclaredFeatures; 1.32 keeps the field as with drivers. */
+  static void dropOfNodeStatus(JsonNode node, JsonNode old, Release release) {
+    if (release != Release.V1_32 && !release.has(Feature.NODE_DECLARED_FEATURES)) {
+      drop(node.path("status"), old.path("status"), "declaredFeatures");
+    }
+  }
+
   /** Of the status of Deployments and ReplicaSets. */
   static void dropOfReplicaStatus(JsonNode owner, JsonNode old, Release release) {
     if (!release.has(Feature.DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS)) {

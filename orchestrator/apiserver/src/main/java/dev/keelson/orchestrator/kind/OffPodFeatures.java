@@ -85,6 +85,9 @@ final class OffPodFeatures {
   private OffPodFeatures() {}
 
   static void dropOfSpec(JsonNode spec, JsonNode old, Release release) {
+    if (release.atLeast(Release.V1_33)) {
+      dropBareStopSignals(spec, old);
+    }
     OF_SPEC.forEach(gated -> gated.drop(spec, old, release));
     if (!release.has(IMAGE_VOLUME)) {
       dropImageVolumes(spec, old);
@@ -97,6 +100,17 @@ final class OffPodFeatures {
 
   static void dropOfStatus(JsonNode status, JsonNode old, Release release) {
     OF_STATUS.forEach(gated -> gated.drop(status, old, release));
+  }
+
+  /** A lifecycle with nothing else goes too. Earlier versions left it empty, and such a template must not change. */
+  private static void dropBareStopSignals(JsonNode spec, JsonNode old) {
+    for (var container : Containers.all(spec)) {
+      var lifecycle = container.path("lifecycle");
+      if (lifecycle.size() == 1 && lifecycle.has("stopSignal")
+          && Containers.all(old).stream().noneMatch(each -> each.has("lifecycle"))) {
+        container.remove("lifecycle");
+      }
+    }
   }
 
   /** Containers whose {@code restartPolicy} does not make them sidecars. */

@@ -43,8 +43,15 @@ final class PodStrategy {
       keepObserved(condition, conditions.getOrDefault(condition.path("type"), MissingNode.getInstance()));
     }
     OffPodFeatures.dropOfStatus(status, before, release);
+  }
+
+  /** The defaults that depend on the release. */
+  static void statusDefaults(ObjectNode pod, Release release) {
+    var status = pod.withObjectProperty("status");
     if (release.atLeast(Release.V1_33)) {
       addresses(status);
+    } else if (status.path("phase").asText("").isEmpty()) {
+      status.put("phase", "Pending");
     }
   }
 

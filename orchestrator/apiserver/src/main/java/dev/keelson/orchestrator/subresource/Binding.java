@@ -21,6 +21,11 @@ public final class Binding {
     var name = pod.path("metadata").path("name").asText("");
     var node = binding.path("target").path("name").asText("");
     check(binding, name, node);
+    var assigned = pod.deepCopy();
+    named(assigned, binding);
+    if (!assigned.path("metadata").equals(pod.path("metadata"))) {
+      return assigned; // the failed precondition is reported first
+    }
     if (pod.path("metadata").hasNonNull("deletionTimestamp")) {
       throw Refusals.conflict("", "pods/binding", name,
           "pod " + name + " is being deleted, cannot be assigned to a host");
@@ -33,7 +38,6 @@ public final class Binding {
     if (!pod.path("spec").path("schedulingGates").isEmpty()) {
       throw Refusals.conflict("", "pods/binding", name, "pod " + name + " has non-empty .spec.schedulingGates");
     }
-    var assigned = pod.deepCopy();
     assigned.withObjectProperty("spec").put("nodeName", node);
     for (var field : List.of("annotations", "labels")) {
       if (binding.path("metadata").path(field) instanceof ObjectNode entries && !entries.isEmpty()) {
@@ -41,7 +45,6 @@ public final class Binding {
       }
     }
     scheduled(assigned.withObjectProperty("status"), now);
-    named(assigned, binding);
     return assigned;
   }
 

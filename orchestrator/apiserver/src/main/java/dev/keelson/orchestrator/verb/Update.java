@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.admission.Admission;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.status.Reason;
@@ -125,9 +126,14 @@ public final class Update {
     var resource = write.resource();
     var object = desired.object().deepCopy();
     var subresource = write.subject().subresource();
+    // As in Kubernetes, the manager then also owns the changes to the spec that this subresource discards.
+    boolean early = subresource.equals("ephemeralcontainers") && kinds.release().atLeast(Release.V1_33);
+    if (!desired.accounted() && early) {
+      write.account(kinds, ownership, Optional.of(old), object);
+    }
     Split.apply(resource, subresource, object, old);
     Split.keepSystem(object, old);
-    if (!desired.accounted()) {
+    if (!desired.accounted() && !early) {
       write.account(kinds, ownership, Optional.of(old), object);
     }
     var review = write.review(Operation.UPDATE, Optional.of(object), Optional.of(old));

@@ -81,7 +81,7 @@ final class DefaultsTest {
           securityContext: {}
           schedulerName: default-scheduler
           enableServiceLinks: true
-        status: {phase: Pending}
+        status: {}
         """);
   }
 

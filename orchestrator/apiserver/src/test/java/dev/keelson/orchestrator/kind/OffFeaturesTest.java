@@ -35,6 +35,14 @@ final class OffFeaturesTest {
     assertEquals(Yaml.node(kept), object.path("spec"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"V1_32, true", "V1_35, false", "V1_36, true"})
+  void a_node_declares_features_since_1_36(Release release, boolean kept) {
+    var node = Yaml.object("{status: {declaredFeatures: [A]}}");
+    OffFeatures.dropOfNodeStatus(node, MissingNode.getInstance(), release);
+    assertEquals(kept, node.path("status").has("declaredFeatures"));
+  }
+
   @Test
   void a_projection_that_is_left_empty_is_valid() {
     assertEquals("", RuleErrors.namespaced("", "Pod")

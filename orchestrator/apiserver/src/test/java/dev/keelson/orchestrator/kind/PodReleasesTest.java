@@ -200,6 +200,32 @@ final class PodReleasesTest {
         PodWrites.in(32).errors(pod));
   }
 
+  @ParameterizedTest
+  @CsvSource({"32, Pending", "33, ''"})
+  void only_1_32_has_a_default_phase(int minor, String phase) {
+    assertEquals(phase, PodWrites.in(minor).pod("").at("/status/phase").asText());
+    assertEquals("Pending", PodWrites.in(minor).created("").at("/status/phase").asText());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"36, Never, Never, false", "32, Never, Never, true", "36, OnFailure, Never, true",
+      "36, Never, Always, true"})
+  void a_completed_init_container_runs_again_only_in_a_pod_that_can_get_a_new_sandbox(
+      int minor, String policy, String own, boolean allowed) {
+    var pod = LATEST.created("restartPolicy: " + policy + ", initContainers: [{name: i, restartPolicy: " + own + "}]");
+    var old = withStatus(pod, "initContainerStatuses: [{name: i, state: {terminated: {exitCode: 0}}}]");
+    var running = withStatus(pod, "initContainerStatuses: [{name: i, state: {running: {}}}]");
+    assertEquals(allowed, PodWrites.in(minor).write("status", running, old).isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'2001:db8::1', true", "10.0.0.2, false"})
+  void a_pod_has_one_address_per_family(String second, boolean allowed) {
+    var old = LATEST.created("");
+    var pod = withStatus(old, "podIPs: [{ip: 10.0.0.1}, {ip: '" + second + "'}]");
+    assertEquals(allowed, LATEST.write("status", pod, old).isEmpty());
+  }
+
   @Test
   void the_address_of_a_pod_is_the_first_of_its_addresses() {
     var old = LATEST.created("");

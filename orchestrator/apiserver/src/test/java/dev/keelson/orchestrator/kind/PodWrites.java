@@ -47,6 +47,7 @@ record PodWrites(Release release) {
 
   /** Changes the pod as the server would, and returns the errors. */
   String write(String subresource, ObjectNode pod, ObjectNode old) {
+    kinds().defaults(PODS, pod);
     kinds().prepareSubresource(PODS, subresource, pod, old, () -> "");
     return lines(kinds().checkUpdate(PODS, subresource, pod, old));
   }

@@ -34,6 +34,9 @@ final class StoredTemplatesTest {
     "containers: [{securityContext: {procMount: Unmasked}}]",
     "containers: [{env: [{name: A, valueFrom: {fieldRef: {apiVersion: v2, fieldPath: metadata.name}}}]}]",
     "volumes: [{name: v, nfs: {server: s, path: p}}], containers: [{volumeMounts: [{name: v, mountPath: /v}]}]",
+    "containers: [{env: [{name: A, valueFrom: {resourceFieldRef: {resource: limits.memory, divisor: 2Mi}}}]}]",
+    "volumes: [{name: v, projected: {sources: [{secret: {name: s, items: [{key: a, path: p}, {key: b, path: p}]}}]}}]",
+    "hostNetwork: true, securityContext: {sysctls: [{name: net.core.somaxconn, value: '1'}]}",
     "hostAliases: [{ip: '::ffff:192.0.2.1', hostnames: [a]}]"})
   void they_can_be_changed_and_still_get_their_pods(String spec) {
     var stored = deployment(spec);

@@ -1,16 +1,30 @@
 package dev.keelson.orchestrator.defaults;
 
+import java.util.regex.Pattern;
+
 /** A container image's name: {@code [HOST[:PORT]/]PATH[:TAG][@DIGEST]}. */
 final class ImageName {
+  private static final int NAME_CHARACTERS_MAX = 255;
+  private static final String HOST = "(?:[a-zA-Z0-9][a-zA-Z0-9.-]*+|\\[[a-fA-F0-9:]++])(?::[0-9]++)?";
+  private static final String COMPONENT = "[a-z0-9]++(?:(?:\\.|__?|-++)[a-z0-9]++)*+";
+  private static final Pattern NAME =
+      Pattern.compile("(?![a-f0-9]{64}$)(?:" + HOST + "/)?" + COMPONENT + "(?:/" + COMPONENT + ")*+");
+
   private ImageName() {}
 
-  /** Neither tag nor digest means "latest" too. */
+  /** Neither tag nor digest means "latest" too. An invalid name has no tag. */
   static boolean isLatest(String image) {
     var digest = image.indexOf('@');
     var name = digest < 0 ? image : image.substring(0, digest);
     var colon = name.lastIndexOf(':');
-    var tag = colon > name.lastIndexOf('/') ? name.substring(colon + 1) : "";
-    return tag.isEmpty() ? digest < 0 && !name.isEmpty() : tag.equals("latest");
+    if (colon > name.lastIndexOf('/')) {
+      return name.substring(colon + 1).equals("latest") && isValid(name.substring(0, colon));
+    }
+    return digest < 0 && isValid(name);
+  }
+
+  private static boolean isValid(String name) {
+    return name.length() <= NAME_CHARACTERS_MAX && NAME.matcher(name).matches();
   }
 
   static String pullPolicy(String image) {

@@ -25,7 +25,6 @@ public final class PodDefaults {
     }
     podLevelResources(pod);
     Fill.flag(spec, "enableServiceLinks", true);
-    Fill.text(Fill.struct(pod, "status"), "phase", "Pending");
   }
 
   /**

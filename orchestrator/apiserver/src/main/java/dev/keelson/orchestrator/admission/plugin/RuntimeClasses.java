@@ -7,6 +7,8 @@ import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.value.Names;
 
 /** Adds the overhead and scheduling constraints of a pod's runtime class. */
 final class RuntimeClasses implements Mutator, Checker {
@@ -27,6 +29,10 @@ final class RuntimeClasses implements Mutator, Checker {
       var spec = pod.withObjectProperty("spec");
       var name = spec.path("runtimeClassName").asText("");
       if (!name.isEmpty()) {
+        var problems = Names.pathSegment(name);
+        if (!problems.isEmpty()) {
+          throw Refusals.badRequest("invalid resource name \"" + name + "\": " + problems);
+        }
         var runtime = lookup.sure("node.k8s.io", "runtimeclasses", "", name)
             .orElseThrow(() -> review.forbidden("pod rejected: RuntimeClass \"" + name + "\" not found"));
         takeOverhead(review, spec, runtime.path(OVERHEAD).path("podFixed"));

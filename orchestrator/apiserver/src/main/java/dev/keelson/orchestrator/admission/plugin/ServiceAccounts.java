@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.value.Names;
 import java.time.Duration;
 
 /** Checks that the service account of a pod exists, and mounts its token. */
@@ -114,8 +115,9 @@ final class ServiceAccounts implements Mutator, Checker {
   }
 
   private static Refusal missing(Review review, String namespace, String name) {
-    return review.forbidden("error looking up service account %s/%s: serviceaccount \"%s\" not found"
-        .formatted(namespace, name, name));
+    var problems = Names.pathSegment(name);
+    return review.forbidden("error looking up service account " + namespace + "/" + name + ": " + (problems.isEmpty()
+        ? "serviceaccount \"" + name + "\" not found" : "invalid resource name \"" + name + "\": " + problems));
   }
 
   /** The pod has the last word. */

@@ -37,11 +37,7 @@ public final class Writer {
   /** The object must be where the request's path says it is. */
   public static void checkPlace(ApiCall call, Served served, ObjectNode object) {
     var target = call.target();
-    var namespace = Metadata.namespace(object);
-    if (served.resource().namespaced() && !namespace.isEmpty() && !namespace.equals(target.namespace())) {
-      throw Refusals.badRequest(
-          "the namespace of the provided object does not match the namespace sent on the request");
-    }
+    checkNamespace(call, served, object);
     var name = Metadata.name(object);
     if (!target.name().isEmpty() && !name.equals(target.name())) {
       throw Refusals.badRequest(name.isEmpty()
@@ -55,10 +51,19 @@ public final class Writer {
 
   /** As {@link #checkPlace}, for a Binding or an Eviction, which has the name of its pod. */
   public static void checkPod(ApiCall call, Served pods, ObjectNode object, String kind) {
+    checkNamespace(call, pods, object);
     if (!call.target().name().isEmpty() && !Metadata.name(object).equals(call.target().name())) {
       throw Refusals.badRequest("name in URL does not match name in " + kind + " object");
     }
     checkPlace(call, pods, object);
+  }
+
+  private static void checkNamespace(ApiCall call, Served served, ObjectNode object) {
+    var namespace = Metadata.namespace(object);
+    if (served.resource().namespaced() && !namespace.isEmpty() && !namespace.equals(call.target().namespace())) {
+      throw Refusals.badRequest(
+          "the namespace of the provided object does not match the namespace sent on the request");
+    }
   }
 
   /**

@@ -223,6 +223,11 @@ public final class FieldValue {
     add(() -> FieldError.tooMany(path(), size(), itemsMax));
   }
 
+  /** Kubernetes reports some mistakes of the client with this reason. */
+  public void internalError(String detail) {
+    add(() -> new FieldError(path(), "InternalError", "Internal error: " + detail));
+  }
+
   private void add(Supplier<FieldError> error) {
     if (errors.size() < FieldError.REPORTED_MAX) {
       errors.add(error.get());

@@ -98,7 +98,10 @@ final class Containers {
       if (!target.blank() && !others.contains(target.text())) {
         target.notFound();
       }
-      NOT_FOR_EPHEMERAL.stream().map(container::at).filter(field -> !field.blank()).forEach(Containers::notHere);
+      NOT_FOR_EPHEMERAL.stream()
+          .filter(field -> !container.at(field).blank()
+              || (spec.exact() && field.equals("lifecycle") && container.at(field).present()))
+          .map(container::at).forEach(Containers::notHere);
       for (var mount : container.at("volumeMounts").items()) {
         List.of("subPath", "subPathExpr").stream().map(mount::at).filter(path -> !path.blank())
             .forEach(Containers::notHere);

@@ -16,6 +16,8 @@ final class Environment {
       "spec.nodeName", "spec.serviceAccountName", "status.hostIP", "status.hostIPs", "status.podIP", "status.podIPs");
   private static final Set<String> RESOURCES = Set.of("limits.cpu", "limits.memory", "limits.ephemeral-storage",
       "requests.cpu", "requests.memory", "requests.ephemeral-storage");
+  private static final List<String> DIVISORS_OF_BYTES =
+      List.of("1", "1k", "1M", "1G", "1T", "1P", "1E", "1Ki", "1Mi", "1Gi", "1Ti", "1Pi", "1Ei");
   private static final List<String> SOURCES =
       List.of("fieldRef", "resourceFieldRef", "configMapKeyRef", "secretKeyRef", "fileKeyRef");
 
@@ -70,6 +72,8 @@ final class Environment {
       path.invalid("error converting fieldPath: unsupported pod version: " + reference.at("apiVersion").text());
     } else if (path.text().endsWith("']") && path.text().contains("['")) {
       subscript(reference, path.text());
+    } else if (path.is("spec.host") && path.exact()) { // the old name
+      Values.supported(path.with(TextNode.valueOf("spec.nodeName")), fields);
     } else if (!fields.contains(path.text())) {
       path.unsupported(fields);
     }
@@ -93,16 +97,34 @@ final class Environment {
       reference.at("containerName").required("");
     } else if (resource.blank()) {
       resource.required("");
-    } else if (!RESOURCES.contains(resource.text()) && !resource.text().startsWith("limits.hugepages-")
-        && !resource.text().startsWith("requests.hugepages-")) {
+    } else if (!isKnown(resource.text())) {
       resource.unsupported(RESOURCES);
     }
-    var divisor = reference.at("divisor");
-    var ofCpu = resource.text().endsWith(".cpu");
-    if (ofCpu && !divisor.blank() && !Set.of("0", "1", "1m").contains(divisor.text())) {
-      divisor.invalid(TextNode.valueOf(resource.text()),
-          "only divisor's values 1m and 1 are supported with the cpu resource");
+    divisor(reference.at("divisor"), resource.text());
+  }
+
+  private static void divisor(FieldValue divisor, String resource) {
+    if (divisor.blank() || divisor.is("0")) {
+      return;
     }
+    if (resource.endsWith(".cpu")) {
+      if (!divisor.is("1") && !divisor.is("1m")) {
+        divisor.invalid(resource, "only divisor's values 1m and 1 are supported with the cpu resource");
+      }
+    } else if (divisor.exact() && isKnown(resource) && !DIVISORS_OF_BYTES.contains(divisor.text())) {
+      var name = switch (resource.substring(resource.indexOf('.') + 1)) {
+        case "memory" -> "memory";
+        case "ephemeral-storage" -> "local ephemeral storage";
+        default -> "hugepages";
+      };
+      divisor.invalid(resource, "only divisor's values " + String.join(", ", DIVISORS_OF_BYTES)
+          + " are supported with the " + name + " resource");
+    }
+  }
+
+  private static boolean isKnown(String resource) {
+    return RESOURCES.contains(resource) || resource.startsWith("limits.hugepages-")
+        || resource.startsWith("requests.hugepages-");
   }
 
   private static void file(FieldValue reference, VolumeNames volumes) {

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.rules.pod;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Validates the formats in volume sources of network storage, beyond their required fields. */
@@ -35,9 +36,27 @@ final class InTreeVolumes {
           source.at("targetWWNs").required("must specify either targetWWNs or wwids, but not both");
         }
       }
+      case "azureDisk" -> azureDisk(source);
+      case "cinder" -> {
+        if (source.at("secretRef").present()) {
+          Values.requiredText(source.at("secretRef", "name"));
+        }
+      }
       case "storageos" -> Values.requiredText(source.at("volumeName"));
       case "gitRepo" -> Values.requiredText(source.at("repository"));
       default -> { }
+    }
+  }
+
+  private static void azureDisk(FieldValue source) {
+    Values.supportedIfPresent(source.at("cachingMode"), List.of("None", "ReadOnly", "ReadWrite"));
+    Values.supportedIfPresent(source.at("kind"), List.of("Dedicated", "Managed", "Shared"));
+    var uri = source.at("diskURI");
+    boolean managed = source.at("kind").is("Managed");
+    if (!uri.text().startsWith(managed ? "/subscriptions/" : "https://")) {
+      uri.unsupported(List.of(managed
+          ? "/subscriptions/{sub-id}/resourcegroups/{group-name}/providers/microsoft.compute/disks/{disk-id}"
+          : "https://{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd"));
     }
   }
 }

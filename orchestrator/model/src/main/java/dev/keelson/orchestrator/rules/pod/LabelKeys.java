@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Validates the {@code matchLabelKeys} and {@code mismatchLabelKeys} of a new pod or of a template. */
+/** Validates the {@code matchLabelKeys} and {@code mismatchLabelKeys} of a pod or of a template. */
 final class LabelKeys {
   private static final String MATCH = "matchLabelKeys";
   private static final String MISMATCH = "mismatchLabelKeys";

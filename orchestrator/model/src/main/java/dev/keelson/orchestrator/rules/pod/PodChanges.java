@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.rules.check.Difference;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
+import dev.keelson.orchestrator.rules.check.Values;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,6 +31,9 @@ public final class PodChanges {
     AppArmorAnnotations.changed(pod, old);
     var spec = pod.at("spec");
     var before = old.at("spec");
+    if (spec.exact()) {
+      LabelKeys.check(spec);
+    }
     for (var list : IMAGED) {
       if (spec.at(list).size() != before.at(list).size()) {
         spec.at(list).forbidden("pod updates may not add or remove containers");
@@ -63,6 +67,10 @@ public final class PodChanges {
             "must not update from a positive integer to nil value");
       }
       return true;
+    }
+    if (deadline.exact() && (deadline.number() < 0 || deadline.number() > Integer.MAX_VALUE)) {
+      Values.between(deadline, 0, Integer.MAX_VALUE);
+      return false;
     }
     if (old.present() && deadline.number() > old.number()) {
       deadline.invalid("must be less than or equal to previous value");
@@ -128,7 +136,8 @@ public final class PodChanges {
     var old = before.at("nodeSelector");
     for (var key : old.keys()) {
       if (!selector.key(key).is(old.key(key).text())) {
-        selector.invalid("only additions are allowed (no mutations or deletions)");
+        (spec.exact() ? selector.orEmptyMap() : selector).invalid("only additions"
+            + (spec.exact() ? " to spec.nodeSelector" : "") + " are allowed (no mutations or deletions)");
         break;
       }
     }

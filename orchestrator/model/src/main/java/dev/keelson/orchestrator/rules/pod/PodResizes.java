@@ -30,7 +30,6 @@ public final class PodResizes {
     }
   }
 
-  /** Containers are compared only if the pod has no other error. */
   public static void check(FieldValue pod, FieldValue old) {
     var spec = pod.at("spec");
     var before = old.at("spec");
@@ -46,8 +45,9 @@ public final class PodResizes {
       spec.forbidden("Pod running on node without support for resize");
     }
     podLevel(spec, before);
+    int errors = pod.errorCount();
     LISTS.forEach(list -> sameNames(spec, before, list));
-    if (pod.errorCount() == 0) {
+    if (pod.errorCount() == errors) {
       containers(spec, before);
     }
   }

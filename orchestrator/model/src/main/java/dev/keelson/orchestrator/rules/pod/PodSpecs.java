@@ -44,6 +44,7 @@ public final class PodSpecs {
     spec.at("readinessGates").items().forEach(gate -> Values.qualifiedName(gate.at("conditionType")));
     Scheduling.gates(spec.at("schedulingGates"));
     Scheduling.spread(spec.at("topologySpreadConstraints"));
+    WindowsOptions.check(spec);
     Security.userNamespace(spec);
     hostnameOverride(spec);
     names(spec);

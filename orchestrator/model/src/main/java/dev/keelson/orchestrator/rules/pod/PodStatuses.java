@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.Addresses;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.HashSet;
 import java.util.List;
 
@@ -29,6 +30,9 @@ final class PodStatuses {
     generation(status.at("observedGeneration"));
     Values.unchanged(status.at("qosClass"), old.at("status", "qosClass"));
     ended(status, old, "containerStatuses", spec.at("restartPolicy").text());
+    if (pod.exact() && runsOnce(spec)) {
+      ended(status, old, "initContainerStatuses", "Never");
+    }
     ended(status, old, "ephemeralContainerStatuses", "Never");
     addresses(status);
     ResourceClaims.ofStatus(status.at("resourceClaimStatuses"), spec.at("resourceClaims"));
@@ -56,10 +60,24 @@ final class PodStatuses {
     }
     for (var list : List.of("podIPs", "hostIPs")) {
       status.at(list).items().forEach(item -> Addresses.ip(item.with(item.at("ip").node())));
+      families(status.at(list));
     }
     var first = status.at("hostIPs").at(0).at("ip");
     if (first.present() && !first.is(status.at("hostIP").text())) {
       first.invalid("must be equal to `hostIP`");
+    }
+  }
+
+  private static void families(FieldValue list) {
+    if (list.size() < 2) {
+      return;
+    }
+    var addresses = list.items().stream().map(item -> item.at("ip").text()).toList();
+    var invalid = addresses.stream().filter(address -> IpSyntax.parse(address).isEmpty()).findFirst();
+    invalid.ifPresent(address -> list.internalError(
+        "failed to check for dual stack with error:invalid IP[" + addresses.indexOf(address) + "]: " + address));
+    if (invalid.isPresent() || addresses.stream().map(IpSyntax::isV6).distinct().count() < addresses.size()) {
+      list.invalid("may specify no more than one IP for each IP family");
     }
   }
 
@@ -73,6 +91,13 @@ final class PodStatuses {
     Values.accountId(user.at("uid"));
     Values.accountId(user.at("gid"));
     user.at("supplementalGroups").items().forEach(Values::accountId);
+  }
+
+  /** Any other pod gets a new sandbox when it loses one, and the agent then runs its init containers again. */
+  private static boolean runsOnce(FieldValue spec) {
+    return spec.at("containers").items().stream().map(container -> container.at("restartPolicy"))
+        .allMatch(own -> (own.present() ? own : spec.at("restartPolicy")).is("Never"))
+        && Containers.all(spec).stream().allMatch(container -> container.at("restartPolicyRules").blank());
   }
 
   /** A container that is done stays done, unless a policy or a rule starts it again. */
@@ -92,7 +117,7 @@ final class PodStatuses {
   }
 
   private static boolean restarts(FieldValue spec, String name, String podPolicy, long exitCode) {
-    var container = spec.at("containers").items().stream().filter(each -> each.at("name").is(name)).findFirst()
+    var container = Containers.all(spec).stream().filter(each -> each.at("name").is(name)).findFirst()
         .orElseGet(() -> spec.with(MissingNode.getInstance()));
     return RestartRules.restarts(container, podPolicy, exitCode) || RestartRules.canRestartAll(spec);
   }

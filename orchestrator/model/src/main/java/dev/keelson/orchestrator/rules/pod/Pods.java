@@ -14,7 +14,7 @@ public final class Pods {
     common(pod);
     AppArmorAnnotations.created(pod);
     var spec = pod.at("spec");
-    LabelKeys.check(spec); // an update cannot change them
+    LabelKeys.check(spec);
     if (!spec.at("ephemeralContainers").blank()) {
       spec.at("ephemeralContainers").forbidden("cannot be set on create");
     }
@@ -28,6 +28,7 @@ public final class Pods {
     annotations(pod);
     var spec = pod.at("spec");
     PodSpecs.spec(spec, true);
+    Volumes.claimNames(spec.at("volumes"), pod.at("metadata", "name").text());
     if (spec.at("serviceAccountName").blank()) {
       tokensWithoutAccount(spec.at("volumes"));
     }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.rules.pod;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -19,6 +20,9 @@ final class Projections {
 
   static void check(FieldValue projected) {
     mode(projected.at("defaultMode"));
+    if (projected.exact()) {
+      distinctPaths(projected);
+    }
     for (var source : projected.at("sources").items()) {
       // A source is empty if its feature is off.
       var present = TYPES.stream().filter(type -> source.at(type).present()).toList();
@@ -29,6 +33,21 @@ final class Projections {
       present.forEach(type -> one(type, source.at(type), projected));
       if (present.size() > 1) {
         source.forbidden("may not specify more than 1 volume type per source");
+      }
+    }
+  }
+
+  private static void distinctPaths(FieldValue projected) {
+    var paths = new HashSet<String>();
+    for (var source : projected.at("sources").items()) {
+      for (var type : List.of("secret", "configMap", "downwardAPI")) {
+        for (var item : source.at(type, "items").items()) {
+          var path = item.at("path");
+          if (!path.blank() && !paths.add(path.text())) {
+            var shown = type.equals("downwardAPI") ? path : source.at(type, "name");
+            projected.invalid(shown.text(), "conflicting duplicate paths");
+          }
+        }
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.rules.pod;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.rules.check.Amounts;
@@ -93,12 +94,12 @@ final class Resources {
         resources.invalidWhole("cannot be compared with the containers' resources, which are not all quantities");
       }
     }
-    var overhead = spec.at("overhead").shownAs(spec.at("overhead", "limits"));
-    for (var name : overhead.keys()) {
-      if (spec.exact()) {
-        Amounts.containerResource(name, overhead.key(name));
-      }
-      Amounts.amount(name, overhead.key(name));
+    var overhead = spec.at("overhead");
+    if (overhead.present() && spec.exact()) {
+      container(overhead.with(JsonNodeFactory.instance.objectNode().set("limits", overhead.node())),
+          spec.at("resourceClaims"));
+    } else {
+      overhead.keys().forEach(name -> Amounts.amount(name, overhead.key(name)));
     }
   }
 

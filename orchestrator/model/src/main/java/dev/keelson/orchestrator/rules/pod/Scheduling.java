@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.rules.check.LabelSelectors;
 import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.value.Labels;
 import dev.keelson.orchestrator.value.Names;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -149,7 +150,7 @@ public final class Scheduling {
   }
 
   static void spread(FieldValue constraints) {
-    var seen = new HashSet<String>();
+    var latest = new HashMap<String, FieldValue>();
     for (var constraint : constraints.items()) {
       Values.positive(constraint.at("maxSkew"));
       var key = constraint.at("topologyKey");
@@ -160,8 +161,9 @@ public final class Scheduling {
       }
       var action = constraint.at("whenUnsatisfiable");
       Values.supported(action, Set.of("DoNotSchedule", "ScheduleAnyway"));
-      if (!seen.add(key.text() + ", " + action.text())) {
-        constraint.at("{topologyKey, whenUnsatisfiable}").duplicate(
+      var earlier = latest.put(key.text() + ", " + action.text(), constraint);
+      if (earlier != null) {
+        constraint.shownAs(earlier).at("{topologyKey, whenUnsatisfiable}").duplicate(
             JsonNodeFactory.instance.textNode("{" + key.text() + ", " + action.text() + "}"));
       }
       minDomains(constraint, action);

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -13,6 +14,11 @@ final class Security {
   private static final int SYSCTL_CHARACTERS_MAX = 253;
   private static final String SYSCTL = "^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$";
   private static final Pattern SYSCTL_PATTERN = Pattern.compile(SYSCTL);
+  /** By the field that gives the pod the host's namespace, which these would then change. */
+  private static final Map<String, Pattern> SYSCTLS_OF_NAMESPACES = Map.of(
+      "hostNetwork", Pattern.compile("net[./].*"),
+      "hostIPC", Pattern.compile(
+          "kernel[./](sem|shm(all|max|mni|_rmid_forced)?|msg(max|mnb|mni)?)|fs[./]mqueue[./].*"));
   private static final Set<String> PROFILES = Set.of("Localhost", "RuntimeDefault", "Unconfined");
 
   private Security() {}
@@ -25,7 +31,7 @@ final class Security {
       context.at("shareProcessNamespace").with(spec.at("shareProcessNamespace").node())
           .invalid("ShareProcessNamespace and HostPID cannot both be enabled");
     }
-    sysctls(context.at("sysctls"));
+    sysctls(spec);
     Values.supportedIfPresent(context.at("fsGroupChangePolicy"), Set.of("OnRootMismatch", "Always"));
     profiles(context);
     Values.supportedIfPresent(context.at("supplementalGroupsPolicy"), Set.of("Merge", "Strict"));
@@ -74,9 +80,9 @@ final class Security {
     }
   }
 
-  private static void sysctls(FieldValue sysctls) {
+  private static void sysctls(FieldValue spec) {
     var names = new HashSet<String>();
-    for (var sysctl : sysctls.items()) {
+    for (var sysctl : spec.at("securityContext", "sysctls").items()) {
       var name = sysctl.at("name");
       if (name.blank()) {
         name.required("");
@@ -85,6 +91,11 @@ final class Security {
       } else if (!names.add(name.text())) {
         name.duplicate();
       }
+      SYSCTLS_OF_NAMESPACES.forEach((host, sysctls) -> {
+        if (spec.exact() && spec.at(host).flag() && sysctls.matcher(name.text()).matches()) {
+          name.invalid("may not be specified when '" + host + "' is true");
+        }
+      });
     }
   }
 
@@ -102,6 +113,9 @@ final class Security {
       type.required("type is required when " + field + " is set");
     } else {
       Values.supported(type, PROFILES);
+    }
+    if (profile.exact() && name.equals("AppArmor") && !PROFILES.contains(type.text())) {
+      return;
     }
     var local = profile.at("localhostProfile");
     if (type.is("Localhost") && local.blank()) {

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.rules.pod;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.value.Names;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -85,9 +86,27 @@ final class Volumes {
     return new VolumeNames(names, blocks, images, emptyDirs);
   }
 
-  private static void source(FieldValue volume) {
-    var sources = (volume.exact() ? TYPES : volume.keys()).stream()
+  /** The claim of an ephemeral volume is named after the pod and the volume. */
+  static void claimNames(FieldValue volumes, String pod) {
+    if (!volumes.exact() || pod.isEmpty()) {
+      return;
+    }
+    for (var volume : volumes.items()) {
+      var name = volume.at(NAME);
+      if (volume.at("ephemeral").present() && !name.blank() && types(volume).getFirst().equals("ephemeral")) {
+        var claim = pod + "-" + name.text();
+        Names.subdomain(claim).forEach(problem -> name.invalid("PVC name \"" + claim + "\": " + problem));
+      }
+    }
+  }
+
+  private static List<String> types(FieldValue volume) {
+    return (volume.exact() ? TYPES : volume.keys()).stream()
         .filter(type -> !type.equals(NAME) && volume.node().hasNonNull(type)).toList();
+  }
+
+  private static void source(FieldValue volume) {
+    var sources = types(volume);
     if (sources.isEmpty()) {
       volume.required("must specify a volume type");
       return;
@@ -113,6 +132,9 @@ final class Volumes {
   }
 
   private static void hostPath(FieldValue source) {
+    if (source.exact() && source.at("path").blank()) {
+      return;
+    }
     Paths.noBackSteps(source.at("path"));
     Values.supported(source.at("type"), HOST_PATH_TYPES);
   }
