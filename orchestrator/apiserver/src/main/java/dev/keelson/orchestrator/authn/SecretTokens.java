@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.authn;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jwt.JWTClaimsSet;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.Names.ServiceAccount;
@@ -10,6 +11,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Tokens from Secrets of type {@code kubernetes.io/service-account-token}, valid as long as the Secret exists. */
 public final class SecretTokens implements TokenAuthenticator {
@@ -19,13 +21,23 @@ public final class SecretTokens implements TokenAuthenticator {
   static final String ACCOUNT_NAME = "kubernetes.io/serviceaccount/service-account.name";
   static final String ACCOUNT_UID = "kubernetes.io/serviceaccount/service-account.uid";
 
+  /** kube-controller-manager sets this label on generated tokens that were not used for a year. */
+  private static final String INVALID_SINCE = "kubernetes.io/legacy-token-invalid-since";
+
   private final SignedTokens signed;
   private final ObjectLookup objects;
   private final BoundObjectCheck boundObjects;
   private final List<String> apiAudiences;
+  private final Consumer<ObjectNode> used;
 
-  public SecretTokens(
-      List<PublicKey> keys, List<String> apiAudiences, ObjectLookup objects, InstantSource clock) {
+  /**
+   * Verifies tokens with these keys.
+   *
+   * @param used receives the Secret of each genuine token, and must not change it
+   */
+  public SecretTokens(List<PublicKey> keys, List<String> apiAudiences, ObjectLookup objects, InstantSource clock,
+      Consumer<ObjectNode> used) {
+    this.used = used;
     this.signed = new SignedTokens(keys, List.of(ISSUER));
     this.objects = objects;
     this.boundObjects = new BoundObjectCheck(objects, clock);
@@ -41,13 +53,18 @@ public final class SecretTokens implements TokenAuthenticator {
     var common = Audiences.commonOrRefuse(audiences, apiAudiences);
     var account = new ServiceAccount(text(claims, NAMESPACE), text(claims, ACCOUNT_NAME));
     var uid = text(claims, ACCOUNT_UID);
-    checkSecret(account.namespace(), text(claims, SECRET_NAME), token);
+    var secret = checkSecret(account.namespace(), text(claims, SECRET_NAME), token);
     boundObjects.check(new BoundObjectCheck.Named(
         "serviceaccounts", "ServiceAccount", account.namespace(), account.name(), uid));
+    used.accept(secret);
+    if (!secret.path("metadata").path("labels").path(INVALID_SINCE).asText().isEmpty()) {
+      throw new BadCredentials("service account token has been marked invalid; remove the label " + INVALID_SINCE
+          + " from its Secret to use it again");
+    }
     return new TokenUser(ServiceAccountTokens.userOf(account, uid, Map.of()), common);
   }
 
-  private void checkSecret(String namespace, String name, String token) {
+  private ObjectNode checkSecret(String namespace, String name, String token) {
     var secret = objects.find("secrets", namespace, name)
         .filter(found -> found.path("metadata").path("deletionTimestamp").isMissingNode());
     if (secret.isEmpty()) {
@@ -56,6 +73,7 @@ public final class SecretTokens implements TokenAuthenticator {
     if (!MessageDigest.isEqual(SecretData.of(secret.get(), "token"), token.getBytes(StandardCharsets.UTF_8))) {
       throw new BadCredentials("service account token doesn't match server's signature");
     }
+    return secret.get();
   }
 
   private static String text(JWTClaimsSet claims, String name) {

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.server;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.authn.Authentication;
 import dev.keelson.orchestrator.authn.BootstrapTokens;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** Creates and connects authentication and authorization. */
@@ -55,6 +57,7 @@ final class AccessWiring implements AutoCloseable {
   private final SingleSignOnWiring singleSignOn;
   private final Tokens tokens;
   private final Authorizer authorizer;
+  private volatile Consumer<ObjectNode> secretUsed = _ -> {};
 
   AccessWiring(
       AccessSettings settings, LiveKeys keys, ResourceCatalog catalog, Lookup lookup, InstantSource clock)
@@ -87,7 +90,8 @@ final class AccessWiring implements AutoCloseable {
       kinds.add(StaticTokens.read(settings.tokenFile().get(), audiences()));
     }
     var requested = keys.derive(now -> new ServiceAccountTokens(now.tokens().verifying(), audiences(), signed, clock));
-    var stored = keys.derive(now -> new SecretTokens(now.tokens().verifying(), audiences(), signed, clock));
+    var stored = keys.derive(now ->
+        new SecretTokens(now.tokens().verifying(), audiences(), signed, clock, secret -> secretUsed.accept(secret)));
     kinds.add((token, wanted) -> requested.get().authenticate(token, wanted));
     kinds.add((token, wanted) -> stored.get().authenticate(token, wanted));
     if (settings.bootstrapTokens()) {
@@ -95,6 +99,11 @@ final class AccessWiring implements AutoCloseable {
     }
     kinds.addAll(singleSignOn.tokens(audiences()));
     return kinds;
+  }
+
+  /** Set later, because writes need the authorizer. */
+  void onSecretUsed(Consumer<ObjectNode> listener) {
+    secretUsed = listener;
   }
 
   private Authorizer builtIn(String mode) throws IOException {

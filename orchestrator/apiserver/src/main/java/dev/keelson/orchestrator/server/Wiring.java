@@ -19,6 +19,7 @@ import dev.keelson.orchestrator.bootstrap.AuthenticationFacts;
 import dev.keelson.orchestrator.bootstrap.FirstObjects;
 import dev.keelson.orchestrator.bootstrap.NamespaceNeeds;
 import dev.keelson.orchestrator.bootstrap.ServerEndpoints;
+import dev.keelson.orchestrator.bootstrap.TokenTracking;
 import dev.keelson.orchestrator.client.MeteredTransport;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.custom.AllKinds;
@@ -55,6 +56,7 @@ import dev.keelson.orchestrator.registry.StoredPresence;
 import dev.keelson.orchestrator.relay.Dialer;
 import dev.keelson.orchestrator.relay.Relay;
 import dev.keelson.orchestrator.release.Feature;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.schema.Schema;
@@ -292,6 +294,11 @@ final class Wiring {
     var facts = new AuthenticationFacts(objects, Certificates.pem(keys.get().clientAuthorities()),
         Certificates.pem(proxy.authorities()), access.announced());
     StartRetries.run(facts::ensure);
+    if (settings.runtime().release().atLeast(Release.V1_33)) {
+      var tracking = new TokenTracking(objects, clock);
+      StartRetries.run(tracking::ensure);
+      access.onSecretUsed(tracking::used);
+    }
     var needs = keys.derive(now -> new NamespaceNeeds(objects, Certificates.pem(now.rootAuthorities())));
     follow("", "namespaces", Observer.of(namespace -> addNamespaceObjects(needs.get(), namespace), _ -> {}));
     var clusterRoles = catalog.stored(RbacKind.GROUP, RbacKind.CLUSTER_ROLE.plural()).orElseThrow();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.gotext.TextFile;
 import dev.keelson.orchestrator.authn.TokenAuthenticator.TokenUser;
 import dev.keelson.orchestrator.user.BadCredentials;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.security.KeyPair;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +78,8 @@ class OtherTokensTest {
   void a_secrets_token_lives_as_long_as_the_secret() {
     var issuer = new TokenIssuer("i", API, KEYS.getPrivate(), KEYS.getPublic(), CLOCK, () -> "id");
     var token = issuer.issueForSecret(new ServiceAccount("ci", "builder"), "sa-uid", "builder-token-x7");
-    var tokens = new SecretTokens(List.of(KEYS.getPublic()), API, objects, CLOCK);
+    var used = new ArrayList<ObjectNode>();
+    var tokens = new SecretTokens(List.of(KEYS.getPublic()), API, objects, CLOCK, used::add);
     assertThrows(BadCredentials.class, () -> tokens.authenticate(token, API));
     objects.put("serviceaccounts", "ci", "builder", "sa-uid");
     objects.putSecret("ci", "builder-token-x7", "kubernetes.io/service-account-token", "token", token);
@@ -86,6 +89,21 @@ class OtherTokensTest {
         user(tokens, token));
     objects.putSecret("ci", "builder-token-x7", "kubernetes.io/service-account-token", "token", "another");
     assertThrows(BadCredentials.class, () -> tokens.authenticate(token, API));
+    assertEquals(1, used.size());
+  }
+
+  @Test
+  void a_secrets_token_that_is_marked_invalid_is_refused_but_counts_as_used() {
+    var issuer = new TokenIssuer("i", API, KEYS.getPrivate(), KEYS.getPublic(), CLOCK, () -> "id");
+    var token = issuer.issueForSecret(new ServiceAccount("ci", "builder"), "sa-uid", "old");
+    var used = new ArrayList<ObjectNode>();
+    var tokens = new SecretTokens(List.of(KEYS.getPublic()), API, objects, CLOCK, used::add);
+    objects.put("serviceaccounts", "ci", "builder", "sa-uid");
+    objects.putSecret("ci", "old", "kubernetes.io/service-account-token", "token", token);
+    var secret = objects.find("secrets", "ci", "old").orElseThrow();
+    secret.withObject("/metadata/labels").put("kubernetes.io/legacy-token-invalid-since", "2026-01-01");
+    assertThrows(BadCredentials.class, () -> tokens.authenticate(token, API));
+    assertEquals(List.of(secret), used);
   }
 
   @Test

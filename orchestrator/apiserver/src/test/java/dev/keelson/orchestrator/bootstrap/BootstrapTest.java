@@ -4,14 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.authn.ProxyHeaders;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -181,6 +185,51 @@ class BootstrapTest {
     var facts = shelf.find("", "configmaps", "kube-system", "extension-apiserver-authentication").orElseThrow();
     assertEquals("SECONDTHIRDFIRST", facts.path("data").path("requestheader-client-ca-file").asText());
     assertEquals(3, shelf.version, "what is right is not written again");
+  }
+
+  @Test
+  void token_tracking_keeps_the_day_on_which_it_began() {
+    new TokenTracking(shelf, on("2026-03-01")).ensure();
+    new TokenTracking(shelf, on("2026-03-02")).ensure();
+    var map = shelf.find("", "configmaps", "kube-system", "kube-apiserver-legacy-service-account-token-tracking");
+    assertEquals("2026-03-01", map.orElseThrow().path("data").path("since").asText());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2026-03-01, 2026-03-02", "2026-03-02, 2026-03-02", "2026-03-03, 2026-03-03", "2030-01-01, 2026-03-02"})
+  void a_used_token_is_labelled_once_a_day(String before, String after) {
+    var secret = tokenSecret(before);
+    var tracking = new TokenTracking(shelf, on("2026-03-02"));
+    tracking.used(secret);
+    tracking.used(secret);
+    assertEquals(after, shelf.find("", "secrets", "ci", "token").orElseThrow()
+        .at("/metadata/labels/kubernetes.io~1legacy-token-last-used").asText());
+    assertEquals(before.equals(after) ? 1 : 2, shelf.version);
+  }
+
+  @Test
+  void a_refused_label_neither_fails_a_request_nor_is_tried_by_the_next() {
+    var writes = new AtomicInteger();
+    var tracking = new TokenTracking(new Overtaken(shelf, () -> {
+      writes.incrementAndGet();
+      throw new IllegalStateException("denied by a webhook");
+    }), on("2026-03-02"));
+    var secret = tokenSecret("2026-03-01");
+    tracking.used(secret);
+    tracking.used(secret);
+    assertEquals(1, writes.get());
+  }
+
+  private ObjectNode tokenSecret(String lastUsed) {
+    var secret = JsonNodeFactory.instance.objectNode();
+    secret.putObject("metadata").put("namespace", "ci").put("name", "token").put("uid", "u")
+        .putObject("labels").put("kubernetes.io/legacy-token-last-used", lastUsed);
+    assertTrue(shelf.create("", "secrets", secret));
+    return secret;
+  }
+
+  private static InstantSource on(String day) {
+    return InstantSource.fixed(Instant.parse(day + "T23:00:00Z"));
   }
 
   @Test

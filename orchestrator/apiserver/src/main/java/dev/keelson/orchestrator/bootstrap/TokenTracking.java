@@ -1,0 +1,81 @@
+package dev.keelson.orchestrator.bootstrap;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Labels a service account's Secret with the day on which its token was last used. A ConfigMap says since when that is
+ * done; kube-controller-manager reads both to find unused tokens.
+ */
+public final class TokenTracking {
+  private static final Logger LOG = LoggerFactory.getLogger(TokenTracking.class);
+  private static final String NAMESPACE = "kube-system";
+  private static final String NAME = "kube-apiserver-legacy-service-account-token-tracking";
+  private static final String LAST_USED = "kubernetes.io/legacy-token-last-used";
+  private static final int ATTEMPTS_MAX = 10_000;
+
+  private final ClusterObjects objects;
+  private final InstantSource clock;
+
+  /** One attempt a day for each Secret: a failing write, or a webhook that uses the token, must not repeat it. */
+  private final Set<String> attempts = ConcurrentHashMap.newKeySet();
+
+  public TokenTracking(ClusterObjects objects, InstantSource clock) {
+    this.objects = objects;
+    this.clock = clock;
+  }
+
+  /** Creates the ConfigMap, unless it exists. */
+  public void ensure() {
+    if (objects.find("", "configmaps", NAMESPACE, NAME).isEmpty()) {
+      var map = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "ConfigMap");
+      map.putObject("metadata").put("namespace", NAMESPACE).put("name", NAME);
+      map.putObject("data").put("since", today().toString());
+      var _ = objects.create("", "configmaps", map);
+    }
+  }
+
+  /** Does not fail, because the request that has the token must go on. */
+  public void used(ObjectNode secret) {
+    var today = today();
+    var recorded = secret.path("metadata").path("labels").path(LAST_USED).asText();
+    // Another server's clock may be past midnight already.
+    if (recorded.equals(today.toString()) || recorded.equals(today.plusDays(1).toString())) {
+      return;
+    }
+    if (attempts.size() >= ATTEMPTS_MAX) {
+      attempts.clear();
+    }
+    var attempt = Metadata.uid(secret) + "/" + today;
+    try {
+      if (attempts.add(attempt) && !label(secret, today)) {
+        attempts.remove(attempt);
+      }
+    } catch (RuntimeException failed) {
+      LOG.warn("Failed to record the last use of the token in Secret {}/{}: {}", Metadata.namespace(secret),
+          Metadata.name(secret), failed.getMessage());
+    }
+  }
+
+  /** Returns false if another write to the Secret came between. */
+  private boolean label(ObjectNode secret, LocalDate day) {
+    var stored = objects.find("", "secrets", Metadata.namespace(secret), Metadata.name(secret));
+    if (stored.isEmpty() || !Metadata.uid(stored.get()).equals(Metadata.uid(secret))) {
+      return true;
+    }
+    stored.get().withObjectProperty("metadata").withObjectProperty("labels").put(LAST_USED, day.toString());
+    return objects.replace("", "secrets", stored.get());
+  }
+
+  private LocalDate today() {
+    return LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+  }
+}
