@@ -27,14 +27,12 @@ ValidatingWebhookConfiguration:
 ValidatingAdmissionPolicy:
   apiVersion: admissionregistration.k8s.io/v1
   resource: validatingadmissionpolicies
-  configuresServer: true
+  stored: false # Keelson's API server checks the types of a stored policy at once; in Kubernetes, a controller does
   weight: 2
-  subresources: {status: {}}
   objects:
   - spec:
       matchConstraints: {resourceRules: [{apiGroups: [none.example.com], apiVersions: [v1], resources: [none], operations: [CREATE]}]}
       validations: [{expression: "true"}]
-    status: {typeChecking: {expressionWarnings: [{fieldRef: spec.a, warning: a}]}}
 ValidatingAdmissionPolicyBinding:
   apiVersion: admissionregistration.k8s.io/v1
   resource: validatingadmissionpolicybindings

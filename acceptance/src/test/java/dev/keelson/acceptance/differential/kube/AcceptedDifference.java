@@ -54,6 +54,41 @@ enum AcceptedDifference {
     }
   },
 
+  /** Both refuse a patch that gives a field the wrong type. Kubernetes' text depends on the type of the patch. */
+  UNREADABLE_PATCH {
+    @Override
+    Pair remove(Pair pair) {
+      return pair.map(answer -> FieldErrors.rewrite(answer,
+          cause -> cause.path("field").asText().equals("patch") ? cause.put("message", "Invalid value") : cause));
+    }
+  },
+
+  /** Kubernetes writes an object whose stored form differs from what it returns, although no field changes. */
+  IDLE_WRITE {
+    @Override
+    Pair remove(Pair pair) {
+      var version = "/metadata/resourceVersion";
+      JsonNode body = pair.real().body().deepCopy();
+      if (body.at(version).asText().equals("NEW") && pair.ours().body().at(version).asText().equals("SAME")) {
+        ((ObjectNode) body.path("metadata")).put("resourceVersion", "SAME");
+      }
+      return new Pair(pair.real().with(body), pair.ours());
+    }
+  },
+
+  /** The server itself writes the status of CRDs, APIServices and FlowSchemas. */
+  SERVER_AS_MANAGER {
+    @Override
+    Pair remove(Pair pair) {
+      JsonNode body = pair.real().body().deepCopy();
+      if (body.at("/metadata/managedFields") instanceof ArrayNode entries) {
+        entries.removeIf(entry -> entry.path("subresource").asText().equals("status")
+            && entry.path("manager").asText().matches("kube-apiserver|api-priority-and-fairness-config-consumer-v1"));
+      }
+      return new Pair(pair.real().with(body), pair.ours());
+    }
+  },
+
   /** Kubernetes panics on some invalid CustomResourceDefinitions, and closes the connection. */
   PANIC {
     @Override

@@ -39,10 +39,17 @@ final class Masks {
       text = mask.getKey().matcher(text).replaceAll(mask.getValue());
     }
     var body = Json.parse(text);
+    // The server stamps its conditions, so whether a write changes it depends on the second in which it arrives.
+    if (body.path("kind").asText().equals("CertificateSigningRequest")) {
+      ((ObjectNode) body.path("metadata")).remove("resourceVersion");
+    }
     // They are ordered by their times.
     sort(body.at("/metadata/managedFields"),
         entry -> entry.path("manager").asText() + entry.path("operation") + entry.path("subresource"));
-    // Kubernetes lists a user's rules in the order of a Go map.
+    // Kubernetes lists conflicts and a user's rules in the order of a Go map.
+    if (answer.code() == 409) {
+      sort(body.at("/details/causes"), JsonNode::toString);
+    }
     sort(body.at("/status/resourceRules"), JsonNode::toString);
     sort(body.at("/status/nonResourceRules"), JsonNode::toString);
     return answer.with(body);

@@ -36,7 +36,7 @@ record Subject(String id, JsonNode entry) {
     return entry.path("weight").asInt(1);
   }
 
-  /** A review, which can only be created. */
+  /** If not, as for reviews, all requests are creations and dry runs. */
   boolean isStored() {
     return entry.path("stored").asBoolean(true);
   }
