@@ -23,10 +23,10 @@ ReplicaSet: {spec: {selector: {matchLabels: {a: b}}, template: {metadata: {label
 StatefulSet: {spec: {serviceName: s, selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: i}]}}}}
 SelfSubjectReview: {}
 TokenReview: {spec: {token: none}}
-LocalSubjectAccessReview: {spec: {user: u, resourceAttributes: {namespace: default, verb: get, resource: pods}}}
-SelfSubjectAccessReview: {spec: {resourceAttributes: {verb: get, resource: pods}}}
+LocalSubjectAccessReview: {metadata: {}, spec: {user: u, resourceAttributes: {namespace: default, verb: get, resource: pods}}}
+SelfSubjectAccessReview: {metadata: {}, spec: {resourceAttributes: {verb: get, resource: pods}}}
 SelfSubjectRulesReview: {spec: {namespace: default}}
-SubjectAccessReview: {spec: {user: u, resourceAttributes: {verb: get, resource: pods}}}
+SubjectAccessReview: {metadata: {}, spec: {user: u, resourceAttributes: {verb: get, resource: pods}}}
 HorizontalPodAutoscaler: {spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: d}, maxReplicas: 3}}
 CronJob: {spec: {schedule: "@daily", jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: i}]}}}}}}
 Job: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: i}]}}}}

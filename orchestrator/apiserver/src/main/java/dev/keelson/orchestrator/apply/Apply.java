@@ -59,7 +59,8 @@ final class Apply {
   private void stamp(ManagerFields last, FieldSet claimed, boolean changed, Release release) {
     var same = !changed && (release.atLeast(Release.V1_34)
         || (claimed.equals(last.fields()) && last.apiVersion().equals(writer.apiVersion())));
-    managers.put(self, new ManagerFields(writer.apiVersion(), same ? last.time() : now, claimed));
+    var time = release.atLeast(Release.V1_34) && writer.subresource().equals("scale") ? "" : now;
+    managers.put(self, new ManagerFields(writer.apiVersion(), same ? last.time() : time, claimed));
   }
 
   private FieldManagers managers(ObjectNode old) {

@@ -33,12 +33,9 @@ final class ReviewEndpoint implements Endpoint {
     var options = Writer.options(call, "CreateOptions");
     var review = bodies.read(call, BodyReader.target(served.resource()), options.validation());
     Writer.checkPlace(call, served, review);
-    var metadata = Metadata.of(review).remove(SYSTEM_FIELDS);
-    if (!served.resource().namespaced()) {
-      metadata.remove("namespace");
-    }
+    Metadata.of(review).remove(SYSTEM_FIELDS);
     var kind = served.resource().kind();
-    reviews.answer(kind, call.user(), call.target().namespace(), review);
+    reviews.answer(kind, call.user(), call.target().namespace(), review, call.release());
     if (kind.equals("SelfSubjectReview")) {
       Metadata.of(review).put("creationTimestamp", Times.seconds(clock.instant()));
     } else if (!call.release().atLeast(Release.V1_34)) {

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.review;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.LabelSelectors;
 import dev.keelson.orchestrator.status.FieldError;
@@ -13,16 +14,16 @@ final class AccessReviewRules {
   private AccessReviewRules() {}
 
   /** @throws dev.keelson.orchestrator.status.Refusal 422 */
-  static void check(String kind, String namespace, ObjectNode review) {
+  static void check(String kind, String namespace, ObjectNode review, Release release) {
     var errors = new ArrayList<FieldError>();
-    var value = FieldValue.of(review, errors);
+    var value = FieldValue.of(review, errors, release);
     var spec = value.at("spec");
     attributes(spec.at("resourceAttributes"), spec.at("nonResourceAttributes"));
     if (!kind.startsWith("Self") && spec.at("user").blank() && spec.at("groups").blank()) {
       spec.at("user").invalid("at least one of user or group must be specified");
     }
     boolean local = kind.startsWith("Local");
-    if (!List.of("namespace", "managedFields").containsAll(value.at("metadata").keys())) {
+    if (value.exact() && !List.of("namespace", "managedFields").containsAll(value.at("metadata").keys())) {
       value.at("metadata").invalid(review.path("metadata"),
           local ? "must be empty except for namespace" : "must be empty");
     }
@@ -43,6 +44,9 @@ final class AccessReviewRules {
     }
     if (!resource.present() && !path.present()) {
       resource.orEmptyMap().invalid("exactly one of nonResourceAttributes or resourceAttributes must be specified");
+    }
+    if (!resource.exact()) {
+      return;
     }
     for (var requirement : requirements(resource.at("fieldSelector"))) {
       if (requirement.at("key").blank()) {

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.authn.TokenAuthenticator;
 import dev.keelson.orchestrator.authn.TokenAuthenticator.TokenUser;
 import dev.keelson.orchestrator.authz.Attributes;
 import dev.keelson.orchestrator.authz.Authorizer;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.User;
@@ -31,10 +32,10 @@ public final class Reviews {
    * @param namespace of the request; empty for cluster scope
    * @throws dev.keelson.orchestrator.status.Refusal 400 or 422 when the question makes no sense
    */
-  public void answer(String kind, User asker, String namespace, ObjectNode review) {
+  public void answer(String kind, User asker, String namespace, ObjectNode review, Release release) {
     switch (kind) {
       case "SelfSubjectAccessReview", "SubjectAccessReview", "LocalSubjectAccessReview" -> {
-        AccessReviewRules.check(kind, namespace, review);
+        AccessReviewRules.check(kind, namespace, review, release);
         access(review, kind.startsWith("Self") ? asker : Question.user(review));
       }
       case "SelfSubjectRulesReview" -> rules(review, asker);

@@ -144,7 +144,7 @@ public final class Update {
     }
     if (!APART.contains(subresource)) {
       kinds.prepareUpdate(resource, object, old);
-      if (resource.has(Trait.GENERATION) && isNewGeneration(resource, object, old)) {
+      if (countsGenerations(resource) && isNewGeneration(resource, object, old)) {
         Metadata.of(object).put("generation", Metadata.generation(old) + 1);
       }
     }
@@ -156,6 +156,11 @@ public final class Update {
     }
     admission.check(review);
     return object;
+  }
+
+  /** A CSIDriver has no generation until its spec changes. */
+  private static boolean countsGenerations(Resource resource) {
+    return resource.has(Trait.GENERATION) || resource.qualified().equals("csidrivers.storage.k8s.io");
   }
 
   /** A Deployment's annotations count too, because its controller copies them to the ReplicaSets. */

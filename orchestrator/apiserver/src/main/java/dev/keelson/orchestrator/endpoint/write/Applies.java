@@ -7,6 +7,8 @@ import dev.keelson.orchestrator.codec.Decoded;
 import dev.keelson.orchestrator.codec.Format;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.verb.Change;
 import dev.keelson.orchestrator.verb.Change.Desired;
@@ -14,6 +16,7 @@ import dev.keelson.orchestrator.verb.Kinds;
 import dev.keelson.orchestrator.verb.Ownership;
 import dev.keelson.orchestrator.verb.Write;
 import dev.keelson.orchestrator.verb.WriteOptions.FieldValidation;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -53,9 +56,21 @@ public final class Applies {
     }
   }
 
+  /** Kubernetes reports a value of the wrong type in the words of field management. */
+  private Decoded decoded(ApiCall call, Served served, Write write) {
+    try {
+      return codec.decode(call.http().body(), Format.YAML, BodyReader.target(served.resource()));
+    } catch (Refusal unreadable) {
+      if (call.release().atLeast(Release.V1_33)) {
+        var _ = ownership.apply(served.resource(), Optional.empty(), asWritten(call), write.manager(), false);
+      }
+      throw unreadable;
+    }
+  }
+
   public Change of(ApiCall call, Served served, Write write, FieldValidation validation) {
     var target = BodyReader.target(served.resource());
-    var decoded = codec.decode(call.http().body(), Format.YAML, target);
+    var decoded = decoded(call, served, write);
     var desired = asWritten(call);
     if (!Metadata.of(desired).path("managedFields").isEmpty()) {
       throw Refusals.badRequest("metadata.managedFields must be nil");

@@ -46,6 +46,8 @@ public final class Writer {
     }
     if (served.resource().namespaced()) {
       Metadata.of(object).put("namespace", target.namespace());
+    } else {
+      Metadata.of(object).remove("namespace");
     }
   }
 

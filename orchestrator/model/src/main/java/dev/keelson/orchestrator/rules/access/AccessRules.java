@@ -23,8 +23,9 @@ public final class AccessRules {
   public static final KindRules API_SERVICE = KindRules.of(Extensions::service);
   public static final KindRules CUSTOM_RESOURCE_DEFINITION =
       KindRules.of(Extensions::definition, Extensions::definitionChanged);
-  public static final KindRules FLOW_SCHEMA = KindRules.of(Fairness::flow);
-  public static final KindRules PRIORITY_LEVEL_CONFIGURATION = KindRules.of(Fairness::level);
+  public static final KindRules FLOW_SCHEMA = KindRules.of(Fairness::flow).status(Fairness::statusChanged);
+  public static final KindRules PRIORITY_LEVEL_CONFIGURATION =
+      KindRules.of(Fairness::level).status(Fairness::statusChanged);
 
   private AccessRules() {}
 

@@ -33,7 +33,7 @@ final class Extensions {
     if (!spec.at("service").present()) {
       for (var field : List.of("caBundle", "insecureSkipTLSVerify")) {
         if (!spec.at(field).blank() && !spec.at(field).is("false")) {
-          spec.at(field).invalid("local APIServices may not have a " + field);
+          spec.at(field).invalid("local APIServices may not have " + (field.equals("caBundle") ? "a " : "") + field);
         }
       }
       return;

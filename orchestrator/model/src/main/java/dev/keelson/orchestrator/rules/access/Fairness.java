@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.rules.access;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** Validates flow schemas and priority levels. */
@@ -92,6 +94,16 @@ final class Fairness {
       response.at("type").unsupported(Set.of("Queue", "Reject"));
     } else if (queuing.present()) {
       queuing.forbidden("must be nil if limited.limitResponse.type is not Limited");
+    }
+  }
+
+  static void statusChanged(FieldValue object, FieldValue old) {
+    var types = new HashSet<String>();
+    for (var condition : object.exact() ? object.at("status", "conditions").items() : List.<FieldValue>of()) {
+      Values.requiredText(condition.at("type"));
+      if (!types.add(condition.at("type").text())) {
+        condition.at("type").duplicate();
+      }
     }
   }
 }

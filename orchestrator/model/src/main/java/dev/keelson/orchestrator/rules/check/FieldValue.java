@@ -230,8 +230,15 @@ public final class FieldValue {
 
   private void add(Supplier<FieldError> error) {
     if (errors.size() < FieldError.REPORTED_MAX) {
-      errors.add(error.get());
+      errors.add(worded(error.get()));
     }
+  }
+
+  /** Kubernetes 1.35 renamed qualified names. Keelson has always used the new term for 1.32. */
+  private FieldError worded(FieldError error) {
+    return exact() && !release.atLeast(Release.V1_35)
+        ? new FieldError(error.path(), error.reason(), error.body().replace("a valid label key ", "a qualified name "))
+        : error;
   }
 
   private JsonNode shown() {

@@ -19,7 +19,8 @@ public final class Values {
 
   public static void unchanged(FieldValue value, FieldValue old, String detail) {
     if (!SemanticEquality.same(value.node(), old.node())) {
-      (old.node().isContainerNode() ? value.orEmptyMap() : value).invalid(detail);
+      (old.node().isContainerNode() || (old.node().isNumber() && value.exact()) ? value.orEmptyMap() : value)
+          .invalid(detail);
     }
   }
 

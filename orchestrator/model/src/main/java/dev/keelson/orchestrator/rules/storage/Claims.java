@@ -94,9 +94,9 @@ final class Claims {
           + " bound claims\n" + Difference.of(before.node(), spec.node()));
     }
     var size = spec.at("resources", "requests").at("storage");
-    if (Amounts.compare(before.at("resources", "requests", "storage"), size) > 0
+    if ((Amounts.compare(before.at("resources", "requests", "storage"), size) > 0 || !size.present())
         && (Amounts.compare(old.at("status", "capacity", "storage"), size) > 0
-            || (claim.exact() && Amounts.of(size).filter(amount -> amount.amount().signum() <= 0).isPresent()))) {
+            || (claim.exact() && !size.passes(Amounts::positive)))) {
       size.forbidden("field can not be less than status.capacity");
     }
     Values.unchanged(spec.at("volumeMode").shownAs(claim.at("volumeMode")), before.at("volumeMode"));

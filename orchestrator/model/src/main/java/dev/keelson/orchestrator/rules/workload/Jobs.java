@@ -61,7 +61,9 @@ final class Jobs {
   private static void selected(FieldValue spec) {
     if (!spec.at("selector").present()) {
       spec.at("selector").required("");
-      return;
+      if (!spec.exact()) {
+        return;
+      }
     }
     LabelSelectors.check(spec.at("selector"));
     Templates.matched(spec);

@@ -17,7 +17,8 @@ public final class WorkloadRules {
   public static final KindRules DAEMON_SET = KindRules.of(DaemonSets::check)
       .changing(DaemonSets::changed).status(DaemonSets::statusChanged);
   public static final KindRules CONTROLLER_REVISION =
-      KindRules.of(DaemonSets::revision, Values.unchanging("data"));
+      KindRules.of(DaemonSets::revision).changing(Values.unchanging("data")
+          .and((revision, _) -> Values.notNegative(revision.at("revision"))));
   public static final KindRules JOB = KindRules.of(Jobs::check)
       .changing(Jobs::changed).status(Jobs::statusChanged);
   public static final KindRules CRON_JOB =
