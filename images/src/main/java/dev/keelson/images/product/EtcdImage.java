@@ -27,10 +27,9 @@ final class EtcdImage {
 
   /** The jars to leave out are listed, so that a new dependency makes the image larger instead of breaking it. */
   private static final Pattern NOT_FOR_THE_STORE = Pattern.compile("("
-      + "keelson-(agent|apiserver|controllers|cri|images|localcluster|model|orchestrator|scheduler|setup)"
+      + "keelson-(agent|apiserver|cel|controllers|cri|images|localcluster|model|orchestrator|scheduler|setup)"
       + "|cel|common|compiler|protobuf|runtime|v1alpha1|antlr4-runtime|auto-value-annotations|re2j|threeten-extra"
       + "|jffi|jnr-[a-z0-9]+|asm(-[a-z]+)?|dnsjava|commons-(codec|compress|io|lang3)"
-      + "|grpc-(core|netty|util)|gson|perfmark-api|netty-(codec-socks|handler-proxy)"
       + ")-[0-9].*\\.jar");
 
   /** The parts of a full JDK that a server does not use. Those for desktops would bring dozens of libraries along. */
