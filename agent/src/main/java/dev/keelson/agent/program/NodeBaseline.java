@@ -10,6 +10,7 @@ import dev.keelson.agent.network.podnetwork.KernelDefaults;
 import dev.keelson.agent.network.podnetwork.NetworkRemoval;
 import dev.keelson.agent.network.podnetwork.PodNetwork;
 import dev.keelson.agent.network.proxy.IptablesRemoval;
+import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.runtime.containerd.ContainerdRemoval;
 import dev.keelson.agent.runtime.gc.LogLinks;
 import dev.keelson.gotext.Causes;
@@ -81,6 +82,7 @@ record NodeBaseline(Baseline stored) {
 
   private static List<String> paths(boolean ofBoot) throws IOException {
     var paths = new ArrayList<>(SHARED);
+    paths.addAll(PluginDirectories.HERE.paths());
     for (var directory : PodNetwork.isConfigured(Connections.NETWORKS) ? List.<Path>of() : LOG_DIRECTORIES) {
       paths.addAll(OwnedFiles.entries(directory)); // otherwise they are from an agent of an earlier release
     }

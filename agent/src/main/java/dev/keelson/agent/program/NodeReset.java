@@ -167,7 +167,7 @@ public final class NodeReset {
     }
     NetworkRemoval.removeFiles(files, Connections.NETWORKS, containerd.resources());
     ToolPaths.HERE.remove(files);
-    PluginDirectories.HERE.remove(files, notices);
+    PluginDirectories.HERE.remove(files, baseline::had, notices);
     for (var path : baseline.newPaths()) {
       try {
         Files.deleteIfExists(path);

@@ -252,7 +252,7 @@ final class DevicesTest {
       dead.bind(UnixDomainSocketAddress.of(state.resolveSibling("dra.sock")));
     }
     var notices = new ArrayList<String>();
-    kubelet.remove(new OwnedFiles(new NativeLinux()), notices::add);
+    kubelet.remove(new OwnedFiles(new NativeLinux()), _ -> false, notices::add);
     assertEquals(List.of(state), OwnedFiles.entries(directory.resolve("k/plugins/gpu")));
     assertEquals(List.of(kubelet.registry().resolve("gpu.sock")), OwnedFiles.entries(kubelet.registry()));
     assertEquals(2, notices.size());
