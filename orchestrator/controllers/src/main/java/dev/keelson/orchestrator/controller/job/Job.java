@@ -112,6 +112,11 @@ public record Job(ObjectNode object) {
     return Pods.time(status().path("startTime"));
   }
 
+  /** Whether no controller has written its status yet. A suspension removes the start time, but leaves a condition. */
+  boolean isNew() {
+    return startTime().isEmpty() && Conditions.find(object, SUSPENDED).isEmpty();
+  }
+
   /** The same job, begun: a suspended one begins when it is resumed. */
   Job started(Instant now) {
     if (isSuspended() || startTime().isPresent()) {

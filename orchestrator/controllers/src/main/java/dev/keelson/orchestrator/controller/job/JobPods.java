@@ -86,8 +86,7 @@ final class JobPods {
   private List<JobPod> pods(Job job) {
     var key = ObjectKey.of(job.object());
     var cached = claimed(job, pods.controlledBy(Metadata.uid(job.object())));
-    boolean isNew = job.startTime().isEmpty();
-    if ((isNew || memory.trusts(key)) && showsUncounted(job, cached)) {
+    if ((job.isNew() || memory.trusts(key)) && showsUncounted(job, cached)) {
       return cached;
     }
     var fresh = claimed(job, listed(job));

@@ -71,6 +71,8 @@ final class JobStatusDraft {
       return Optional.empty();
     }
     ending.ifPresent(it -> put(it.declaration(), it));
+    // The last pods may finish during a suspension, and a finished job always has a start time.
+    ending.filter(_ -> !status.has("startTime")).ifPresent(_ -> status.put("startTime", Times.seconds(observed.now())));
     ending.filter(it -> !it.isFailure())
         .ifPresent(_ -> status.put("completionTime", Times.seconds(observed.now())));
     return ending;

@@ -66,7 +66,7 @@ final class JobStatusWriter {
     changed.set("status", status.deepCopy());
     var written = client.updateStatus(ResourceTypes.JOBS, changed);
     memory.wrote(written);
-    if (new Job(job).startTime().isEmpty()) {
+    if (new Job(job).isNew()) {
       // This is the first write of the status: any other one would have changed the version.
       memory.trust(ObjectKey.of(job), true);
     }

@@ -29,7 +29,7 @@ enum Suspension {
     return message;
   }
 
-  /** Updates the status if it differs. A resumed job gets its whole time again. */
+  /** Updates the status if it differs. A suspended job has no start time, and gets its whole time again. */
   static Optional<Suspension> write(ObjectNode status, boolean suspended, Instant now) {
     boolean known = Conditions.in(status, Job.SUSPENDED)
         .map(condition -> condition.path("status").asText().equals("True"))
@@ -41,7 +41,9 @@ enum Suspension {
     var time = Times.seconds(now);
     Conditions.put(status, new Condition(Job.SUSPENDED, change.status, "Job" + change.reason, change.message), time)
         .put("lastProbeTime", time);
-    if (!suspended) {
+    if (suspended) {
+      status.remove("startTime");
+    } else {
       status.put("startTime", time);
     }
     return Optional.of(change);

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.controller.job;
 import static dev.keelson.orchestrator.controller.job.JobFixtures.job;
 import static dev.keelson.orchestrator.controller.job.JobFixtures.pod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.controller.pods.Conditions;
@@ -129,5 +130,7 @@ class JobStatusDraftTest {
     assertEquals("2026-01-01T12:00:00Z", status.path("startTime").asText());
     assertEquals(Optional.empty(), Suspension.write(status, false, JobFixtures.NOW));
     assertEquals(Optional.of(Suspension.SUSPENDED), Suspension.write(status, true, JobFixtures.NOW));
+    assertFalse(status.has("startTime"));
+    assertFalse(job.isNew(), "its counters may be ahead of the cache of pods");
   }
 }
