@@ -45,14 +45,14 @@ final class ClusterAddresses {
   }
 
   /** Takes this address. */
-  void take(String family, String address, ServiceName service, boolean dryRun) throws TakenException {
-    if (!isInRange(family, address, false) && !isInRange(family, address, true)) {
-      throw new TakenException(ranges.hasServiceCidrs() && !dryRun
+  void take(String family, String address, ServiceName service, Mode mode) throws TakenException {
+    if (!ranges.isFirst(address) && !isInRange(family, address, false) && !isInRange(family, address, true)) {
+      throw new TakenException(ranges.hasServiceCidrs() && mode != Mode.DRY_RUN
           ? "the provided network does not match the current range"
           : "the provided IP (%s) is not in the valid range. The range of valid IPs is %s".formatted(address,
               ready(family, true).stream().map(range -> range.network().toString()).collect(Collectors.joining(","))));
     }
-    boolean free = dryRun ? ledger.read(KEYS + name(address)).isEmpty() : create(address, service);
+    boolean free = mode == Mode.TAKE ? create(address, service) : ledger.read(KEYS + name(address)).isEmpty();
     if (!free) {
       throw new TakenException("provided IP is already allocated");
     }
@@ -72,8 +72,8 @@ final class ClusterAddresses {
   }
 
   /** Allocates any free address; a dry run gets an invalid one, as from kube-apiserver. */
-  String takeAny(String family, ServiceName service, boolean dryRun) throws TakenException {
-    if (dryRun) {
+  String takeAny(String family, ServiceName service, Mode mode) throws TakenException {
+    if (mode != Mode.TAKE) {
       return ready(family, true).getFirst().network().base().toString();
     }
     var guessed = guess(family, service);

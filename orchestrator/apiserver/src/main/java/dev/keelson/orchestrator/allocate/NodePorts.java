@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,6 +17,9 @@ import java.util.random.RandomGenerator;
 /** Allocates node ports: one RangeAllocation object with a bit for each port. */
 final class NodePorts {
   static final String KEY = "ranges/servicenodeports";
+
+  private static final String ALLOCATED = "provided port is already allocated";
+  private static final int FIRST_STAND_IN = 32_769;
 
   private final Ledger ledger;
   private final PortRange range;
@@ -33,12 +37,15 @@ final class NodePorts {
   }
 
   /** Allocates all ports or none; returns them in the given order. */
-  List<Integer> take(List<RequestedPort> requested, String service, boolean dryRun) {
+  List<Integer> take(List<RequestedPort> requested, String service, Mode mode) {
     if (requested.isEmpty()) {
       return List.of();
     }
+    if (mode == Mode.DRY_RUN) {
+      return standIns(requested, service);
+    }
     var taken = new ArrayList<Integer>();
-    if (dryRun) {
+    if (mode == Mode.CHECK) {
       grant(requested, service, bitmap(read()), taken);
       return taken;
     }
@@ -47,6 +54,20 @@ final class NodePorts {
       return grant(requested, service, bitmap, taken);
     });
     return taken;
+  }
+
+  private List<Integer> standIns(List<RequestedPort> requested, String service) {
+    var bitmap = taken();
+    var ports = new LinkedHashSet<Integer>();
+    int highest = 0;
+    for (var desired : requested) {
+      int port = desired.any() ? (ports.isEmpty() ? FIRST_STAND_IN : highest + 1) : desired.port();
+      if (!ports.add(port) || (!desired.any() && bitmap.has(port))) {
+        throw refused(desired, service, ALLOCATED);
+      }
+      highest = Math.max(highest, port);
+    }
+    return List.copyOf(ports);
   }
 
   void release(Collection<Integer> ports) {
@@ -102,7 +123,7 @@ final class NodePorts {
           "provided port is not in the valid range. The range of valid ports is " + range);
     }
     if (bitmap.has(desired.port())) {
-      throw refused(desired, service, "provided port is already allocated");
+      throw refused(desired, service, ALLOCATED);
     }
     return bitmap.with(desired.port());
   }

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.allocate;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,16 +16,21 @@ import java.util.TreeSet;
 record PortPlan(List<RequestedPort> requested, Set<Integer> freed) {
   /** A new Service. Ports of the same number, such as 53 of TCP and of UDP, get the same node port. */
   static PortPlan create(ServiceSpec spec) {
+    return new PortPlan(distinct(byNumber(spec).requested()), Set.of());
+  }
+
+  /** As kube-apiserver plans: ports of different numbers do not share a node port. */
+  static PortPlan byNumber(ServiceSpec spec) {
     var requested = new ArrayList<RequestedPort>();
     if (spec.wantsNodePorts()) {
       var groups = new LinkedHashMap<Integer, List<ServicePort>>();
       spec.ports().forEach(port -> groups.computeIfAbsent(port.port(), _ -> new ArrayList<>()).add(port));
-      groups.values().forEach(group -> shared(group, spec, requested));
+      groups.values().forEach(group -> requested.addAll(distinct(shared(group, spec))));
     }
     if (spec.wantsHealthPort()) {
       requested.add(health(spec));
     }
-    return new PortPlan(distinct(requested), Set.of());
+    return new PortPlan(requested, Set.of());
   }
 
   static PortPlan update(ServiceSpec spec, ServiceSpec old) {
@@ -33,7 +39,7 @@ record PortPlan(List<RequestedPort> requested, Set<Integer> freed) {
     if (spec.wantsNodePorts()) {
       spec.ports().stream().filter(port -> isRequested(port, spec, had)).map(PortPlan::desired).forEach(requested::add);
     }
-    if (spec.wantsHealthPort() && !had.contains(spec.healthPort())) {
+    if (spec.wantsHealthPort() && old.healthPort() == 0 && !had.contains(spec.healthPort())) {
       requested.add(health(spec));
     }
     var freed = new TreeSet<>(had);
@@ -41,18 +47,20 @@ record PortPlan(List<RequestedPort> requested, Set<Integer> freed) {
     return new PortPlan(distinct(requested), freed);
   }
 
-  private static void shared(List<ServicePort> group, ServiceSpec spec, List<RequestedPort> requested) {
+  private static List<RequestedPort> shared(List<ServicePort> group, ServiceSpec spec) {
+    var requested = new ArrayList<RequestedPort>();
     var given = group.stream().filter(port -> port.nodePort() != 0).toList();
     given.stream().map(PortPlan::desired).forEach(requested::add);
     var open = group.stream().filter(port -> port.nodePort() == 0).toList();
     if (open.isEmpty() || !spec.findsNodePorts()) {
-      return;
+      return requested;
     }
     if (given.isEmpty()) {
       requested.add(new RequestedPort(open.getFirst().path(), 0, port -> open.forEach(each -> each.nodePort(port))));
     } else {
       open.forEach(port -> requested.add(new RequestedPort(port.path(), given.getFirst().nodePort(), port::nodePort)));
     }
+    return requested;
   }
 
   private static boolean isRequested(ServicePort port, ServiceSpec spec, Set<Integer> had) {
@@ -69,16 +77,16 @@ record PortPlan(List<RequestedPort> requested, Set<Integer> freed) {
 
   /** TCP and UDP may share a port that is asked for by number; it is taken once. */
   private static List<RequestedPort> distinct(List<RequestedPort> requested) {
-    Map<Integer, RequestedPort> byPort = new LinkedHashMap<>();
+    Map<Integer, Integer> positions = new HashMap<>();
     var all = new ArrayList<RequestedPort>();
     for (var desired : requested) {
-      if (desired.any()) {
+      var position = desired.any() ? null : positions.putIfAbsent(desired.port(), all.size());
+      if (position == null) {
         all.add(desired);
       } else {
-        byPort.merge(desired.port(), desired, PortPlan::both);
+        all.set(position, both(all.get(position), desired));
       }
     }
-    all.addAll(0, byPort.values());
     return all;
   }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ public final class ServiceAllocator {
   private final ClusterAddresses addresses;
   private final IpFamilies families;
   private final NodePorts ports;
+  private final Mode dry;
 
   /**
    * @param portRange such as {@code 30000-32767}
@@ -40,6 +42,8 @@ public final class ServiceAllocator {
     this.addresses = new ClusterAddresses(ledger, ranges, random, clock);
     this.families = new IpFamilies(ranges.configured().stream().map(AddressRange::family).toList());
     this.ports = new NodePorts(ledger, PortRange.of(portRange), random);
+    // Both ServiceCIDRs and the dry run of kube-apiserver came after Keelson's answers for 1.32.
+    this.dry = ranges.hasServiceCidrs() ? Mode.DRY_RUN : Mode.CHECK;
   }
 
   /** The address of the service {@code kubernetes}. */
@@ -59,23 +63,41 @@ public final class ServiceAllocator {
    * @throws Refusal when something cannot be had
    */
   public Allocation create(ObjectNode service, boolean dryRun) {
+    return create(service, dryRun ? dry : Mode.TAKE, PortPlan::create);
+  }
+
+  private Allocation create(ObjectNode service, Mode mode, Function<ServiceSpec, PortPlan> plan) {
     var spec = ServiceSpec.of(service);
     settle(spec, Optional.empty(), service);
-    var taken = wantsAddress(spec) ? takeAddresses(service, spec, List.of(), dryRun) : List.<String>of();
-    return takePorts(service, PortPlan.create(spec), new Taking(taken, List.of(), dryRun));
+    var taken = wantsAddress(spec) ? takeAddresses(service, spec, List.of(), mode) : List.<String>of();
+    return takePorts(service, plan.apply(spec), new Taking(taken, List.of(), mode));
   }
 
   /** Allocates for an update of a Service. */
   public Allocation update(ObjectNode service, ObjectNode stored, boolean dryRun) {
+    return update(service, stored, dryRun ? dry : Mode.TAKE);
+  }
+
+  private Allocation update(ObjectNode service, ObjectNode stored, Mode mode) {
     var spec = ServiceSpec.of(service);
     var old = ServiceSpec.of(stored);
     settle(spec, Optional.of(old), service);
     var held = wantsAddress(old) ? old.addresses() : List.<String>of();
-    boolean gains = wantsAddress(spec) && spec.families().size() > held.size();
-    var taken = gains ? takeAddresses(service, spec, held, dryRun) : List.<String>of();
+    boolean gains = wantsAddress(spec) && !old.isHeadless() && spec.families().size() > held.size();
+    var taken = gains ? takeAddresses(service, spec, held, mode) : List.<String>of();
     var kept = spec.wantsAddress() ? spec.addresses() : List.<String>of();
     var freed = held.stream().filter(address -> !kept.contains(address)).toList();
-    return takePorts(service, PortPlan.update(spec, old), new Taking(taken, freed, dryRun));
+    return takePorts(service, PortPlan.update(spec, old), new Taking(taken, freed, mode));
+  }
+
+  /**
+   * Fills in what an invalid Service would get, and takes nothing. Its fields of addresses and families must be valid.
+   *
+   * @throws Refusal when something cannot be had
+   */
+  public void preview(ObjectNode service, Optional<ObjectNode> stored, boolean dryRun) {
+    var mode = dryRun ? dry : Mode.CHECK;
+    var _ = stored.isPresent() ? update(service, stored.get(), mode) : create(service, mode, PortPlan::byNumber);
   }
 
   /** For a Service that was deleted, once. */
@@ -117,17 +139,17 @@ public final class ServiceAllocator {
   }
 
   /** Takes an address for each family for which the service has none, and returns these. */
-  private List<String> takeAddresses(ObjectNode service, ServiceSpec spec, List<String> held, boolean dryRun) {
+  private List<String> takeAddresses(ObjectNode service, ServiceSpec spec, List<String> held, Mode mode) {
     var name = ServiceName.of(service);
     var desired = spec.addresses();
     var all = new ArrayList<>(held);
     try {
       for (var family : spec.families().subList(held.size(), spec.families().size())) {
         all.add(all.size() < desired.size()
-            ? thisAddress(family, desired.get(all.size()), name, spec, dryRun) : anyAddress(family, name, dryRun));
+            ? thisAddress(family, desired.get(all.size()), name, spec, mode) : anyAddress(family, name, mode));
       }
     } catch (RuntimeException failed) {
-      if (!dryRun) {
+      if (mode == Mode.TAKE) {
         free(name, all.subList(held.size(), all.size()), Set.of());
       }
       throw failed;
@@ -137,17 +159,17 @@ public final class ServiceAllocator {
     return List.copyOf(all.subList(held.size(), all.size()));
   }
 
-  private String anyAddress(String family, ServiceName name, boolean dryRun) {
+  private String anyAddress(String family, ServiceName name, Mode mode) {
     try {
-      return addresses.takeAny(family, name, dryRun);
+      return addresses.takeAny(family, name, mode);
     } catch (TakenException none) {
       throw Refusals.internal("failed to allocate a serviceIP: " + none.text());
     }
   }
 
-  private String thisAddress(String family, String address, ServiceName name, ServiceSpec spec, boolean dryRun) {
+  private String thisAddress(String family, String address, ServiceName name, ServiceSpec spec, Mode mode) {
     try {
-      addresses.take(family, address, name, dryRun);
+      addresses.take(family, address, name, mode);
       return address;
     } catch (TakenException taken) {
       var why = "failed to allocate IP " + address + ": " + taken.text();
@@ -159,13 +181,13 @@ public final class ServiceAllocator {
   private Allocation takePorts(ObjectNode service, PortPlan plan, Taking taking) {
     var name = ServiceName.of(service);
     try {
-      var taken = ports.take(plan.requested(), name.name(), taking.dryRun());
+      var taken = ports.take(plan.requested(), name.name(), taking.mode());
       for (int i = 0; i < taken.size(); i++) {
         plan.requested().get(i).sink().accept(taken.get(i));
       }
-      return taking.dryRun() ? new Nothing() : new Taken(name, taking, Set.copyOf(taken), plan.freed());
+      return taking.mode() != Mode.TAKE ? new Nothing() : new Taken(name, taking, Set.copyOf(taken), plan.freed());
     } catch (RuntimeException failed) {
-      if (!taking.dryRun()) {
+      if (taking.mode() == Mode.TAKE) {
         free(name, taking.taken(), Set.of());
       }
       throw failed;
@@ -190,7 +212,7 @@ public final class ServiceAllocator {
    * @param taken addresses
    * @param freed the addresses that are to be given back in the end
    */
-  private record Taking(List<String> taken, List<String> freed, boolean dryRun) {}
+  private record Taking(List<String> taken, List<String> freed, Mode mode) {}
 
   private final class Taken implements Allocation {
     private final ServiceName name;

@@ -59,6 +59,11 @@ public final class ServiceRanges {
     return configured.stream().map(range -> range.network().toString()).toList();
   }
 
+  /** The Service {@code kubernetes} gets its address also if no ServiceCIDR is ready: pods need it to reach the API. */
+  boolean isFirst(String address) {
+    return configured.getFirst().first().equals(address);
+  }
+
   List<AddressRange> configured() {
     return configured;
   }

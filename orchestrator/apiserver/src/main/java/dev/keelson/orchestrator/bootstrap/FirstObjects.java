@@ -5,14 +5,20 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.flow.FlowSchemas;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates the objects that must exist after the first start. Namespaces are created first, because the others are in
  * them.
  */
 public final class FirstObjects {
+  private static final Logger LOG = LoggerFactory.getLogger(FirstObjects.class);
+
   private static final String FILE = "first-objects.json";
   private static final String AUTO_UPDATE = "apf.kubernetes.io/autoupdate-spec";
 
@@ -34,11 +40,31 @@ public final class FirstObjects {
 
   /** Creates missing objects, and updates those of flow control. Returns the number of created objects. */
   public int ensure() {
+    return ensureListed() + ensureService();
+  }
+
+  /**
+   * As {@link #ensure}, but the server starts also if the address of the Service {@code kubernetes} is taken: only a
+   * running server repairs a leaked address, or lets a user delete what holds it.
+   */
+  public void ensureAtStart() {
+    ensureListed();
+    try {
+      ensureService();
+    } catch (Refusal refusal) {
+      if (refusal.reason() != Reason.INVALID) {
+        throw refusal;
+      }
+      LOG.info("Failed to create Service kubernetes; will retry unless another server does: {}", refusal.text());
+    }
+  }
+
+  private int ensureListed() {
     int made = 0;
     for (var each : read()) {
       made += ensure(each.path("group").asText(), each.path("plural").asText(), each.path("object"));
     }
-    return made + ensureService();
+    return made;
   }
 
   /** The same for the service {@code kubernetes} alone, which people delete with all services of theirs. */

@@ -67,4 +67,9 @@ public record AllKinds(Kinds builtIn, Kinds custom) implements Kinds {
   public void warn(Resource resource, ObjectNode object, JsonNode old, Consumer<String> warnings) {
     of(resource).warn(resource, object, old, warnings);
   }
+
+  @Override
+  public void warnOfStatus(Resource resource, ObjectNode object, Consumer<String> warnings) {
+    of(resource).warnOfStatus(resource, object, warnings);
+  }
 }

@@ -115,6 +115,11 @@ public final class BuiltInKinds implements Kinds {
     Warnings.of(resource, object, old, release, warnings);
   }
 
+  @Override
+  public void warnOfStatus(Resource resource, ObjectNode object, Consumer<String> warnings) {
+    Warnings.ofStatus(resource, object, release, warnings);
+  }
+
   private List<FieldError> beyondRules(Resource resource, ObjectNode object, JsonNode old) {
     return BuiltInKind.of(resource).strategy().languages().errors(object, old, release);
   }

@@ -114,11 +114,11 @@ final class EveryKind {
   private static final List<BuiltInKind> NETWORK = List.of(
       kind("discovery.k8s.io", "EndpointSlice",
           ClusterDefaults::endpointSlice, NetworkRules.ENDPOINT_SLICE,
-          NAMES, NetworkColumns.ENDPOINT_SLICE, Strategy.PLAIN)
+          NAMES, NetworkColumns.ENDPOINT_SLICE, Strategy.PLAIN.without(NetworkStrategies::slice))
           .version("discovery.k8s.io/v1beta1", Conversion.NONE),
       kind(NETWORKING, "IngressClass",
           ClusterDefaults::ingressClass, NetworkRules.INGRESS_CLASS,
-          NAMES, NetworkColumns.INGRESS_CLASS, Strategy.PLAIN),
+          NAMES, NetworkColumns.INGRESS_CLASS, Strategy.PLAIN.without(NetworkStrategies::ingressClass)),
       kind(NETWORKING, "Ingress",
           withStatus(ClusterDefaults::ingress), NetworkRules.INGRESS,
           NAMES, NetworkColumns.INGRESS, Strategy.create(FirstStatus::balanced))
@@ -138,7 +138,7 @@ final class EveryKind {
           .version("networking.k8s.io/v1beta1", Conversion.NONE),
       kind(NETWORKING, "NetworkPolicy",
           ClusterDefaults::networkPolicy, NetworkRules.NETWORK_POLICY,
-          NAMES, NetworkColumns.NETWORK_POLICY, Strategy.PLAIN)
+          NAMES, NetworkColumns.NETWORK_POLICY, Strategy.PLAIN.without(NetworkStrategies::policy))
           .version("extensions/v1beta1", Conversion.NONE));
 
   private static final List<BuiltInKind> STORAGE_KINDS = List.of(

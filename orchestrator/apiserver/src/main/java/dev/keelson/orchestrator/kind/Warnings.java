@@ -48,6 +48,12 @@ final class Warnings {
     }
   }
 
+  static void ofStatus(Resource resource, ObjectNode object, Release release, Consumer<String> warnings) {
+    if (release.atLeast(Release.V1_33) && (resource.kind().equals("Service") || resource.kind().equals("Ingress"))) {
+      AddressWarnings.ofLoadBalancer(FieldValue.of(object, new ArrayList<>(), release), new Findings(warnings));
+    }
+  }
+
   private static void network(String kind, FieldValue object, boolean isNew, Findings found) {
     if (kind.equals("Service")) {
       NetworkWarnings.ofService(object, found);

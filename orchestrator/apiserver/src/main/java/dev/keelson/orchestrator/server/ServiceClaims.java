@@ -3,8 +3,16 @@ package dev.keelson.orchestrator.server;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.allocate.Allocation;
 import dev.keelson.orchestrator.allocate.ServiceAllocator;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.network.NetworkRules;
+import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.verb.Claims;
+import java.util.ArrayList;
+import java.util.Optional;
 
 /** Allocates addresses and ports for Services; other kinds need no allocation. */
 final class ServiceClaims implements Claims {
@@ -17,9 +25,11 @@ final class ServiceClaims implements Claims {
   };
 
   private final ServiceAllocator allocator;
+  private final Release release;
 
-  ServiceClaims(ServiceAllocator allocator) {
+  ServiceClaims(ServiceAllocator allocator, Release release) {
     this.allocator = allocator;
+    this.release = release;
   }
 
   @Override
@@ -30,6 +40,21 @@ final class ServiceClaims implements Claims {
   @Override
   public Allocation update(Resource resource, ObjectNode object, ObjectNode old, boolean dryRun) {
     return isService(resource) ? allocator.update(object, old, dryRun) : NOTHING;
+  }
+
+  @Override
+  public Optional<ObjectNode> preview(Resource resource, ObjectNode object, Optional<ObjectNode> old, boolean dryRun) {
+    if (!isService(resource) || !release.atLeast(Release.V1_33)) {
+      return Optional.empty();
+    }
+    var errors = new ArrayList<FieldError>();
+    NetworkRules.CLUSTER_IPS.on(FieldValue.of(object, errors, release));
+    if (!errors.isEmpty()) {
+      throw Refusals.invalid("", "Service", Metadata.name(object), errors);
+    }
+    var copy = object.deepCopy();
+    allocator.preview(copy, old, dryRun);
+    return Optional.of(copy);
   }
 
   @Override

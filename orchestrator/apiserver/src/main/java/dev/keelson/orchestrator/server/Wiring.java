@@ -248,7 +248,7 @@ final class Wiring {
         .after(new DeviceTaintTimes(clock), new DeviceAccess(lookup, access.authorizer(), settings.runtime().release()))
         .with(new RoleEscalation(new Escalation(access.roles(), access.authorizer())));
     var knowledge = new Knowledge(schema, kinds, new FieldAccounts(clock, kinds.release()), admission,
-        new ServiceClaims(allocator), lookup);
+        new ServiceClaims(allocator, kinds.release()), lookup);
     var credentials = new Credentials(access.issuer(random), access.reviews(),
         access(), relay(), new NodeDestinations(lookup, settings.nodes().addressTypes()));
     return new EndpointWiring(knowledge, credentials, clock, identities);
@@ -289,7 +289,7 @@ final class Wiring {
     }
     int port = settings.address().getPort();
     var first = new FirstObjects(objects, allocator.firstAddress(), port);
-    StartRetries.run(first::ensure);
+    StartRetries.run(first::ensureAtStart);
     var proxy = keys.get().frontProxy();
     var facts = new AuthenticationFacts(objects, Certificates.pem(keys.get().clientAuthorities()),
         Certificates.pem(proxy.authorities()), access.announced());

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.verb;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.allocate.Allocation;
 import dev.keelson.orchestrator.resource.Resource;
+import java.util.Optional;
 
 /** Allocates what an object needs exclusively before it is stored: addresses and ports of services. */
 public interface Claims {
@@ -11,6 +12,14 @@ public interface Claims {
 
   /** Takes what the change needs more. */
   Allocation update(Resource resource, ObjectNode object, ObjectNode old, boolean dryRun);
+
+  /**
+   * For an invalid object: a copy with what it would get, or empty if that makes no difference to its errors.
+   * kube-apiserver allocates before it validates, so what cannot be allocated is refused first. Takes nothing.
+   */
+  default Optional<ObjectNode> preview(Resource resource, ObjectNode object, Optional<ObjectNode> old, boolean dryRun) {
+    return Optional.empty();
+  }
 
   /** The object is gone. */
   void release(Resource resource, ObjectNode object);

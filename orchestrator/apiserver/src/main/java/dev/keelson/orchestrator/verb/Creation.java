@@ -93,7 +93,13 @@ public final class Creation {
     if (resource.has(Trait.GENERATION)) {
       Metadata.of(object).put("generation", 1);
     }
-    write.refuse(kinds.checkCreate(kinds.validating(write.subject().requested(), resource), object), object);
+    var validating = kinds.validating(write.subject().requested(), resource);
+    var errors = kinds.checkCreate(validating, object);
+    if (!errors.isEmpty()) {
+      claims.preview(resource, object, Optional.empty(), write.dryRun())
+          .ifPresent(allocated -> write.refuse(kinds.checkCreate(validating, allocated), object));
+    }
+    write.refuse(errors, object);
     kinds.warn(resource, object, MissingNode.getInstance(), write.warnings());
     admission.check(review);
     return object;

@@ -47,4 +47,7 @@ public interface Kinds {
 
   /** Reports what is valid but probably a mistake. The old object is missing when the object is created. */
   default void warn(Resource resource, ObjectNode object, JsonNode old, Consumer<String> warnings) {}
+
+  /** Reports warnings for a valid write of the status. */
+  default void warnOfStatus(Resource resource, ObjectNode object, Consumer<String> warnings) {}
 }

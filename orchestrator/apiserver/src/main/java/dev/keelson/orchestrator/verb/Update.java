@@ -149,10 +149,17 @@ public final class Update {
       }
     }
     var validating = kinds.validating(write.subject().requested(), resource);
-    write.refuse(kinds.checkUpdate(validating, subresource, object, old), object);
+    var errors = kinds.checkUpdate(validating, subresource, object, old);
+    if (!errors.isEmpty() && subresource.isEmpty()) {
+      claims.preview(resource, object, Optional.of(old), write.dryRun())
+          .ifPresent(allocated -> write.refuse(kinds.checkUpdate(validating, "", allocated, old), object));
+    }
+    write.refuse(errors, object);
     write.refuse(UpdateChecks.finalizers(object, old), object);
     if (subresource.isEmpty()) {
       kinds.warn(resource, object, old, write.warnings());
+    } else if (subresource.equals("status")) {
+      kinds.warnOfStatus(resource, object, write.warnings());
     }
     admission.check(review);
     return object;

@@ -18,6 +18,12 @@ public final class AddressWarnings {
     AddressFields.networks(kind, object).forEach(network -> network(network, found));
   }
 
+  /** Kubernetes names the entry of the list, not its field. */
+  public static void ofLoadBalancer(FieldValue object, Findings found) {
+    object.at("status", "loadBalancer", "ingress").items()
+        .forEach(entry -> address(entry.with(entry.at("ip").node()), found));
+  }
+
   private static void address(FieldValue address, Findings found) {
     var text = address.text();
     var canonical = IpForms.canonical(text);

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.allocate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -77,6 +79,8 @@ class ServiceRangesTest {
     add("{metadata: {name: b}, spec: {cidrs: [10.7.0.0/24]}, status: {conditions: [{type: Ready, status: 'False'}]}}");
     assertEquals("no ServiceCIDR with an IPv4 range is ready; create one", create(allocator, ""));
     assertEquals("the provided network does not match the current range", create(allocator, "10.7.0.1"));
+    assertEquals("the provided network does not match the current range", create(allocator, "10.96.0.2"));
+    assertEquals("10.96.0.1", create(allocator, "10.96.0.1"), "the Service kubernetes can always be created");
   }
 
   @Test
@@ -105,5 +109,17 @@ class ServiceRangesTest {
         allocator.repair().run(() -> List.of(service("10.7.0.1"), service("None"))));
     add("{metadata: {name: later}, spec: {cidrs: [10.7.0.0/24]}}");
     assertEquals("provided IP is already allocated", create(allocator, "10.7.0.1"));
+  }
+
+  @Test
+  void a_preview_takes_nothing_and_only_a_dry_run_ignores_the_range_of_node_ports() {
+    var text = "{metadata: {name: s}, spec: {type: NodePort, ports: [{port: 1, nodePort: 80}, {port: 2}]}}";
+    var refusal = assertThrows(Refusal.class, () -> allocator.preview(Yaml.object(text), Optional.empty(), false));
+    assertTrue(refusal.text().endsWith("The range of valid ports is 30000-30009"), refusal.text());
+    var service = Yaml.object(text);
+    allocator.preview(service, Optional.empty(), true);
+    assertEquals(81, service.at("/spec/ports/1/nodePort").asInt());
+    allocator.preview(Yaml.object(text.replace("80", "30001")), Optional.empty(), false);
+    assertEquals(List.of(), ledger.list(""));
   }
 }

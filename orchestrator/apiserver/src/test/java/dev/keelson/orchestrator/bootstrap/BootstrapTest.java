@@ -1,12 +1,16 @@
 package dev.keelson.orchestrator.bootstrap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.authn.ProxyHeaders;
+import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.status.Refusals;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,6 +32,7 @@ class BootstrapTest {
   private static final class Shelf implements ClusterObjects {
     private final TreeMap<String, ObjectNode> objects = new TreeMap<>();
     private int version;
+    private Optional<Refusal> ofServices = Optional.empty();
 
     private static String key(String group, String plural, JsonNode object) {
       var metadata = object.path("metadata");
@@ -48,6 +53,9 @@ class BootstrapTest {
 
     @Override
     public boolean create(String group, String plural, ObjectNode object) {
+      if (plural.equals("services") && ofServices.isPresent()) {
+        throw ofServices.get();
+      }
       if (objects.containsKey(key(group, plural, object))) {
         return false;
       }
@@ -153,6 +161,18 @@ class BootstrapTest {
     assertEquals("{'type':'ClusterIP','clusterIP':'10.96.0.1','clusterIPs':['10.96.0.1'],'ipFamilies':['IPv4'],"
         + "'ipFamilyPolicy':'SingleStack','internalTrafficPolicy':'Cluster','sessionAffinity':'None',"
         + "'ports':[{'name':'https','port':443,'protocol':'TCP','targetPort':6443}]}", text("", "services", "spec"));
+  }
+
+  @Test
+  void a_server_starts_while_the_first_address_is_taken_but_not_without_the_store() {
+    var first = new FirstObjects(shelf, "10.96.0.1", 6443);
+    shelf.ofServices = Optional.of(Refusals.unavailable("no leader"));
+    assertThrows(Refusal.class, first::ensureAtStart);
+    shelf.ofServices = Optional.of(Refusals.invalid("", "Service", "kubernetes",
+        List.of(FieldError.invalid("spec.clusterIPs", "10.96.0.1", "provided IP is already allocated"))));
+    first.ensureAtStart();
+    shelf.ofServices = Optional.empty();
+    assertEquals(1, first.ensure(), "only the Service was missing");
   }
 
   @Test

@@ -12,7 +12,7 @@ public final class ClusterDefaults {
   public static void endpointSlice(ObjectNode slice) {
     Fill.each(slice, "ports", port -> {
       Fill.textIfAbsent(port, "name", "");
-      Fill.text(port, "protocol", "TCP");
+      Fill.textIfAbsent(port, "protocol", "TCP");
     });
   }
 
@@ -21,7 +21,7 @@ public final class ClusterDefaults {
     Fill.struct(spec, "podSelector");
     for (var direction : new String[] {"ingress", "egress"}) {
       Fill.each(spec, direction, rule ->
-          Fill.each(rule, "ports", port -> Fill.text(port, "protocol", "TCP")));
+          Fill.each(rule, "ports", port -> Fill.textIfAbsent(port, "protocol", "TCP")));
     }
     if (spec.path("policyTypes").isEmpty()) {
       var types = spec.putArray("policyTypes").add("Ingress");
@@ -33,7 +33,7 @@ public final class ClusterDefaults {
 
   public static void ingressClass(ObjectNode ingressClass) {
     Fill.in(ingressClass, "spec", spec ->
-        Fill.in(spec, "parameters", parameters -> Fill.text(parameters, "scope", "Cluster")));
+        Fill.in(spec, "parameters", parameters -> Fill.textIfAbsent(parameters, "scope", "Cluster")));
   }
 
   public static void ingress(ObjectNode ingress) {

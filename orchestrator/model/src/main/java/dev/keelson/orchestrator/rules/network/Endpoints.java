@@ -128,7 +128,7 @@ final class Endpoints {
       if (!names.add(name.text())) {
         name.duplicate();
       }
-      Values.oneOf(port.at("protocol"), Ports.PROTOCOLS);
+      Values.supported(port.at("protocol"), Ports.PROTOCOLS);
       if (port.at("appProtocol").present()) {
         Values.qualifiedName(port.at("appProtocol"));
       }

@@ -2,7 +2,6 @@ package dev.keelson.orchestrator.rules.network;
 
 import static dev.keelson.orchestrator.release.Release.V1_33;
 
-import com.fasterxml.jackson.databind.node.NullNode;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.DomainPaths;
 import dev.keelson.orchestrator.rules.check.FieldValue;
@@ -33,7 +32,7 @@ final class Ingresses {
   static void check(FieldValue ingress) {
     var spec = ingress.at("spec");
     if (spec.at("rules").blank() && !spec.at("defaultBackend").present()) {
-      var shown = spec.release().atLeast(V1_33) ? spec.with(NullNode.getInstance()) : spec;
+      var shown = spec.exact() ? spec.with(spec.at("rules").orEmptyMap().node()) : spec;
       shown.invalid("either `defaultBackend` or `rules` must be specified");
     }
     if (spec.at("defaultBackend").present()) {
@@ -71,8 +70,14 @@ final class Ingresses {
   private static void path(FieldValue place) {
     var path = place.at("path");
     var type = place.at("pathType");
+    if (place.exact() ? !type.present() : type.blank()) {
+      type.required("pathType must be specified");
+      if (!place.exact()) {
+        backend(place.at("backend"));
+      }
+      return;
+    }
     switch (type.text()) {
-      case "" -> type.required("pathType must be specified");
       case "Exact", "Prefix" -> wellFormed(path);
       case "ImplementationSpecific" -> {
         if (!path.blank() && !path.text().startsWith("/")) {
@@ -106,9 +111,7 @@ final class Ingresses {
     if (service.present() && resource.present()) {
       backend.invalid("", "cannot set both resource and service backends");
     } else if (resource.present()) {
-      group(resource);
-      Values.requiredText(resource.at("kind"));
-      Values.requiredText(resource.at("name"));
+      reference(resource);
     } else if (service.present()) {
       service(service, backend.release().atLeast(V1_33) ? backend : service);
     } else if (backend.release().atLeast(V1_33)) {
@@ -118,9 +121,15 @@ final class Ingresses {
     }
   }
 
-  private static void group(FieldValue reference) {
+  private static void reference(FieldValue reference) {
     if (reference.release().atLeast(V1_33) && reference.at("apiGroup").present()) {
       Values.subdomain(reference.at("apiGroup"));
+    }
+    for (var part : List.of(reference.at("kind"), reference.at("name"))) {
+      Values.requiredText(part);
+      if (reference.exact()) {
+        part.invalid(Names.pathSegment(part.text()));
+      }
     }
   }
 
@@ -146,6 +155,12 @@ final class Ingresses {
     }
   }
 
+  static void statusChanged(FieldValue ingress, FieldValue old) {
+    if (ingress.exact()) {
+      ingress.at("status", "loadBalancer", "ingress").items().forEach(Services::balancerEntry);
+    }
+  }
+
   static void ingressClass(FieldValue ingressClass) {
     var controller = ingressClass.at("spec", "controller");
     DomainPaths.check(controller);
@@ -154,15 +169,19 @@ final class Ingresses {
     }
     var parameters = ingressClass.at("spec", "parameters");
     if (parameters.present()) {
-      group(parameters);
-      Values.requiredText(parameters.at("kind"));
-      Values.requiredText(parameters.at("name"));
-      Values.oneOf(parameters.at("scope"), Set.of("Cluster", "Namespace"));
-      if (parameters.at("scope").is("Namespace") && parameters.at("namespace").blank()) {
-        parameters.at("namespace").required("`parameters.scope` is set to 'Namespace'");
-      } else if (parameters.at("scope").is("Cluster") && parameters.at("namespace").present()) {
-        parameters.at("namespace").forbidden("`parameters.scope` is set to 'Cluster'");
-      }
+      reference(parameters);
+      scope(parameters.at("scope"), parameters.at("namespace"));
+    }
+  }
+
+  private static void scope(FieldValue scope, FieldValue namespace) {
+    Values.supported(scope, Set.of("Cluster", "Namespace"));
+    if (scope.is("Namespace") && scope.exact() && namespace.present()) {
+      Values.label(namespace);
+    } else if (scope.is("Namespace") && namespace.blank()) {
+      namespace.required("`parameters.scope` is set to 'Namespace'");
+    } else if (scope.is("Cluster") && namespace.present()) {
+      namespace.forbidden("`parameters.scope` is set to 'Cluster'");
     }
   }
 

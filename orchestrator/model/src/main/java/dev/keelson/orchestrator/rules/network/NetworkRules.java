@@ -1,24 +1,28 @@
 package dev.keelson.orchestrator.rules.network;
 
 import dev.keelson.orchestrator.rules.check.Change;
+import dev.keelson.orchestrator.rules.check.Check;
 import dev.keelson.orchestrator.rules.check.KindRules;
-import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.value.NameRule;
 
 /** The rules of services and their addresses, endpoints, ingresses and network policies. */
 public final class NetworkRules {
   public static final KindRules SERVICE = KindRules.of(Services::check)
       .named(NameRule.OLD_LABEL).changing(Services::changed).status(Services::statusChanged);
+  /** The part of a Service's rules that allocation depends on. */
+  public static final Check CLUSTER_IPS = service -> ClusterIps.check(service.at("spec"));
   public static final KindRules ENDPOINTS = KindRules.of(Endpoints::check);
   public static final KindRules ENDPOINT_SLICE = KindRules.of(Endpoints::slice, Endpoints::sliceChanged);
   public static final KindRules INGRESS =
-      KindRules.of(Ingresses::created).changing(Change.rechecked(Ingresses::check));
+      KindRules.of(Ingresses::created).changing(Change.rechecked(Ingresses::check))
+          .status(Ingresses::statusChanged);
   public static final KindRules INGRESS_CLASS =
       KindRules.of(Ingresses::ingressClass, Ingresses::ingressClassChanged);
   public static final KindRules NETWORK_POLICY = KindRules.of(Policies::check);
-  public static final KindRules IP_ADDRESS = KindRules.of(ServiceAddresses::address, (address, old) ->
-      Values.unchanged(address.at("spec", "parentRef"), old.at("spec", "parentRef"))).named(NameRule.ADDRESS);
-  public static final KindRules SERVICE_CIDR = KindRules.of(ServiceAddresses::networks, ServiceAddresses::changed);
+  public static final KindRules IP_ADDRESS =
+      KindRules.of(ServiceAddresses::address, ServiceAddresses::addressChanged).named(NameRule.ADDRESS);
+  public static final KindRules SERVICE_CIDR =
+      KindRules.of(ServiceAddresses::networks).changing(ServiceAddresses::changed);
 
   private NetworkRules() {}
 }

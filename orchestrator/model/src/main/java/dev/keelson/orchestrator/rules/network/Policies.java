@@ -35,7 +35,7 @@ final class Policies {
   }
 
   private static void port(FieldValue port) {
-    Values.supportedIfPresent(port.at("protocol"), Ports.PROTOCOLS);
+    Values.supportedIfPresent(port.at("protocol"), port.exact() ? List.of("TCP", "UDP", "SCTP") : Ports.PROTOCOLS);
     var number = port.at("port");
     var end = port.at("endPort");
     if (number.present()) {
@@ -52,8 +52,11 @@ final class Policies {
       number.required("must be specified when `endPort` is specified");
     } else if (number.node().isTextual()) {
       end.invalid("may not be specified when `port` is non-numeric");
+      if (port.exact()) {
+        return;
+      }
     } else if (end.number() < number.number()) {
-      end.invalid("must be greater than or equal to `port`");
+      (port.exact() ? end.with(number.node()) : end).invalid("must be greater than or equal to `port`");
     }
     Values.portNumber(end);
   }
@@ -81,6 +84,9 @@ final class Policies {
     }
     var problems = IpSyntax.network(network.text());
     network.invalid(problems);
+    if (!problems.isEmpty() && block.exact()) {
+      return;
+    }
     for (var part : block.at("except").items()) {
       Addresses.network(part);
       var right = problems.isEmpty() && IpSyntax.network(part.text()).isEmpty();

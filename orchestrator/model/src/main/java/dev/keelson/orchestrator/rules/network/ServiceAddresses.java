@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.rules.network;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.Addresses;
 import dev.keelson.orchestrator.rules.check.FieldValue;
@@ -33,14 +34,29 @@ final class ServiceAddresses {
     }
   }
 
+  static void addressChanged(FieldValue address, FieldValue old) {
+    Values.unchanged(address.at("spec", "parentRef"), old.at("spec", "parentRef"));
+    var prefix = address.at("metadata", "generateName");
+    if (address.exact() && !prefix.blank()) {
+      Addresses.ip(prefix);
+    }
+  }
+
   static void networks(FieldValue object) {
+    networks(object, 0);
+  }
+
+  /** @param stored how many of them cannot change, and so may keep their spelling */
+  private static void networks(FieldValue object, int stored) {
     var networks = object.at("spec", "cidrs");
     if (networks.blank()) {
       networks.required("at least one CIDR required");
     } else if (networks.size() > NETWORKS_MAX) {
-      networks.invalid("may only hold up to 2 values");
+      // Kubernetes shows its internal struct.
+      var spec = JsonNodeFactory.instance.objectNode().set("CIDRs", networks.node());
+      (object.exact() ? networks.with(spec) : networks).invalid("may only hold up to 2 values");
     } else {
-      networks.items().forEach(ServiceAddresses::network);
+      networks.items().stream().skip(stored).forEach(ServiceAddresses::network);
       boolean comparable = !object.enabled(Feature.MULTI_CIDR_SERVICE_ALLOCATOR)
           || networks.items().stream().allMatch(cidr -> IpSyntax.network(cidr.text()).isEmpty());
       if (comparable && networks.size() == NETWORKS_MAX
@@ -61,6 +77,11 @@ final class ServiceAddresses {
   static void changed(FieldValue object, FieldValue old) {
     var cidrs = object.at("spec", "cidrs");
     var before = old.at("spec", "cidrs");
+    if (!object.enabled(Feature.MULTI_CIDR_SERVICE_ALLOCATOR)) {
+      networks(object);
+    } else if (before.size() == 1 && cidrs.size() == NETWORKS_MAX) {
+      networks(object, 1);
+    }
     boolean comparable = cidrs.size() == before.size() || (before.size() == 1 && cidrs.size() == NETWORKS_MAX);
     if (comparable && object.enabled(Feature.MULTI_CIDR_SERVICE_ALLOCATOR)) {
       for (int i = 0; i < before.size(); i++) {

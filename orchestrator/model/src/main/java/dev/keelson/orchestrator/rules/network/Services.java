@@ -10,15 +10,12 @@ import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.orchestrator.value.Names;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** Validates services. */
 final class Services {
   private static final int AFFINITY_SECONDS_MAX = 86_400;
   private static final Set<String> TYPES = Set.of("ClusterIP", "ExternalName", "LoadBalancer", "NodePort");
   private static final Set<String> POLICIES = Set.of("Cluster", "Local");
-  private static final Set<String> FAMILIES = Set.of("IPv4", "IPv6");
-  private static final Set<String> FAMILY_POLICIES = Set.of("PreferDualStack", "RequireDualStack", "SingleStack");
   private static final List<String> DISTRIBUTIONS = List.of("PreferClose", "PreferSameZone", "PreferSameNode");
 
   private Services() {}
@@ -33,7 +30,7 @@ final class Services {
     ServicePorts.check(spec.at("ports"));
     Values.labels(spec.at("selector"));
     affinity(spec);
-    clusterIps(spec);
+    ClusterIps.check(spec);
     for (var address : spec.at("externalIPs").items()) {
       Addresses.ip(address);
       Addresses.notSpecial(address);
@@ -90,46 +87,6 @@ final class Services {
       missing.get().required("when session affinity type is ClientIP");
     } else if (seconds.number() <= 0 || seconds.number() > AFFINITY_SECONDS_MAX) {
       seconds.invalid("must be greater than 0 and less than " + AFFINITY_SECONDS_MAX);
-    }
-  }
-
-  private static void clusterIps(FieldValue spec) {
-    var addresses = spec.at("clusterIPs");
-    var families = spec.at("ipFamilies");
-    if (spec.at("type").is("ExternalName")) {
-      return;
-    }
-    var first = spec.at("clusterIP");
-    if (!addresses.blank() && first.blank()) {
-      Consumer<String> error = spec.release().atLeast(V1_33) ? addresses::invalid : addresses::forbidden;
-      error.accept("must be empty when `clusterIP` is not specified");
-    } else if (!addresses.blank() && !addresses.at(0).is(first.text())) {
-      addresses.at(0).invalid("first value must match `clusterIP`");
-    }
-    families.items().forEach(family -> Values.supported(family, FAMILIES));
-    Values.unique(families);
-    Values.supportedIfPresent(spec.at("ipFamilyPolicy"), FAMILY_POLICIES);
-    var list = addresses.blank() && !first.blank() ? List.of(first) : addresses.items();
-    for (var address : list) {
-      if (!address.is("None")) {
-        Addresses.ip(address);
-      } else if (list.size() > 1) {
-        address.invalid("'None' must be the first and only value");
-      }
-    }
-    family(addresses, families);
-    if (addresses.size() > 2) {
-      addresses.invalid("may only hold up to 2 values");
-    }
-  }
-
-  private static void family(FieldValue addresses, FieldValue families) {
-    for (var i = 0; i < Math.min(addresses.size(), families.size()); i++) {
-      var address = addresses.at(i);
-      if (IpSyntax.parse(address.text()).isPresent()
-          && IpSyntax.isV6(address.text()) != families.at(i).is("IPv6")) {
-        address.invalid("expected an " + families.at(i).text() + " value as indicated by `ipFamilies[" + i + "]`");
-      }
     }
   }
 
@@ -194,8 +151,7 @@ final class Services {
     var spec = service.at("spec");
     var before = old.at("spec");
     if (!spec.at("type").is("ExternalName") && !before.at("type").is("ExternalName")) {
-      addresses(spec, before);
-      families(spec, before);
+      ClusterIps.changed(spec, before);
     }
     if (spec.at("type").is("LoadBalancer") && before.at("type").is("LoadBalancer")) {
       Values.unchanged(spec.at("loadBalancerClass"), before.at("loadBalancerClass"), "may not change once set");
@@ -207,31 +163,6 @@ final class Services {
     check(service);
   }
 
-  /** The first address stays; a second may come and go with the policy. */
-  private static void addresses(FieldValue spec, FieldValue before) {
-    var addresses = spec.at("clusterIPs");
-    var first = before.at("clusterIPs").at(0);
-    if (!first.blank() && !addresses.at(0).blank() && !addresses.at(0).is(first.text())) {
-      addresses.at(0).invalid(addresses.node(), "may not change once set");
-    } else if (!first.blank() && addresses.blank()) {
-      addresses.at(0).invalid(JsonNodeFactory.instance.arrayNode(), "primary clusterIP can not be unset");
-    }
-    var second = before.at("clusterIPs").at(1);
-    if (!second.blank() && !addresses.at(1).blank() && !addresses.at(1).is(second.text())) {
-      addresses.at(1).invalid(addresses.node(), "may not change once set");
-    }
-  }
-
-  private static void families(FieldValue spec, FieldValue before) {
-    for (var i = 0; i < 2; i++) {
-      var family = spec.at("ipFamilies").at(i);
-      var old = before.at("ipFamilies").at(i);
-      if (!old.blank() && !family.blank() && !family.is(old.text())) {
-        family.invalid(spec.at("ipFamilies").node(), "may not change once set");
-      }
-    }
-  }
-
   static void statusChanged(FieldValue service, FieldValue old) {
     var ingress = service.at("status", "loadBalancer", "ingress");
     if (!ingress.blank() && !service.at("spec", "type").is("LoadBalancer")) {
@@ -239,15 +170,26 @@ final class Services {
       return;
     }
     for (var item : ingress.items()) {
-      if (!item.at("ip").blank()) {
-        Addresses.ip(item.at("ip"));
+      balancerEntry(item);
+      var mode = item.at("ipMode");
+      if (item.exact() && mode.present() && item.at("ip").blank()) {
+        mode.forbidden("may not be specified when `ip` is not set");
+      } else if (item.exact()) {
+        Values.supportedIfPresent(mode, Set.of("Proxy", "VIP"));
       }
-      var host = item.at("hostname");
-      if (!host.blank()) {
-        Values.subdomain(host);
-        if (IpSyntax.parse(host.text()).isPresent()) {
-          host.invalid("must be a DNS name, not an IP address");
-        }
+    }
+  }
+
+  /** Of the status of a Service or an Ingress. */
+  static void balancerEntry(FieldValue entry) {
+    if (!entry.at("ip").blank()) {
+      Addresses.ip(entry.at("ip"));
+    }
+    var host = entry.at("hostname");
+    if (!host.blank()) {
+      Values.subdomain(host);
+      if (IpSyntax.parse(host.text()).isPresent()) {
+        host.invalid("must be a DNS name, not an IP address");
       }
     }
   }

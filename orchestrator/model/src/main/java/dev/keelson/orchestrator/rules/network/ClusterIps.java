@@ -1,0 +1,99 @@
+package dev.keelson.orchestrator.rules.network;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.orchestrator.rules.check.Addresses;
+import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Validates the cluster IPs and IP families of a Service. */
+final class ClusterIps {
+  private static final Set<String> FAMILIES = Set.of("IPv4", "IPv6");
+  private static final Set<String> FAMILY_POLICIES = Set.of("PreferDualStack", "RequireDualStack", "SingleStack");
+
+  private ClusterIps() {}
+
+  static void check(FieldValue spec) {
+    var addresses = spec.at("clusterIPs");
+    var families = spec.at("ipFamilies");
+    if (spec.at("type").is("ExternalName")) {
+      return;
+    }
+    var first = spec.at("clusterIP");
+    if (!addresses.blank() && first.blank()) {
+      Consumer<String> error = spec.exact() ? addresses::invalid : addresses::forbidden;
+      error.accept("must be empty when `clusterIP` is not specified");
+    } else if (!addresses.blank() && !addresses.at(0).is(first.text())) {
+      (spec.exact() ? addresses : addresses.at(0)).invalid("first value must match `clusterIP`");
+    }
+    families.items().forEach(family -> Values.supported(family, FAMILIES));
+    Values.unique(families);
+    Values.supportedIfPresent(spec.at("ipFamilyPolicy"), FAMILY_POLICIES);
+    var list = addresses.blank() && !first.blank() ? List.of(first) : addresses.items();
+    for (int i = 0; i < list.size(); i++) {
+      var address = list.get(i);
+      if (!address.is("None") || (i > 0 && spec.exact())) {
+        Addresses.ip(address);
+      } else if (list.size() > 1) {
+        (spec.exact() ? addresses : address).invalid("'None' must be the first and only value");
+      }
+    }
+    if (!spec.exact() || list.stream().allMatch(address -> IpSyntax.parse(address.text()).isPresent())) {
+      family(addresses, families);
+    }
+    if (addresses.size() > 2) {
+      addresses.invalid("may only hold up to 2 values");
+    }
+  }
+
+  private static void family(FieldValue addresses, FieldValue families) {
+    if (addresses.exact() && addresses.size() > 1
+        && addresses.items().stream().map(address -> IpSyntax.isV6(address.text())).distinct().count() == 1) {
+      addresses.invalid("may specify no more than one IP for each IP family");
+    }
+    for (var i = 0; i < Math.min(addresses.size(), families.size()); i++) {
+      var address = addresses.at(i);
+      if (IpSyntax.parse(address.text()).isPresent()
+          && (!addresses.exact() || FAMILIES.contains(families.at(i).text()))
+          && IpSyntax.isV6(address.text()) != families.at(i).is("IPv6")) {
+        address.invalid("expected an " + families.at(i).text() + " value as indicated by `ipFamilies[" + i + "]`");
+      }
+    }
+  }
+
+  static void changed(FieldValue spec, FieldValue before) {
+    addresses(spec, before);
+    // A headless Service has no address that a family would have to match.
+    if (!spec.exact() || !(Services.headless(spec) || Services.headless(before))) {
+      families(spec, before);
+    }
+  }
+
+  /** The first address stays; a second may come and go with the policy. */
+  private static void addresses(FieldValue spec, FieldValue before) {
+    var addresses = spec.at("clusterIPs");
+    var first = before.at("clusterIPs").at(0);
+    if (!first.blank() && !addresses.at(0).blank() && !addresses.at(0).is(first.text())) {
+      addresses.at(0).invalid(addresses.node(), "may not change once set");
+    } else if (!first.blank() && addresses.blank()) {
+      addresses.at(0).invalid(JsonNodeFactory.instance.arrayNode(), "primary clusterIP can not be unset");
+    }
+    var second = before.at("clusterIPs").at(1);
+    if (!second.blank() && !addresses.at(1).blank() && !addresses.at(1).is(second.text())) {
+      addresses.at(1).invalid(addresses.node(), "may not change once set");
+    }
+  }
+
+  private static void families(FieldValue spec, FieldValue before) {
+    for (var i = 0; i < 2; i++) {
+      var family = spec.at("ipFamilies").at(i);
+      var old = before.at("ipFamilies").at(i);
+      if (!old.blank() && !family.blank() && !family.is(old.text())) {
+        family.invalid(spec.at("ipFamilies").node(), "may not change once set");
+      }
+    }
+  }
+}
