@@ -101,7 +101,9 @@ enum AcceptedDifference {
   EMPTY_LIST {
     @Override
     Pair remove(Pair pair) {
-      return new Pair(pair.real(), pair.ours().with(nullWhereEmpty(pair.real().body(), pair.ours().body().deepCopy())));
+      var ours = pair.ours().with(nullWhereEmpty(pair.real().body(), pair.ours().body().deepCopy()));
+      return new Pair(pair.real(), ours).map(answer -> FieldErrors.rewrite(answer, cause -> cause.put("message",
+          cause.path("message").asText().replaceFirst("^Invalid value: \\[]: ", "Invalid value: null: "))));
     }
   },
 
@@ -117,8 +119,61 @@ enum AcceptedDifference {
           .asText().replaceFirst(",\"managedFields\":\\[.*](?=}: must be empty)", "")));
       return new Pair(real, pair.ours());
     }
+  },
+
+  /** Programs read such an address as decimal or as octal. Kubernetes 1.34 warns, and refuses it since 1.36. */
+  LEADING_ZEROS {
+    @Override
+    Pair remove(Pair pair) {
+      var causes = pair.ours().causes();
+      if (causes.valueStream().noneMatch(AcceptedDifference::showsPaddedAddress)) {
+        return pair;
+      }
+      return causes.valueStream().allMatch(AcceptedDifference::showsPaddedAddress) ? new Pair(pair.real(), pair.real())
+          : pair.map(answer -> FieldErrors.without(answer, AcceptedDifference::showsPaddedAddress));
+    }
+  },
+
+  /** Kubernetes tries to create the Service, and allocates nothing for it. */
+  STATUS_OF_A_MISSING_SERVICE {
+    @Override
+    boolean concerns(Request request) {
+      return request.path().matches(".*/services/[^/]+/status");
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      boolean missing = pair.ours().code() == 404 && (pair.real().code() == 201 || pair.real().code() == 422);
+      return missing ? new Pair(pair.real(), pair.real()) : pair;
+    }
+  },
+
+  /** Kubernetes 1.34 does not separate the spec of a ServiceCIDR from its status. */
+  SERVICECIDR_STATUS {
+    @Override
+    boolean concerns(Request request) {
+      return request.path().contains("/servicecidrs");
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      boolean owned = pair.real().body().at("/metadata/managedFields").valueStream()
+          .anyMatch(entry -> entry.path("fieldsV1").has(entry.has("subresource") ? "f:spec" : "f:status"));
+      return pair.map(answer -> {
+        JsonNode body = answer.body().deepCopy();
+        if (owned && body.path("metadata") instanceof ObjectNode metadata) {
+          metadata.remove("managedFields");
+        }
+        if (answer.code() == 201 && body instanceof ObjectNode fields) {
+          fields.remove("status");
+        }
+        return answer.with(body);
+      });
+    }
   };
 
+  private static final Pattern PADDED_ADDRESS =
+      Pattern.compile("Invalid value: \" ?(?=[\\d.]*\\b0\\d)\\d+(\\.\\d+){3}(/\\d+)?\": ");
   private static final Pattern GO_STRUCT = Pattern.compile("\\w+ value: \\[?\\{(.*?[,{])?\"[A-Z][a-z]\\w*\":");
 
   record Pair(Answer real, Answer ours) {
@@ -132,6 +187,14 @@ enum AcceptedDifference {
   }
 
   abstract Pair remove(Pair pair);
+
+  boolean concerns(Request request) {
+    return true;
+  }
+
+  private static boolean showsPaddedAddress(JsonNode cause) {
+    return PADDED_ADDRESS.matcher(cause.path("message").asText()).lookingAt();
+  }
 
   /** Changes {@code ours} in place. */
   private static JsonNode nullWhereEmpty(JsonNode real, JsonNode ours) {

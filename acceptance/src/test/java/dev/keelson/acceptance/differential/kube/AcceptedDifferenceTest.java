@@ -41,6 +41,16 @@ final class AcceptedDifferenceTest {
     assertFalse(agree(stored("{}"), stored("{\"rules\": []}")));
   }
 
+  @Test
+  void only_errors_of_addresses_with_leading_zeros_may_be_added() {
+    var padded = "Invalid value: \"192.000.2.1\": must be a valid IP address";
+    assertTrue(agree(stored("{}"), invalid(padded)));
+    assertTrue(agree(invalid("Forbidden"), invalid(padded, "Forbidden")));
+    assertFalse(agree(stored("{}"), invalid(padded, "Forbidden")));
+    assertFalse(agree(stored("{}"), invalid(padded.replace("000", "0"))));
+    assertFalse(agree(stored("{}"), invalid(padded.replace("000", "100"))));
+  }
+
   private static boolean agree(Answer real, Answer ours) {
     var pair = new Pair(real, ours);
     for (var difference : AcceptedDifference.values()) {

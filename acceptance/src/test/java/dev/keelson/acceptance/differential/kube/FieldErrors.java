@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Rewrites the field errors of a 422, which appear both as causes and in the message. */
@@ -15,6 +16,14 @@ final class FieldErrors {
 
   /** Changes each cause, then sorts them and drops repetitions. A message that does not list the causes stays. */
   static Answer rewrite(Answer answer, UnaryOperator<ObjectNode> change) {
+    return rewrite(answer, change, _ -> false);
+  }
+
+  static Answer without(Answer answer, Predicate<JsonNode> dropped) {
+    return rewrite(answer, UnaryOperator.identity(), dropped);
+  }
+
+  private static Answer rewrite(Answer answer, UnaryOperator<ObjectNode> change, Predicate<JsonNode> dropped) {
     var message = answer.body().path("message").asText();
     if (answer.causes().isEmpty() || !message.endsWith(INTRODUCTION + listed(answer.causes()))) {
       return answer;
@@ -22,8 +31,8 @@ final class FieldErrors {
     var body = (ObjectNode) answer.body().deepCopy();
     var causes = (ArrayNode) body.at("/details/causes");
     var introduction = message.substring(0, message.length() - listed(causes).length());
-    var changed = causes.valueStream().map(cause -> change.apply((ObjectNode) cause)).distinct()
-        .sorted(Comparator.comparing(FieldErrors::text)).toList();
+    var changed = causes.valueStream().filter(dropped.negate()).map(cause -> change.apply((ObjectNode) cause))
+        .distinct().sorted(Comparator.comparing(FieldErrors::text)).toList();
     causes.removeAll().addAll(changed);
     return answer.with(body.put("message", introduction + listed(causes)));
   }

@@ -32,17 +32,16 @@ final class Report {
     boolean agrees = true;
     for (int i = 0; i < real.size(); i++) {
       var request = episode.requests().get(i);
-      var pair = explained(new Pair(Masks.apply(real.get(i), request), ours.get(i)));
+      var pair = explained(new Pair(Masks.apply(real.get(i), request), ours.get(i)), request);
       compared++;
       succeeded += pair.real().isSuccess() ? 1 : 0;
-      if (pair.agrees()) {
-        continue;
+      if (!pair.agrees()) {
+        agrees = false;
+        note(episode, i, pair);
       }
-      agrees = false;
-      note(episode, i, pair);
       // Once the servers store different objects, the remaining answers say nothing new.
-      if (!request.isDryRun() && (pair.real().isSuccess() || pair.ours().isSuccess())
-          && !pair.real().body().equals(pair.ours().body())) {
+      if (!request.isDryRun() && (real.get(i).isSuccess() != ours.get(i).isSuccess()
+          || (pair.real().isSuccess() && !pair.real().body().equals(pair.ours().body())))) {
         skipped += real.size() - i - 1;
         break;
       }
@@ -50,10 +49,10 @@ final class Report {
     return agrees;
   }
 
-  private Pair explained(Pair answers) {
+  private Pair explained(Pair answers, Request request) {
     var pair = answers;
     for (var difference : AcceptedDifference.values()) {
-      if (!pair.agrees()) {
+      if (!pair.agrees() && difference.concerns(request)) {
         pair = difference.remove(pair);
         accepted.merge(difference, pair.agrees() ? 1 : 0, Integer::sum);
       }
