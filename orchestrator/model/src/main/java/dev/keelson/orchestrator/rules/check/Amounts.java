@@ -110,7 +110,7 @@ public final class Amounts {
     return isNative(name) && !isHugePages(name);
   }
 
-  private static boolean isNative(String name) {
+  public static boolean isNative(String name) {
     return !name.contains("/") || name.contains("kubernetes.io/");
   }
 

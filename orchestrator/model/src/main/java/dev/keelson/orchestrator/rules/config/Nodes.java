@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.value.Labels;
 import java.util.HashSet;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Validates nodes. */
 final class Nodes {
@@ -29,6 +30,9 @@ final class Nodes {
       Values.unique(networks);
     } else if (networks.size() > 2 || (networks.size() == 2 && !isDualStack(networks))) {
       networks.invalid("may specify no more than one CIDR for each IP family");
+      IntStream.range(0, networks.size()).filter(i -> !networks.at(i).passes(Addresses::network)).findFirst()
+          .ifPresent(i -> networks.internalError("invalid PodCIDRs. failed to check with dual stack with error:"
+              + "invalid CIDR[%d]: <nil> (invalid CIDR address: %s)".formatted(i, networks.at(i).text())));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.rules.storage;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.Difference;
 import dev.keelson.orchestrator.rules.check.FieldValue;
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
 final class Claims {
   static final Set<String> MODES = Set.of("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod");
   static final Set<String> VOLUME_MODES = Set.of("Block", "Filesystem");
+  private static final List<String> RESIZE_STATES = List.of("ControllerResizeInProgress", "ControllerResizeInfeasible",
+      "NodeResizeInProgress", "NodeResizeInfeasible", "NodeResizePending");
 
   private Claims() {}
 
@@ -101,6 +104,30 @@ final class Claims {
     }
     Values.unchanged(spec.at("volumeMode").shownAs(claim.at("volumeMode")), before.at("volumeMode"));
     VolumeAttributes.ofChangedClaim(claim, old);
+  }
+
+  static void statusChanged(FieldValue claim, FieldValue old) {
+    if (!claim.exact()) {
+      return;
+    }
+    var amounts = claim.at("status", "allocatedResources");
+    amounts.keys().forEach(name -> resourceName(amounts.with(TextNode.valueOf(name))));
+    var states = claim.at("status", "allocatedResourceStatuses");
+    for (var name : states.keys()) {
+      var shown = states.with(TextNode.valueOf(name));
+      resourceName(shown);
+      if (!RESIZE_STATES.contains(states.key(name).text())) {
+        shown.unsupported(RESIZE_STATES);
+      }
+    }
+  }
+
+  private static void resourceName(FieldValue name) {
+    if (!name.passes(Values::qualifiedName)) {
+      Values.qualifiedName(name);
+    } else if (Amounts.isNative(name.text())) {
+      Values.supported(name, List.of("storage"));
+    }
   }
 
   private static void withoutSize(ObjectNode spec) {

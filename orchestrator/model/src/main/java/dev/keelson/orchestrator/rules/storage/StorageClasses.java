@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.rules.storage;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.FieldValue;
@@ -14,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Validates storage classes, and the objects of CSI drivers. */
 final class StorageClasses {
@@ -70,24 +71,6 @@ final class StorageClasses {
       }
     }
     Values.unchanged(storageClass.at("volumeBindingMode"), old.at("volumeBindingMode"));
-  }
-
-  static void attachment(FieldValue attachment) {
-    var spec = attachment.at("spec");
-    driverName(spec.at("attacher"));
-    if (spec.exact()) {
-      Values.subdomain(spec.at("nodeName"));
-      Stream.of(spec.at("source", "persistentVolumeName")).filter(name -> !name.blank()).forEach(Values::subdomain);
-    } else {
-      Values.requiredText(spec.at("nodeName"));
-    }
-    var sources = List.of("inlineVolumeSpec", "persistentVolumeName").stream()
-        .filter(field -> spec.at("source", field).present()).count();
-    if (sources == 0) {
-      spec.at("source").required("must specify exactly one of inlineVolumeSpec and persistentVolumeName");
-    } else if (sources > 1) {
-      spec.at("source").forbidden("must specify exactly one of inlineVolumeSpec and persistentVolumeName");
-    }
   }
 
   /** Capitals are allowed. */
@@ -169,6 +152,27 @@ final class StorageClasses {
         }
       }
     }
+  }
+
+  /** A driver is registered and removed as a whole. */
+  static void nodeChanged(FieldValue node, FieldValue old) {
+    if (!node.exact()) {
+      return;
+    }
+    var stored = new HashMap<String, JsonNode>();
+    old.at("spec", "drivers").items().forEach(driver -> stored.put(driver.at("name").text(), fixedPart(driver)));
+    var drivers = node.at("spec", "drivers");
+    for (var driver : drivers.items()) {
+      var before = stored.get(driver.at("name").text());
+      if (before != null && !SemanticEquality.same(fixedPart(driver), before)) {
+        drivers.invalid(driver.node(), Values.IMMUTABLE);
+      }
+    }
+  }
+
+  private static JsonNode fixedPart(FieldValue driver) {
+    return driver.enabled(Feature.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT) && driver.node() instanceof ObjectNode fields
+        ? fields.deepCopy().without("allocatable") : driver.node();
   }
 
   static void capacity(FieldValue capacity) {

@@ -7,13 +7,15 @@ import dev.keelson.orchestrator.rules.check.Values;
 /** The rules of volumes, claims, classes and drivers. */
 public final class StorageRules {
   public static final KindRules PERSISTENT_VOLUME = KindRules.of(PersistentVolumes::check, PersistentVolumes::changed);
-  public static final KindRules PERSISTENT_VOLUME_CLAIM = KindRules.of(Claims::check).changing(Claims::changed);
+  public static final KindRules PERSISTENT_VOLUME_CLAIM =
+      KindRules.of(Claims::check).changing(Claims::changed).status(Claims::statusChanged);
   public static final KindRules STORAGE_CLASS = KindRules.of(StorageClasses::check, StorageClasses::changed);
   public static final KindRules VOLUME_ATTRIBUTES_CLASS =
       KindRules.of(VolumeAttributes::check, VolumeAttributes::changed);
-  public static final KindRules VOLUME_ATTACHMENT = KindRules.of(StorageClasses::attachment, Values.unchanging("spec"));
+  public static final KindRules VOLUME_ATTACHMENT =
+      KindRules.of(Attachments::created).changing(Attachments::changed);
   public static final KindRules CSI_DRIVER = KindRules.of(StorageClasses::driver, StorageClasses::driverChanged);
-  public static final KindRules CSI_NODE = KindRules.of(StorageClasses::node);
+  public static final KindRules CSI_NODE = KindRules.of(StorageClasses::node, StorageClasses::nodeChanged);
   public static final KindRules CSI_STORAGE_CAPACITY =
       KindRules.of(StorageClasses::capacity, Values.unchanging("nodeTopology", "storageClassName"));
 

@@ -17,6 +17,10 @@ final class VolumeSources {
 
   private VolumeSources() {}
 
+  static boolean hasSource(FieldValue spec) {
+    return TYPES.stream().anyMatch(type -> spec.at(type).present());
+  }
+
   static void check(FieldValue spec) {
     var types = TYPES.stream().filter(type -> spec.at(type).present()).toList();
     if (types.isEmpty()) {

@@ -147,7 +147,8 @@ final class Jobs {
     var suspended = old.at("spec", "suspend").flag();
     var unstarted = !old.at("status", "startTime").present();
     if (suspended && job.enabled(Feature.MUTABLE_POD_RESOURCES_FOR_SUSPENDED_JOBS)
-        && (unstarted || isTrue(old.at("status"), "Suspended")) && old.at("status", "active").number() == 0) {
+        && (unstarted || JobStatuses.isTrue(old.at("status"), "Suspended"))
+        && old.at("status", "active").number() == 0) {
       if (!SemanticEquality.same(withoutResources(closed(template.node())), withoutResources(closed(before.node())))) {
         template.at("spec").invalid(Values.IMMUTABLE);
       }
@@ -187,25 +188,5 @@ final class Jobs {
       }
     }
     return copy;
-  }
-
-  static void statusChanged(FieldValue job, FieldValue old) {
-    var status = job.at("status");
-    Counts.notNegative(status, "active", "succeeded", "failed", "ready", "terminating");
-    for (var field : List.of("failed", "succeeded")) {
-      if (status.at(field).number() < old.at("status", field).number()) {
-        status.at(field).orZero().invalid("cannot decrease the " + field + " counter");
-      }
-    }
-    for (var type : List.of("Failed", "Complete", "FailureTarget")) {
-      if (isTrue(old.at("status"), type) && !isTrue(status, type)) {
-        status.at("conditions").invalid("cannot disable the terminal " + type + "=True condition");
-      }
-    }
-  }
-
-  private static boolean isTrue(FieldValue status, String type) {
-    return status.at("conditions").items().stream()
-        .anyMatch(condition -> condition.at("type").is(type) && condition.at("status").is("True"));
   }
 }

@@ -59,7 +59,7 @@ final class SuccessPolicies {
   }
 
   /** Of a text such as {@code 0,2-4}. */
-  private static long named(String text, long completions) {
+  static long named(String text, long completions) {
     long all = 0;
     long before = -1;
     for (var interval : text.isEmpty() ? List.<String>of() : List.of(text.split(",", -1))) {

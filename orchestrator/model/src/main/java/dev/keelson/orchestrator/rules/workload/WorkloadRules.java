@@ -20,7 +20,7 @@ public final class WorkloadRules {
       KindRules.of(DaemonSets::revision).changing(Values.unchanging("data")
           .and((revision, _) -> Values.notNegative(revision.at("revision"))));
   public static final KindRules JOB = KindRules.of(Jobs::check)
-      .changing(Jobs::changed).status(Jobs::statusChanged);
+      .changing(Jobs::changed).status(JobStatuses::changed);
   public static final KindRules CRON_JOB =
       KindRules.of(CronJobs::created).changing(Change.rechecked(CronJobs::check));
 

@@ -1,0 +1,119 @@
+package dev.keelson.orchestrator.rules.workload;
+
+import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.value.InvalidValue;
+import java.util.HashSet;
+import java.util.List;
+
+/** Validates the status of a Job. Other controllers may write it ({@code spec.managedBy}), and CronJobs rely on it. */
+final class JobStatuses {
+  private static final String CRITERIA_MET = "SuccessCriteriaMet";
+
+  private JobStatuses() {}
+
+  static void changed(FieldValue job, FieldValue old) {
+    var spec = job.at("spec");
+    var status = job.at("status");
+    Counts.notNegative(status, "active", "succeeded", "failed", "ready", "terminating");
+    // An elastic Job that is scaled down loses succeeded indexes.
+    boolean elastic = spec.at("completionMode").is("Indexed")
+        && spec.at("completions").number() == spec.at("parallelism").number();
+    for (var field : elastic ? List.of("failed") : List.of("failed", "succeeded")) {
+      if (status.at(field).number() < old.at("status", field).number()) {
+        status.at(field).orZero().invalid("cannot decrease the " + field + " counter");
+      }
+    }
+    for (var type : List.of("Failed", "Complete", "FailureTarget")) {
+      if (isTrue(old.at("status"), type) && !isTrue(status, type)) {
+        status.at("conditions").invalid("cannot disable the terminal " + type + "=True condition");
+      }
+    }
+    if (job.exact()) {
+      pods(status);
+      indexes(spec, status);
+      conditions(spec, status, old.at("status"));
+      times(spec, status, old.at("status"));
+    }
+  }
+
+  private static void pods(FieldValue status) {
+    if (status.at("ready").number() > status.at("active").number()) {
+      status.at("ready").invalid("cannot set more ready pods than active");
+    }
+    var seen = new HashSet<String>();
+    for (var list : List.of("succeeded", "failed")) {
+      for (var uid : status.at("uncountedTerminatedPods", list).items()) {
+        if (uid.blank()) {
+          uid.invalid("must not be empty");
+        } else if (!seen.add(uid.text())) {
+          uid.duplicate();
+        }
+      }
+    }
+  }
+
+  private static void indexes(FieldValue spec, FieldValue status) {
+    if (!status.at("completedIndexes").blank() && !spec.at("completionMode").is("Indexed")) {
+      status.at("completedIndexes").invalid("cannot set non-empty completedIndexes when non-indexed completion mode");
+    }
+    if (status.at("failedIndexes").present() && !spec.at("backoffLimitPerIndex").present()) {
+      status.at("failedIndexes").invalid("cannot set non-null failedIndexes when backoffLimitPerIndex is null");
+    }
+    if (spec.at("completions").present()) {
+      format(status, "completedIndexes", spec.at("completions").number());
+      if (spec.at("backoffLimitPerIndex").present()) {
+        format(status, "failedIndexes", spec.at("completions").number());
+      }
+    }
+  }
+
+  private static void format(FieldValue status, String field, long completions) {
+    try {
+      var _ = SuccessPolicies.named(status.at(field).text(), completions);
+    } catch (InvalidValue wrong) {
+      status.at(field).invalid("error parsing " + field + ": " + wrong.text());
+    }
+  }
+
+  private static void conditions(FieldValue spec, FieldValue status, FieldValue before) {
+    var conditions = status.at("conditions");
+    if (isTrue(status, "Complete") && !isTrue(status, CRITERIA_MET)) {
+      conditions.invalid("cannot set Complete=True condition without the SuccessCriteriaMet=true condition");
+      if (spec.at("successPolicy").present()) {
+        conditions.invalid("cannot set Complete=True for Job with SuccessPolicy unless SuccessCriteriaMet=True");
+      }
+    }
+    if (isTrue(before, CRITERIA_MET) && !isTrue(status, CRITERIA_MET)) {
+      conditions.invalid("cannot disable the SuccessCriteriaMet=True condition");
+    }
+    if (isTrue(status, "Failed") && !isTrue(status, "FailureTarget")) {
+      conditions.invalid("cannot set Failed=True condition without the FailureTarget=true condition");
+    }
+    if (isTrue(status, "Complete") && isTrue(status, "Failed")) {
+      conditions.invalid("cannot set Complete=True and Failed=true conditions");
+    }
+  }
+
+  private static void times(FieldValue spec, FieldValue status, FieldValue before) {
+    var completion = status.at("completionTime");
+    boolean complete = isTrue(status, "Complete");
+    if (completion.present() && !complete) {
+      completion.invalid("cannot set completionTime when there is no Complete=True condition");
+    } else if (complete && !completion.present()) {
+      completion.required("completionTime is required for Complete jobs");
+    }
+    if (before.at("completionTime").present()) {
+      Values.unchanged(completion, before.at("completionTime"));
+    }
+    // The controller of earlier versions finishes a suspended Job without a start time.
+    if ((complete || isTrue(status, "Failed")) && !status.at("startTime").present() && !spec.at("suspend").flag()) {
+      status.at("startTime").required("startTime is required for finished job");
+    }
+  }
+
+  static boolean isTrue(FieldValue status, String type) {
+    return status.at("conditions").items().stream()
+        .anyMatch(condition -> condition.at("type").is(type) && condition.at("status").is("True"));
+  }
+}
