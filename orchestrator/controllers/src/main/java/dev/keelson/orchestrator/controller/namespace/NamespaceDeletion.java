@@ -14,13 +14,12 @@ import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Deletes everything in a namespace, and counts what remains. */
+/** Deletes the pods of a namespace, then everything else, and counts what remains. */
 final class NamespaceDeletion {
   /** Keeps a pass short even in a large namespace: the rest is counted and deleted by the next pass. */
   private static final int DELETIONS_PER_RESOURCE_MAX = 2_000;
@@ -42,11 +41,15 @@ final class NamespaceDeletion {
 
   static RemainingContent pass(ApiClient client, String namespace, Discovery discovery) {
     var emptying = new NamespaceDeletion(client, namespace);
-    // Pods first: they use what the rest is, and take their time.
-    discovery.where(resource -> resource.namespaced() && resource.takes("delete", "list")).stream()
-        .sorted(Comparator.comparing(resource -> !isPods(resource.type())))
-        .map(ServedResource::type)
-        .forEach(emptying::empty);
+    // The rest stays until the last pod is gone: a pod must not outlive its NetworkPolicy, or lose its token
+    // and Secrets while it shuts down.
+    emptying.empty(ResourceTypes.PODS);
+    if (emptying.resources.isEmpty() && emptying.failures.isEmpty()) {
+      discovery.where(resource -> resource.namespaced() && resource.takes("delete", "list")).stream()
+          .map(ServedResource::type)
+          .filter(type -> !isPods(type))
+          .forEach(emptying::empty);
+    }
     return new RemainingContent(new TreeMap<>(discovery.problems()), emptying.failures, emptying.resources,
         emptying.finalizers, emptying.estimate);
   }

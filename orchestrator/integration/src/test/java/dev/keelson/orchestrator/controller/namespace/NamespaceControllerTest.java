@@ -17,6 +17,7 @@ import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.live.TestKinds;
 import dev.keelson.orchestrator.live.Undeletable;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import java.nio.file.Path;
@@ -66,6 +67,28 @@ class NamespaceControllerTest {
           .flatMap(resource -> client.list(resource.type(), Selection.of("shop")).items().stream())
           .map(object -> object.path("kind").asText()).collect(Collectors.toSet());
       assertEquals("[]", left.toString());
+    }
+  }
+
+  @Test
+  void other_objects_stay_until_the_last_pod_is_gone() {
+    try (var api = LiveApi.start(directory)) {
+      var client = api.admin();
+      fill(client);
+      client.create(ResourceTypes.PODS, "shop", Yaml.object("""
+          metadata: {name: held, finalizers: [example.com/hold]}
+          spec: {containers: [{name: c, image: i}]}
+          """));
+      api.run("namespace-controller", 1, context -> new NamespaceController(context, Duration.ZERO));
+      client.delete(ResourceTypes.NAMESPACES, KEY, Deletion.background());
+      var eventually = new Eventually(api, ResourceTypes.NAMESPACES);
+      eventually.that(() -> "no pass has ended",
+          () -> Conditions.isTrue(client.get(ResourceTypes.NAMESPACES, KEY), "NamespaceContentRemaining"));
+      var pod = new ObjectKey("shop", "held");
+      assertTrue(Metadata.isDeleting(client.get(ResourceTypes.PODS, pod)));
+      assertTrue(client.find(ResourceTypes.CONFIG_MAPS, new ObjectKey("shop", "c")).isPresent());
+      client.patch(ResourceTypes.PODS, pod, Patch.merge(Yaml.object("metadata: {finalizers: null}")));
+      eventually.that(() -> "never gone: " + client.get(ResourceTypes.NAMESPACES, KEY), () -> isGone(client));
     }
   }
 
