@@ -43,7 +43,7 @@ final class Feed implements AutoCloseable {
   private final boolean lasting;
   private final Present present = new Present();
   private final EventRing ring = new EventRing(this::forgotten);
-  private final Moments moments = new Moments();
+  private final Moments moments;
   private final AtomicInteger restores = new AtomicInteger();
   private final Set<WatcherPosition> watchers = ConcurrentHashMap.newKeySet();
   private final AtomicReference<@Nullable StoreWatch> watch = new AtomicReference<>();
@@ -65,6 +65,7 @@ final class Feed implements AutoCloseable {
     this.prefix = prefix;
     this.pages = pages;
     this.time = time;
+    this.moments = new Moments(time);
     this.cacheTimings = cacheTimings;
     this.lasting = lasting;
     this.thread = Thread.ofVirtual().name("feed " + prefix).unstarted(this::run);

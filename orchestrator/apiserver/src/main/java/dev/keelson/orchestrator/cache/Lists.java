@@ -39,16 +39,17 @@ final class Lists {
     return switch (query.at()) {
       case ReadPoint.Exactly(var revision) -> exactly(revision, query.limit(), selection);
       case ReadPoint.Any any -> page(freshness.moment(any), selection.prefix(), 0, selection);
-      case ReadPoint.Latest latest -> page(freshness.moment(latest), selection.prefix(), query.limit(), selection);
-      case ReadPoint.NotBefore asked -> page(freshness.moment(asked), selection.prefix(), query.limit(), selection);
+      case ReadPoint.Latest latest -> firstPage(freshness.moment(latest), selection.prefix(), query.limit(), selection);
+      case ReadPoint.NotBefore asked ->
+          firstPage(freshness.moment(asked), selection.prefix(), query.limit(), selection);
     };
   }
 
   private Listing next(ContinueToken token, int limit, Selection selection) {
     if (token.revision() == ContinueToken.INCONSISTENT) {
-      return page(freshness.latest(), token.key(), limit, selection);
+      return firstPage(freshness.latest(), token.key(), limit, selection);
     }
-    Optional<Moment> kept = moment(token.revision());
+    Optional<Moment> kept = moments.find(token.revision());
     if (kept.isPresent()) {
       return page(kept.get(), token.key(), limit, selection);
     }
@@ -60,7 +61,7 @@ final class Lists {
   private Listing exactly(long revision, int limit, Selection selection) {
     Optional<Moment> kept = moment(revision);
     if (kept.isPresent()) {
-      return page(kept.get(), selection.prefix(), limit, selection);
+      return firstPage(kept.get(), selection.prefix(), limit, selection);
     }
     var query = new PageQuery(selection.prefix(), selection.prefix(), 0, revision);
     return stored(query, limit, selection).orElseThrow(CacheRefusals::listTooOld);
@@ -68,6 +69,15 @@ final class Lists {
 
   private Optional<Moment> moment(long revision) {
     return feed.present().now().filter(now -> now.revision() == revision).or(() -> moments.find(revision));
+  }
+
+  /** Only a first page keeps the snapshot: if later pages renewed it, a token that is in use would never expire. */
+  private Listing firstPage(Moment moment, String from, int limit, Selection selection) {
+    Listing listing = page(moment, from, limit, selection);
+    if (!listing.continueToken().isEmpty()) {
+      moments.keep(moment);
+    }
+    return listing;
   }
 
   private Listing page(Moment moment, String from, int limit, Selection selection) {
@@ -81,7 +91,6 @@ final class Lists {
         continue;
       }
       if (items.size() == limit) {
-        moments.keep(moment);
         OptionalLong remaining = selection.everything()
             ? OptionalLong.of(moment.entries().count(entry.key(), selection.prefix()))
             : OptionalLong.empty();
@@ -113,10 +122,10 @@ final class Lists {
   }
 
   /** Takes pages until enough is selected. */
-  private Listing limited(PageQuery first, PageAnswer.Page firstPage, int limit, Selection selection) {
+  private Listing limited(PageQuery first, PageAnswer.Page begun, int limit, Selection selection) {
     var items = new ArrayList<Entry>();
     PageQuery query = first;
-    PageAnswer.Page page = firstPage;
+    PageAnswer.Page page = begun;
     int rows = limit;
     while (true) {
       for (Entry entry : pages.decoded(page.objects())) {

@@ -1,6 +1,9 @@
 package dev.keelson.orchestrator.cache;
 
+import dev.keelson.orchestrator.storage.Compactor;
 import java.lang.ref.SoftReference;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
@@ -9,13 +12,21 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * thread.
  *
  * <p>They may contain versions that nothing else needs, so they are released when memory is short; the store still has
- * them.
+ * them. They expire before the store can compact their revision, so that the store decides when a continue token is too
+ * old.
  */
 final class Moments {
-  private final ConcurrentSkipListMap<Long, SoftReference<Moment>> kept = new ConcurrentSkipListMap<>();
+  private record Kept(SoftReference<Moment> moment, Instant expiry) {}
+
+  private final ConcurrentSkipListMap<Long, Kept> kept = new ConcurrentSkipListMap<>();
+  private final InstantSource time;
+
+  Moments(InstantSource time) {
+    this.time = time;
+  }
 
   void keep(Moment moment) {
-    kept.put(moment.revision(), new SoftReference<>(moment));
+    kept.put(moment.revision(), new Kept(new SoftReference<>(moment), time.instant().plus(Compactor.INTERVAL)));
     while (kept.size() > Limits.MOMENTS_KEPT_MAX) {
       kept.pollFirstEntry();
     }
@@ -26,7 +37,7 @@ final class Moments {
   }
 
   Optional<Moment> find(long revision) {
-    SoftReference<Moment> found = kept.get(revision);
-    return found == null ? Optional.empty() : Optional.ofNullable(found.get());
+    return Optional.ofNullable(kept.get(revision)).filter(found -> time.instant().isBefore(found.expiry()))
+        .map(found -> found.moment().get());
   }
 }

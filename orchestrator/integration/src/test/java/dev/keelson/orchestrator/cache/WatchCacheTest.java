@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.cache.query.Selection;
 import dev.keelson.orchestrator.cache.query.WatchQuery;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.storage.Compactor;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.storage.StoreUnderTest;
 import dev.keelson.orchestrator.storage.Swap;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -142,6 +144,30 @@ class WatchCacheTest {
     assertEquals(Reason.EXPIRED, expired.reason());
     assertEquals(List.of("/d/2", "/d/7"),
         keys(cache.list(ListQuery.next(expired.continueToken(), 0), Selection.all("/d/"))));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_continue_token_expires_although_it_is_in_use_and_nothing_changes(StoreUnderTest.Kind kind) {
+    var ahead = new AtomicReference<>(Duration.ZERO);
+    var cache = new WatchCache(store(kind), "/expiry/", new EntryDecoder(FieldReader.NONE),
+        () -> InstantSource.system().instant().plus(ahead.get()));
+    opened.add(cache);
+    for (int i = 0; i < 3; i++) {
+      put(kind, "/expiry/" + i);
+    }
+    var all = Selection.all("/expiry/");
+    var second = ListQuery.next(cache.list(new ListQuery(LATEST, 1, ""), all).continueToken(), 1);
+    ahead.set(Compactor.INTERVAL.dividedBy(2));
+    assertEquals(List.of("/expiry/1"), keys(cache.list(second, all)));
+
+    ahead.set(Compactor.INTERVAL);
+    store(kind).compact(put(kind, "/elsewhere/expiry"));
+    Refusal expired = assertThrows(Refusal.class, () -> cache.list(second, all));
+    assertEquals(Reason.EXPIRED, expired.reason());
+    Listing resumed = cache.list(ListQuery.next(expired.continueToken(), 1), all);
+    assertEquals(List.of("/expiry/1"), keys(resumed));
+    assertEquals(OptionalLong.of(1), resumed.remaining());
   }
 
   @ParameterizedTest
