@@ -86,7 +86,7 @@ public final class PodGcController implements Controller {
         PodGcPlan.outOfService(all, nodes.all()).stream()
             .map(pod -> attempt(() -> end(pod, "PodGC: node out-of-service"))),
         PodGcPlan.orphaned(all, gone).stream().map(pod -> attempt(() -> end(pod, "PodGC: node no longer exists"))),
-        PodGcPlan.unscheduled(all).stream().map(pod -> attempt(() -> delete(pod))))
+        PodGcPlan.unscheduled(all).stream().map(pod -> attempt(() -> endUnscheduled(pod))))
         .flatMap(Function.identity()).flatMap(Optional::stream).toList();
     return failures.isEmpty() ? Outcome.SETTLED : new Outcome.RetryWithBackoff(failures.getFirst());
   }
@@ -115,6 +115,17 @@ public final class PodGcController implements Controller {
           .put("message", message).put("lastTransitionTime", Times.seconds(clock.instant()));
       Conditions.observe(condition, pod);
       Conditions.observe(body.withObjectProperty("status"), pod);
+      client.patch(ResourceTypes.PODS, ObjectKey.of(pod), Patch.strategic(body).status());
+    }
+    delete(pod);
+  }
+
+  /** A Job that replaces only failed pods keeps its finalizer on a pod until the pod has a final phase. */
+  private void endUnscheduled(ObjectNode pod) {
+    if (!PodPhase.isEnded(pod)) {
+      var body = JsonNodeFactory.instance.objectNode();
+      body.putObject("metadata").put("uid", Metadata.uid(pod));
+      Conditions.observe(body.putObject("status").put("phase", "Failed"), pod);
       client.patch(ResourceTypes.PODS, ObjectKey.of(pod), Patch.strategic(body).status());
     }
     delete(pod);

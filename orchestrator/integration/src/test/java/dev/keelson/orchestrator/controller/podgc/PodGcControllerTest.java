@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.controller.podgc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.orchestrator.client.Deletion;
+import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.fixture.Yaml;
@@ -33,6 +35,21 @@ class PodGcControllerTest {
           Undeletable.context(context, pod -> pod.name().equals("held")), Duration.ZERO));
       new Eventually(api, ResourceTypes.PODS).that(() -> "still there",
           () -> client.list(ResourceTypes.PODS, Selection.ALL).items().size() == 1);
+    }
+  }
+
+  @Test
+  void a_deleted_pod_without_a_node_fails_so_that_its_job_can_count_it() {
+    try (var api = LiveApi.start(directory)) {
+      var client = api.admin();
+      var key = ObjectKey.of(client.create(ResourceTypes.PODS, "default", Yaml.object("""
+          metadata: {name: p, finalizers: [batch.kubernetes.io/job-tracking]}
+          spec: {containers: [{name: c, image: i}]}
+          """)));
+      client.delete(ResourceTypes.PODS, key, Deletion.usual());
+      api.run("pod-garbage-collector", 1, PodGcController::new);
+      new Eventually(api, ResourceTypes.PODS).that(() -> "never failed",
+          () -> client.get(ResourceTypes.PODS, key).at("/status/phase").asText().equals("Failed"));
     }
   }
 
