@@ -71,6 +71,8 @@ final class NodeIT {
       Curl.expect("200", "one\ntwo\n", curl.master("GET", "/api/v1/nodes/n/proxy/stats/summary?a=b", ""));
       Curl.expect("403", "cannot get resource \\\"nodes/proxy\\\"",
           curl.as("guest", "GET", "/api/v1/nodes/n/proxy/x", ""));
+      Curl.expect("200", "one\ntwo\n", curl.master("OPTIONS", "/api/v1/nodes/n/proxy/stats/summary", ""));
+      Curl.expect("403", "cannot options resource", curl.as("guest", "OPTIONS", "/api/v1/nodes/n/proxy/x", ""));
       Curl.expect("200", "one\ntwo\n", curl.master("GET", "/api/v1/proxy/nodes/n/stats/summary?a=b", ""));
       Curl.expect("403", "cannot get resource \\\"nodes/proxy\\\"",
           curl.as("guest", "GET", "/api/v1/proxy/nodes/n/x", ""));

@@ -173,7 +173,8 @@ public final class EndpointWiring {
         default -> proxies.service(call, served);
       }
     });
-    endpoints.put("proxy", Map.of("get", proxy, "create", proxy, "update", proxy, "patch", proxy, "delete", proxy));
+    endpoints.put("proxy", Map.of("get", proxy, "create", proxy, "update", proxy, "patch", proxy, "delete", proxy,
+        "options", proxy));
   }
 
   private StructShape shape(String groupVersion, String type) {
