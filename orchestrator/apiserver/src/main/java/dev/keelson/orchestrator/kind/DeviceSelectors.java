@@ -23,7 +23,7 @@ final class DeviceSelectors {
   static List<FieldError> ofClass(JsonNode deviceClass, JsonNode old, Release release) {
     var errors = new ArrayList<FieldError>();
     if (!deviceClass.at("/spec/selectors").equals(old.at("/spec/selectors"))) {
-      check(FieldValue.of(deviceClass, errors, release).at("spec"));
+      check(FieldValue.of(deviceClass, errors, release).at("spec"), old.findValuesAsText("expression"));
     }
     return errors;
   }
@@ -41,17 +41,18 @@ final class DeviceSelectors {
     var errors = new ArrayList<FieldError>();
     if (!object.path("spec").equals(old.path("spec"))) {
       first(ITEMS_MAX, spec.apply(FieldValue.of(object, errors, release)).at("devices", "requests")).forEach(each -> {
-        first(ALTERNATIVES_MAX, each.at("firstAvailable")).forEach(DeviceSelectors::check);
-        check(each.at("exactly"));
+        first(ALTERNATIVES_MAX, each.at("firstAvailable")).forEach(alternative -> check(alternative, List.of()));
+        check(each.at("exactly"), List.of());
       });
     }
     return errors;
   }
 
-  private static void check(FieldValue owner) {
+  /** Stored expressions may use libraries of a later release than the emulated one. */
+  private static void check(FieldValue owner, List<String> stored) {
     first(ITEMS_MAX, owner.at("selectors")).filter(selector -> selector.at("cel").present())
         .map(selector -> selector.at("cel", "expression")).filter(text -> text.text().length() <= LENGTH_MAX)
-        .forEach(DeviceSelectors::compile);
+        .filter(text -> !stored.contains(text.text())).forEach(DeviceSelectors::compile);
   }
 
   private static void compile(FieldValue expression) {

@@ -11,6 +11,7 @@ import dev.cel.common.types.CelTypeProvider;
 import dev.cel.runtime.CelEvaluationException;
 import dev.keelson.orchestrator.cel.type.Declared;
 import dev.keelson.orchestrator.release.Release;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,6 +30,10 @@ public final class Language {
   private final UnaryOperator<CelBuilder> additions;
 
   private final boolean mutations;
+
+  /** Expressions that may use all libraries. */
+  private final Set<String> stored;
+
   private final CelTypeProvider types;
   private final Cel cel;
 
@@ -48,6 +53,12 @@ public final class Language {
   }
 
   Language(Map<String, Declared> variables, Release release, UnaryOperator<CelBuilder> additions, boolean mutations) {
+    this(variables, release, additions, mutations, Set.of());
+  }
+
+  private Language(Map<String, Declared> variables, Release release, UnaryOperator<CelBuilder> additions,
+      boolean mutations, Set<String> stored) {
+    this.stored = stored;
     this.mutations = mutations;
     this.variables = Map.copyOf(variables);
     this.release = release;
@@ -76,21 +87,34 @@ public final class Language {
   public Language with(Map<String, Declared> more) {
     var all = new LinkedHashMap<>(variables);
     all.putAll(more);
-    return new Language(all, release, additions, mutations);
+    return new Language(all, release, additions, mutations, stored);
   }
 
   /** With the types {@code Object} and {@code JSONPatch}, for the expressions of a mutating policy. */
   public Language withMutations() {
-    return new Language(variables, release, builder -> MutationTypes.addFunctions(additions.apply(builder)), true);
+    return new Language(
+        variables, release, builder -> MutationTypes.addFunctions(additions.apply(builder)), true, stored);
+  }
+
+  /**
+   * Accepts all libraries in these expressions, which an object has already: they may have been stored before the
+   * emulated version was lowered.
+   */
+  public Language keeping(Collection<String> expressions) {
+    return expressions.isEmpty() || release == Release.LATEST
+        ? this : new Language(variables, release, additions, mutations, Set.copyOf(expressions));
   }
 
   private Cel celFor(String text) {
+    if (release != Release.LATEST && stored.contains(text)) {
+      return in(Release.LATEST).celFor(text);
+    }
     return mutations ? MutationTypes.addTypes(cel.toCelBuilder(), types, text).build() : cel;
   }
 
   /** With only the libraries that this release accepts in new expressions. */
   public Language in(Release other) {
-    return other == release ? this : new Language(variables, other, additions, mutations);
+    return other == release ? this : new Language(variables, other, additions, mutations, stored);
   }
 
   /**

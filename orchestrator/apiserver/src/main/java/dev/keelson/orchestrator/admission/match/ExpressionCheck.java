@@ -24,12 +24,19 @@ public final class ExpressionCheck {
     var errors = new ArrayList<FieldError>();
     var conditions = conditions(configuration);
     if (!conditions.equals(conditions(old))) {
+      var language = language(old, release);
       for (int i = 0; i < conditions.size(); i++) {
-        errors.addAll(errors("webhooks[" + i + "]." + CONDITIONS, conditions.get(i), "expression", "bool",
-            Vocabulary.strict().in(release)));
+        errors.addAll(errors("webhooks[" + i + "]." + CONDITIONS, conditions.get(i), "expression", "bool", language));
       }
     }
     return errors;
+  }
+
+  /** The language of new expressions. Those of the old object keep the libraries of later releases. */
+  public static Language language(JsonNode old, Release release) {
+    var stored = new ArrayList<>(old.findValuesAsText("expression"));
+    stored.addAll(old.findValuesAsText("messageExpression"));
+    return Vocabulary.strict().in(release).keeping(stored);
   }
 
   private static List<JsonNode> conditions(JsonNode configuration) {

@@ -29,7 +29,7 @@ public final class PolicyExpressions {
   public static List<FieldError> errors(JsonNode policy, JsonNode old, Release release) {
     var expressions = new PolicyExpressions(policy.path("spec"));
     if (!policy.path("spec").equals(old.path("spec"))) {
-      expressions.validations(release);
+      expressions.validations(ExpressionCheck.language(old, release));
     }
     return expressions.errors;
   }
@@ -38,23 +38,23 @@ public final class PolicyExpressions {
   public static List<FieldError> ofMutating(JsonNode policy, JsonNode old, Release release) {
     var expressions = new PolicyExpressions(policy.path("spec"));
     if (!policy.path("spec").equals(old.path("spec"))) {
-      expressions.mutations(release);
+      expressions.mutations(ExpressionCheck.language(old, release));
     }
     return expressions.errors;
   }
 
-  private void validations(Release release) {
+  private void validations(Language strict) {
     if (spec.path("validations").isEmpty() && spec.path("auditAnnotations").isEmpty()) {
       errors.add(FieldError.required("spec.validations",
           "validations or auditAnnotations must contain at least one item"));
     }
-    var language = variables(conditions(release));
+    var language = variables(conditions(strict));
     check("validations", "expression", "bool", language);
     check("validations", "messageExpression", "string", language);
   }
 
-  private void mutations(Release release) {
-    var language = variables(conditions(release).withMutations());
+  private void mutations(Language strict) {
+    var language = variables(conditions(strict).withMutations());
     for (int i = 0; i < spec.path("mutations").size(); i++) {
       var mutation = spec.path("mutations").get(i);
       boolean json = mutation.path("patchType").asText().equals("JSONPatch");
@@ -68,8 +68,7 @@ public final class PolicyExpressions {
   }
 
   /** Checks the match conditions, and returns their language. */
-  private Language conditions(Release release) {
-    var strict = Vocabulary.strict().in(release);
+  private Language conditions(Language strict) {
     var language = spec.path("paramKind").isObject()
         ? strict.with(Map.of(Vocabulary.PARAMETERS, Declared.ANY)) : strict;
     check("matchConditions", "expression", "bool", language);
