@@ -26,6 +26,11 @@ public final class CustomKinds implements Kinds {
 
   /** Forgotten with the definition's version that they were made of, or when memory is short. */
   private final Map<Custom, SoftReference<ObjectCheck>> checks = Collections.synchronizedMap(new WeakHashMap<>());
+  private final Release release;
+
+  public CustomKinds(Release release) {
+    this.release = release;
+  }
 
   @Override
   public void defaults(Resource resource, ObjectNode object) {
@@ -59,7 +64,7 @@ public final class CustomKinds implements Kinds {
     var custom = custom(resource);
     var known = Optional.ofNullable(checks.get(custom)).map(SoftReference::get);
     return known.orElseGet(() -> {
-      var made = new ObjectCheck(custom.schema());
+      var made = new ObjectCheck(custom.schema(), release);
       checks.put(custom, new SoftReference<>(made));
       return made;
     });

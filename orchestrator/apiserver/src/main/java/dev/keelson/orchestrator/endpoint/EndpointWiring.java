@@ -94,6 +94,10 @@ public final class EndpointWiring {
     return update;
   }
 
+  public Ownership ownership() {
+    return ownership;
+  }
+
   /** For the server's own writes. */
   public Deletion deletion() {
     return deletion;

@@ -8,7 +8,7 @@ import static dev.keelson.orchestrator.selector.SelectableFields.NAMES;
 import dev.keelson.orchestrator.admission.match.ExpressionCheck;
 import dev.keelson.orchestrator.admission.policy.PolicyExpressions;
 import dev.keelson.orchestrator.convert.Conversion;
-import dev.keelson.orchestrator.custom.validation.Structure;
+import dev.keelson.orchestrator.custom.validation.DefinitionCheck;
 import dev.keelson.orchestrator.defaults.AdmissionDefaults;
 import dev.keelson.orchestrator.defaults.AutoscalingDefaults;
 import dev.keelson.orchestrator.defaults.ClusterDefaults;
@@ -205,7 +205,7 @@ final class EveryKind {
           NAMES, Tables.PLAIN,
           Strategy.create(StoredVersions::begin)
               .update((definition, _) -> StoredVersions.go(definition))
-              .checkByRelease(Structure::errors)),
+              .checkByRelease(DefinitionCheck::errors)),
       kind("apiregistration.k8s.io", "APIService",
           withStatus(ClusterDefaults::apiService), AccessRules.API_SERVICE.withAnyFinalizers(),
           NAMES, ExtensionColumns.API_SERVICE, Strategy.create(FirstStatus::empty)));

@@ -17,11 +17,8 @@ final class StoredVersions {
 
   static void go(ObjectNode definition) {
     var stored = definition.withObjectProperty("status").withArrayProperty(FIELD);
-    for (var version : definition.path("spec").path("versions")) {
-      var name = version.path("name");
-      if (version.path("storage").asBoolean() && stored.valueStream().noneMatch(name::equals)) {
-        stored.add(name);
-      }
-    }
+    definition.path("spec").path("versions").valueStream().filter(version -> version.path("storage").asBoolean())
+        .findFirst().map(version -> version.path("name"))
+        .filter(name -> stored.valueStream().noneMatch(name::equals)).ifPresent(stored::add);
   }
 }

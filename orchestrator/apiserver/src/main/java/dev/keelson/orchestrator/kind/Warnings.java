@@ -31,7 +31,7 @@ final class Warnings {
       name(resource.kind(), value.at("metadata", "name"), found);
     }
     if (resource.kind().equals("CustomResourceDefinition") && release.atLeast(Release.V1_34)) {
-      UnrecognizedFormats.warnings(object, old).forEach(warnings);
+      UnrecognizedFormats.warnings(object, old, release).forEach(warnings);
     }
     // Updates of pods are frequent, and seldom come from people.
     if (old.isMissingNode() || (!resource.kind().equals("Pod") && isNewSpec(object, old))) {

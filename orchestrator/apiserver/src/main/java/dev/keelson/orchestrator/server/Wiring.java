@@ -235,12 +235,13 @@ final class Wiring {
   /** Completes when what was defined before the start is served. */
   private CompletableFuture<Void> serveDefinitions(OwnWrites writes) {
     var cleanup = parts.add(new Cleanup(catalog, writes));
-    var definitions = new Definitions(catalog, schema, extensions.converter(), cleanup, clock);
+    var definitions = new Definitions(catalog, schema, extensions.converter(), cleanup, writes, clock);
     return parts.add(Follower.of(catalog, Definition.GROUP, Definition.PLURAL, definitions)).synced();
   }
 
   private EndpointWiring pipelines(ServiceAllocator allocator) {
-    var kinds = new AllKinds(new BuiltInKinds(settings.runtime().release()), new CustomKinds());
+    var kinds = new AllKinds(
+        new BuiltInKinds(settings.runtime().release()), new CustomKinds(settings.runtime().release()));
     var admission = Plugins.standard(lookup,
         (user, verb, group, resource, name) -> access.authorizer()
             .decide(Attributes.ofResource(user, verb, group, resource, "", name)).isAllowed(),

@@ -142,6 +142,10 @@ public final class Deletion {
 
   private static void check(Write write, DeleteOptions options, ObjectNode old) {
     var resource = write.resource();
+    if (Definitions.isOne(resource)) {
+      checkDefinition(resource, old, "UID", options.uid(), Metadata.uid(old));
+      checkDefinition(resource, old, "ResourceVersion", options.resourceVersion(), Metadata.resourceVersion(old));
+    }
     if (!options.uid().isEmpty() && !options.uid().equals(Metadata.uid(old))) {
       throw Refusals.conflict(resource.group(), resource.kind(), Metadata.name(old),
           ("the UID in the precondition (%s) does not match the UID in record (%s). The object might have been deleted"
@@ -152,6 +156,14 @@ public final class Deletion {
       throw Refusals.conflict(resource.group(), resource.kind(), Metadata.name(old),
           ("the ResourceVersion in the precondition (%s) does not match the ResourceVersion in record (%s). The object"
               + " might have been modified").formatted(options.resourceVersion(), version));
+    }
+  }
+
+  /** Kubernetes deletes CustomResourceDefinitions with code of their own, which has another message. */
+  private static void checkDefinition(Resource resource, ObjectNode old, String field, String wanted, String is) {
+    if (!wanted.isEmpty() && !wanted.equals(is)) {
+      throw Refusals.conflict(resource.group(), resource.plural(), Metadata.name(old),
+          "Precondition failed: %1$s in precondition: %2$s, %1$s in object meta: %3$s".formatted(field, wanted, is));
     }
   }
 

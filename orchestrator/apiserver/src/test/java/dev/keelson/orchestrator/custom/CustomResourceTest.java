@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.codec.Decoded;
 import dev.keelson.orchestrator.codec.Format;
 import dev.keelson.orchestrator.codec.Target;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.status.FieldError;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What becomes of an object whose kind is defined by a schema. */
 final class CustomResourceTest {
+  private static final CustomKinds KINDS = new CustomKinds(Release.V1_32);
   private static final Schema SCHEMA = Schema.load();
   private static final Codec CODEC = new Codec(SCHEMA);
 
@@ -93,7 +95,7 @@ final class CustomResourceTest {
 
   private static ObjectNode filled(String spec) {
     var object = read(spec).object();
-    new CustomKinds().defaults(RESOURCE, object);
+    KINDS.defaults(RESOURCE, object);
     return object;
   }
 
@@ -140,7 +142,7 @@ final class CustomResourceTest {
       (oneOf). Found 2 valid alternatives
       """)
   void a_schema_is_kept(String spec, String errors) {
-    assertEquals(errors, texts(new CustomKinds().checkCreate(RESOURCE, filled(spec))));
+    assertEquals(errors, texts(KINDS.checkCreate(RESOURCE, filled(spec))));
   }
 
   @ParameterizedTest
@@ -161,7 +163,7 @@ final class CustomResourceTest {
   void rules_wait_until_the_form_is_right(String spec, String error) {
     var waits = "; <nil>: Invalid value: \"null\": some validation rules were not checked because the object was"
         + " invalid; correct the existing errors to complete validation";
-    assertEquals(error + waits, texts(new CustomKinds().checkCreate(RESOURCE, filled(spec))));
+    assertEquals(error + waits, texts(KINDS.checkCreate(RESOURCE, filled(spec))));
   }
 
   @Test
@@ -169,17 +171,16 @@ final class CustomResourceTest {
     var dated = resource("{type: object, properties: {a: {type: string, format: date, x-kubernetes-validations:"
         + " [{rule: \"self > timestamp('2026-01-31T12:00:00Z')\", message: too early}]}}}");
     var object = "{apiVersion: example.com/v1, kind: Thing, metadata: {name: x, namespace: here}, a: '%s'}";
-    assertEquals("", texts(new CustomKinds().checkCreate(dated, Yaml.object(object.formatted("2026-02-01")))));
+    assertEquals("", texts(KINDS.checkCreate(dated, Yaml.object(object.formatted("2026-02-01")))));
     assertEquals("a: Invalid value: \"string\": too early",
-        texts(new CustomKinds().checkCreate(dated, Yaml.object(object.formatted("2026-01-31")))));
+        texts(KINDS.checkCreate(dated, Yaml.object(object.formatted("2026-01-31")))));
   }
 
   @Test
   void a_rule_may_compare_with_what_was() {
-    var kinds = new CustomKinds();
-    assertEquals("", texts(kinds.checkUpdate(RESOURCE, "", filled("{when: ab, size: 2}"), filled("{when: ab}"))));
+    assertEquals("", texts(KINDS.checkUpdate(RESOURCE, "", filled("{when: ab, size: 2}"), filled("{when: ab}"))));
     assertEquals("spec: Invalid value: \"object\": when cannot change",
-        texts(kinds.checkUpdate(RESOURCE, "", filled("{when: cd}"), filled("{when: ab}"))));
+        texts(KINDS.checkUpdate(RESOURCE, "", filled("{when: cd}"), filled("{when: ab}"))));
   }
 
   @Test
@@ -189,19 +190,18 @@ final class CustomResourceTest {
     var object = "{apiVersion: example.com/v1, kind: Thing, metadata: {name: x, namespace: here}, a: ";
     var some = Yaml.object(object + "bc}");
     var none = Yaml.object(object + "null}");
-    assertEquals("", texts(new CustomKinds().checkUpdate(nullable, "", none, some)));
-    assertEquals("", texts(new CustomKinds().checkUpdate(nullable, "", some, none)));
+    assertEquals("", texts(KINDS.checkUpdate(nullable, "", none, some)));
+    assertEquals("", texts(KINDS.checkUpdate(nullable, "", some, none)));
   }
 
   @Test
   void what_a_stricter_schema_would_refuse_today_may_stay_as_it_is() {
-    var kinds = new CustomKinds();
     var old = filled("{when: A1, size: 7}");
-    assertEquals(2, kinds.checkCreate(RESOURCE, old).size());
+    assertEquals(2, KINDS.checkCreate(RESOURCE, old).size());
     var labelled = old.deepCopy();
     labelled.withObjectProperty("metadata").putObject("labels").put("a", "b");
-    assertEquals("", texts(kinds.checkUpdate(RESOURCE, "", labelled, old)));
-    assertEquals("", texts(kinds.checkUpdate(RESOURCE, "", filled("{when: A1, size: 2}"), filled("{when: A1}"))));
+    assertEquals("", texts(KINDS.checkUpdate(RESOURCE, "", labelled, old)));
+    assertEquals("", texts(KINDS.checkUpdate(RESOURCE, "", filled("{when: A1, size: 2}"), filled("{when: A1}"))));
   }
 
   @Test
@@ -210,9 +210,9 @@ final class CustomResourceTest {
         + " x-kubernetes-validations: [{rule: 'self.size() > 1', message: too short}]}}}}");
     var object = "{apiVersion: example.com/v1, kind: Thing, metadata: {name: x, namespace: here%s}, a: [%s]}";
     var old = Yaml.object(object.formatted("", "b"));
-    assertEquals("", texts(new CustomKinds().checkUpdate(
+    assertEquals("", texts(KINDS.checkUpdate(
         stricter, "", Yaml.object(object.formatted(", labels: {l: m}", "b")), old)));
-    assertEquals("a[0]: Invalid value: \"string\": too short", texts(new CustomKinds().checkUpdate(
+    assertEquals("a[0]: Invalid value: \"string\": too short", texts(KINDS.checkUpdate(
         stricter, "", Yaml.object(object.formatted("", "b, cd")), old)));
   }
 
@@ -251,8 +251,8 @@ final class CustomResourceTest {
     var old = Yaml.object("{apiVersion: example.com/v1, kind: Thing, metadata: {name: x, namespace: here}}");
     var held = old.deepCopy();
     held.withObjectProperty("metadata").putArray("finalizers").add("resources-finalizer.example.com");
-    assertEquals("", texts(new CustomKinds().checkCreate(plain, held)));
-    assertEquals("", texts(new CustomKinds().checkUpdate(plain, "", held, old)));
+    assertEquals("", texts(KINDS.checkCreate(plain, held)));
+    assertEquals("", texts(KINDS.checkUpdate(plain, "", held, old)));
   }
 
   @Test
@@ -278,7 +278,7 @@ final class CustomResourceTest {
   void an_embedded_object_has_a_valid_type_and_metadata(String members, String error) {
     var holder = resource("{type: object, properties: {e: {type: object, x-kubernetes-embedded-resource: true,"
         + " x-kubernetes-preserve-unknown-fields: true}}}");
-    var errors = texts(new CustomKinds().checkCreate(holder, Yaml.object(
+    var errors = texts(KINDS.checkCreate(holder, Yaml.object(
         "{apiVersion: example.com/v1, kind: Thing, metadata: {name: x, namespace: here}, e: {" + members + "}}")));
     assertTrue(error.isEmpty() ? errors.isEmpty() : errors.startsWith(error), errors);
   }

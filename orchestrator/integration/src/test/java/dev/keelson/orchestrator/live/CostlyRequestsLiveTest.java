@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.fixture.Patience;
@@ -21,14 +23,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** Requests that are small, but whose processing would take much memory. */
 final class CostlyRequestsLiveTest {
   private static final ResourceType THINGS = new ResourceType("example.com", "v1", "things", "Thing");
+  private static final ResourceType DEFINITIONS =
+      new ResourceType("apiextensions.k8s.io", "v1", "customresourcedefinitions", "CustomResourceDefinition");
 
   private static LiveApi api;
 
   @BeforeAll
   static void start(@TempDir Path directory) {
     api = LiveApi.start(directory);
-    api.admin().create(
-        new ResourceType("apiextensions.k8s.io", "v1", "customresourcedefinitions", "CustomResourceDefinition"), "",
+    api.admin().create(DEFINITIONS, "",
         Yaml.object("""
             metadata: {name: things.example.com}
             spec:
@@ -42,7 +45,7 @@ final class CostlyRequestsLiveTest {
                 schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {
                   filled: {type: array, items: {type: object, properties: {text: {type: string, default: %s}}}},
                   texts: {type: array, items: {type: string}},
-                  matched: {type: string, pattern: '((a{1000}){1000}){1000}'}}}}}}
+                  matched: {type: string, pattern: a}}}}}}
             """.formatted("x".repeat(10_000))));
     var patience = new Patience();
     while (!api.admin().read("/apis").toString().contains("example.com")) {
@@ -82,9 +85,10 @@ final class CostlyRequestsLiveTest {
 
   @Test
   void a_pattern_with_huge_nested_repetitions_is_not_compiled() {
-    var thing = Yaml.object("{metadata: {name: a}, spec: {matched: a}}");
+    var definition = api.admin().get(DEFINITIONS, ObjectKey.of("things.example.com"));
+    ((ObjectNode) definition.findPath("matched")).put("pattern", "((a{1000}){1000}){1000}");
 
-    assertEquals(Reason.INVALID,
-        assertThrows(Refusal.class, () -> api.admin().create(THINGS, "default", thing)).reason());
+    assertTrue(assertThrows(Refusal.class, () -> api.admin().update(DEFINITIONS, definition)).text()
+        .contains("expression too large"));
   }
 }

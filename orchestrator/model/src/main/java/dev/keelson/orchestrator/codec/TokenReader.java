@@ -32,6 +32,9 @@ final class TokenReader {
   private final ScalarReader scalars;
   private int structItems;
 
+  /** The number of {@link Unions} around the current token. In them, Go drops unknown fields without a warning. */
+  private int unions;
+
   TokenReader(JsonParser tokens, Findings findings) {
     this.tokens = tokens;
     this.findings = findings;
@@ -71,17 +74,26 @@ final class TokenReader {
 
   private JsonNode field(StructShape struct, int position) throws IOException {
     var shape = struct.fields().get(position).shape();
-    if (shape instanceof AnyShape && tokens.currentToken() == JsonToken.START_OBJECT
-        && Unions.holdsSchema(struct.goType(position))) {
-      return struct(struct);
+    var token = tokens.currentToken();
+    if (shape instanceof AnyShape && token == JsonToken.START_OBJECT && Unions.holdsSchema(struct.goType(position))) {
+      unions++;
+      var schema = struct(struct);
+      unions--;
+      return schema;
+    }
+    if (shape instanceof AnyShape && !token.isBoolean() && token != JsonToken.VALUE_NULL
+        && Unions.holdsBoolean(struct.goType(position))) {
+      findings.error("boolean or JSON schema expected");
     }
     return value(shape, struct, position, 0);
   }
 
   private void unknown(String name) throws IOException {
-    path.key(name);
-    findings.unknown(path.text());
-    path.leave();
+    if (unions == 0) {
+      path.key(name);
+      findings.unknown(path.text());
+      path.leave();
+    }
     tokens.skipChildren();
   }
 

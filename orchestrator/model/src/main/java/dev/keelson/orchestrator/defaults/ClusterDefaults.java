@@ -110,8 +110,10 @@ public final class ClusterDefaults {
         Fill.text(names, "listKind", kind + "List");
       }
     });
+    if (!spec.hasNonNull("conversion")) {
+      spec.putObject("conversion").put("strategy", "None");
+    }
     var conversion = Fill.struct(spec, "conversion");
-    Fill.text(conversion, "strategy", "None");
     Fill.in(conversion, "webhook", webhook -> Fill.in(webhook, "clientConfig", client ->
         Fill.in(client, "service", service -> Fill.number(service, "port", 443))));
   }

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.custom.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Metadata;
 import dev.keelson.orchestrator.status.FieldError;
@@ -15,17 +16,19 @@ final class Embedded {
   private Embedded() {}
 
   /** @param prefix of its members' paths */
-  static void check(String prefix, JsonNode object, List<FieldError> errors) {
-    text(prefix + "apiVersion", object.path("apiVersion"), Embedded::apiVersion).ifPresent(errors::add);
-    text(prefix + "kind", object.path("kind"), Embedded::kind).ifPresent(errors::add);
+  static void check(String prefix, JsonNode object, List<FieldError> errors, Release release) {
+    var required = release.atLeast(Release.V1_34) ? "" : "must not be empty";
+    text(prefix + "apiVersion", object.path("apiVersion"), required, Embedded::apiVersion).ifPresent(errors::add);
+    text(prefix + "kind", object.path("kind"), required, Embedded::kind).ifPresent(errors::add);
     if (object.path("metadata").isObject()) {
       Metadata.embedded(FieldValue.of(object, errors).at(prefix + "metadata").with(object.path("metadata")));
     }
   }
 
-  private static Optional<FieldError> text(String path, JsonNode value, Function<String, Optional<String>> problem) {
+  private static Optional<FieldError> text(
+      String path, JsonNode value, String required, Function<String, Optional<String>> problem) {
     if (value.isMissingNode() || value.isNull()) {
-      return Optional.of(FieldError.required(path, "must not be empty"));
+      return Optional.of(FieldError.required(path, required));
     }
     if (!value.isTextual()) {
       return Optional.of(FieldError.invalid(path, value, "must be a string"));

@@ -1,8 +1,10 @@
 package dev.keelson.orchestrator.custom.validation;
 
 import dev.keelson.gotext.GoDuration;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.IpSyntax;
+import dev.keelson.orchestrator.value.Names;
 import dev.keelson.orchestrator.value.Times;
 import dev.keelson.orchestrator.value.Url;
 import java.time.LocalDate;
@@ -21,7 +23,15 @@ final class Formats {
 
   private Formats() {}
 
-  static boolean accepts(String format, String text) {
+  /** Kubernetes added these in 1.34, and checks them once no server of the cluster can be older. */
+  static boolean isName(String format, Release release) {
+    return release.atLeast(Release.V1_35) && (format.equals("k8s-short-name") || format.equals("k8s-long-name"));
+  }
+
+  static boolean accepts(String format, String text, Release release) {
+    if (isName(format, release)) {
+      return (format.equals("k8s-short-name") ? Names.label(text) : Names.subdomain(text)).isEmpty();
+    }
     return switch (format) {
       case "date-time", "datetime" -> isTime(text);
       case "date" -> isDate(text);

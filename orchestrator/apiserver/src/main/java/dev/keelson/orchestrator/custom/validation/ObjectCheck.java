@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.custom.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +18,8 @@ public final class ObjectCheck {
   private final Optional<ObjectRules> rules;
 
   /** @param schema JSONSchemaProps */
-  public ObjectCheck(JsonNode schema) {
-    this.form = new SchemaCheck(schema);
+  public ObjectCheck(JsonNode schema, Release release) {
+    this.form = new SchemaCheck(schema, release);
     this.rules = ObjectRules.any(schema) ? Optional.of(new ObjectRules(schema)) : Optional.empty();
   }
 

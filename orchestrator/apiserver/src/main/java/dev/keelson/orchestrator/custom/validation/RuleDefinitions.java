@@ -36,6 +36,8 @@ final class RuleDefinitions {
   private final List<FieldError> errors = new ArrayList<>();
   private final List<Costly> costly = new ArrayList<>();
   private final Language libraries;
+  private final List<FieldError> found;
+  private final Release release;
   private long total;
 
   private record Costly(String path, long cost) {}
@@ -54,16 +56,24 @@ final class RuleDefinitions {
     }
   }
 
-  private RuleDefinitions(Release release) {
-    libraries = new Language(Map.of(), release);
+  private RuleDefinitions(List<FieldError> found, List<String> stored, Release release) {
+    this.libraries = new Language(Map.of(), release).keeping(stored);
+    this.found = found;
+    this.release = release;
   }
 
-  /** What is wrong with the rules of a schema that is structural. */
-  static List<FieldError> errors(String path, JsonNode schema, Release release) {
+  /**
+   * What is wrong with the rules of a schema that is structural.
+   *
+   * @param found errors of its keywords; the rules at and above them are not compiled
+   * @param stored expressions that the old definition has
+   */
+  static List<FieldError> errors(
+      String path, JsonNode schema, List<FieldError> found, List<String> stored, Release release) {
     if (!ObjectRules.any(schema)) {
       return List.of();
     }
-    var definitions = new RuleDefinitions(release);
+    var definitions = new RuleDefinitions(found, stored, release);
     definitions.node(new Place(path, Optional.of(1L), true, ""), schema);
     definitions.checkTotalCost(path);
     return definitions.errors;
@@ -81,7 +91,8 @@ final class RuleDefinitions {
       boolean keyed = schema.path("x-kubernetes-list-type").asText().equals("map");
       node(place.inner(".items", items, limit(schema, "maxItems"), keyed), items);
     }
-    if (!schema.path(RULES).isEmpty()) {
+    if (!schema.path(RULES).isEmpty()
+        && found.stream().noneMatch(error -> error.path().startsWith(place.path() + "."))) {
       SchemaTypes.of("selfType", schema, place.whole()).ifPresentOrElse(
           type -> rules(place, schema.path(RULES), type),
           () -> errors.add(new FieldError(place.path() + "." + RULES, "InternalError",
@@ -101,25 +112,23 @@ final class RuleDefinitions {
       var path = place.path() + "." + RULES + "[" + i + "]";
       var fitting = rule.path("optionalOldSelf").asBoolean()
           ? language.with(Map.of(OLD, type.optional())) : language;
-      if (RuleTexts.check(path, rule, errors)) {
-        rule(place, path, rule, fitting, type);
-      }
+      rule(place, path, rule, fitting, type);
     }
   }
 
   private void rule(Place place, String path, JsonNode rule, Language language, Declared type) {
     var outline = outline(path + ".rule", rule, "rule", "bool", language);
+    boolean transition = outline.filter(compiled -> compiled.uses(OLD)).isPresent();
+    if (!transition && rule.has("optionalOldSelf")) {
+      errors.add(FieldError.invalid(path + ".optionalOldSelf", rule.path("optionalOldSelf"),
+          "may not be set if oldSelf is not used in rule"));
+    }
     if (outline.isEmpty()) {
       return;
     }
     long times = place.times().orElse(SchemaTypes.REQUEST_MAX / (type.least() + 1));
     checkCost(path + ".rule", "estimated rule cost", LongMath.saturatedMultiply(outline.get().cost(type), times));
-    if (!outline.get().uses(OLD)) {
-      if (rule.has("optionalOldSelf")) {
-        errors.add(FieldError.invalid(path + ".optionalOldSelf", rule.path("optionalOldSelf"),
-            "may not be set if oldSelf is not used in rule"));
-      }
-    } else if (!place.loose().isEmpty()) {
+    if (transition && !place.loose().isEmpty()) {
       errors.add(FieldError.invalid(path + ".rule", rule.path("rule"),
           "oldSelf cannot be used on the uncorrelatable portion of the schema within " + place.loose()));
     }
@@ -137,9 +146,9 @@ final class RuleDefinitions {
         return Optional.of(outline);
       }
       errors.add(RuleTexts.invalid(path, rule, subject.isEmpty()
-          ? "cel expression must evaluate to a bool" : subject + "must evaluate to a " + type));
+          ? "cel expression must evaluate to a bool" : subject + "must evaluate to a " + type, release));
     } catch (BadExpression wrong) {
-      errors.add(RuleTexts.invalid(path, rule, subject + "compilation failed: " + wrong.text()));
+      errors.add(RuleTexts.invalid(path, rule, subject + "compilation failed: " + wrong.text(), release));
     }
     return Optional.empty();
   }

@@ -2,8 +2,10 @@ package dev.keelson.orchestrator.custom.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.status.FieldError;
-import java.util.List;
+import dev.keelson.orchestrator.value.InvalidValue;
 import java.util.Set;
 
 /** Checks the fields of a rule (ValidationRule) before it is compiled. */
@@ -13,37 +15,60 @@ final class RuleTexts {
 
   private RuleTexts() {}
 
-  /** Returns whether all is well. */
-  static boolean check(String path, JsonNode rule, List<FieldError> errors) {
-    int before = errors.size();
-    var expression = rule.path("rule").asText().strip();
-    var message = rule.path("message").asText("");
+  /** The schema is the one that has the rule. */
+  static void check(FieldValue rule, FieldValue schema) {
+    var expression = rule.at("rule").text().strip();
+    var message = rule.at("message");
     if (expression.isEmpty()) {
-      errors.add(FieldError.required(path + ".rule", "rule is not specified"));
-    } else if (!message.isEmpty() && message.isBlank()) {
-      errors.add(FieldError.invalid(path + ".message", message, "message must be non-empty if specified"));
-    } else if (hasBreaks(message.strip())) {
-      errors.add(FieldError.invalid(path + ".message", rule.path("message"), "message must not contain line breaks"));
-    } else if (hasBreaks(expression) && message.isEmpty()) {
-      errors.add(FieldError.required(path + ".message", "message must be specified if rule contains line breaks"));
+      rule.at("rule").required("rule is not specified");
+    } else if (isOnlySpace(message)) {
+      message.invalid(subject(rule, "message") + "must be non-empty if specified");
+    } else if (hasBreaks(message.text().strip())) {
+      message.invalid(subject(rule, "message") + "must not contain line breaks");
+    } else if (hasBreaks(expression) && message.blank()) {
+      message.required("message must be specified if rule contains line breaks");
     }
-    var spoken = rule.path("messageExpression").asText("");
-    if (!spoken.isEmpty() && spoken.isBlank()) {
-      errors.add(FieldError.required(
-          path + ".messageExpression", "messageExpression must be non-empty if specified"));
+    if (isOnlySpace(rule.at("messageExpression"))) {
+      rule.at("messageExpression").required("messageExpression must be non-empty if specified");
     }
-    if (rule.hasNonNull("reason") && !REASONS.contains(rule.path("reason").asText())) {
-      errors.add(FieldError.notSupported(path + ".reason", rule.path("reason").asText(), REASONS));
+    if (rule.at("reason").present() && !REASONS.contains(rule.at("reason").text())) {
+      rule.at("reason").unsupported(REASONS);
     }
-    return errors.size() == before;
+    fieldPath(rule.at("fieldPath"), schema);
+  }
+
+  private static void fieldPath(FieldValue path, FieldValue schema) {
+    var subject = subject(path, "fieldPath");
+    if (isOnlySpace(path)) {
+      path.invalid(subject + "must be non-empty if specified");
+    }
+    if (hasBreaks(path.text())) {
+      path.invalid(subject + "must not contain line breaks");
+    }
+    try {
+      var _ = FieldPaths.resolve(path.text(), schema.node(), true);
+    } catch (InvalidValue _) {
+      path.invalid(subject + "must be a valid path");
+    }
+  }
+
+  private static String subject(FieldValue value, String field) {
+    return value.release().atLeast(Release.V1_34) ? "" : field + " ";
+  }
+
+  private static boolean isOnlySpace(FieldValue text) {
+    return !text.blank() && text.text().isBlank();
   }
 
   private static boolean hasBreaks(String text) {
     return text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0;
   }
 
-  /** Kubernetes shows the whole rule, as Go prints it. */
-  static FieldError invalid(String path, JsonNode rule, String detail) {
+  /** Kubernetes shows the whole rule: as JSON since 1.34, and before that as Go prints it. */
+  static FieldError invalid(String path, JsonNode rule, String detail, Release release) {
+    if (release.atLeast(Release.V1_34)) {
+      return FieldError.invalid(path, rule, detail);
+    }
     var printed = "Rule:" + text(rule, "rule") + ", Message:" + text(rule, "message")
         + ", MessageExpression:" + text(rule, "messageExpression")
         + ", Reason:" + pointer(rule, "reason", "apiextensions.FieldValueErrorReason")

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.custom.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.ArrayList;
@@ -10,10 +11,13 @@ import java.util.List;
 /** Validates values against one schema. Immutable except for cached patterns; any thread. */
 public final class SchemaCheck {
   private final JsonNode schema;
-  private final Texts texts = new Texts();
+  private final Texts texts;
+  private final Release release;
 
   /** @param schema JSONSchemaProps */
-  public SchemaCheck(JsonNode schema) {
+  public SchemaCheck(JsonNode schema, Release release) {
+    this.release = release;
+    this.texts = new Texts(release);
     this.schema = schema;
   }
 
@@ -61,7 +65,7 @@ public final class SchemaCheck {
       }
     }
     if (schema.path("x-kubernetes-embedded-resource").asBoolean()) {
-      Embedded.check(prefix, object, errors);
+      Embedded.check(prefix, object, errors, release);
     }
     var properties = schema.path("properties");
     var others = schema.path("additionalProperties");

@@ -1,102 +1,181 @@
 package dev.keelson.orchestrator.custom.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.release.Release;
-import dev.keelson.orchestrator.status.FieldError;
-import dev.keelson.orchestrator.value.Trees;
-import java.util.ArrayList;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.google.re2j.PatternSyntaxException;
+import dev.keelson.orchestrator.cel.Patterns;
+import dev.keelson.orchestrator.rules.check.FieldValue;
 import java.util.List;
 import java.util.Set;
 
-/** Checks that a definition's schema is structural: every value has a type, so that unknown fields can be pruned. */
-public final class Structure {
-  private static final Set<String> TYPES = Set.of("array", "boolean", "integer", "number", "object", "string");
+/**
+ * Checks that a schema is structural (KEP-2335): every value has one type, which no {@code allOf}, {@code anyOf},
+ * {@code oneOf} or {@code not} changes, so that unknown fields can be pruned.
+ */
+final class Structure {
+  static final String EMBEDDED = "x-kubernetes-embedded-resource";
+  static final String OPEN = "x-kubernetes-preserve-unknown-fields";
+  static final List<String> RESOURCE_FIELDS = List.of("apiVersion", "kind", "metadata");
+  private static final String INT_OR_STRING = "x-kubernetes-int-or-string";
 
-  private final List<FieldError> errors = new ArrayList<>();
+  /** Keywords that combined schemas must not have, by how the error describes their absence. */
+  private static final List<String> EMPTY =
+      List.of("type", "title", "description", "x-kubernetes-list-map-keys", "x-kubernetes-validations");
+  private static final List<String> FALSE = List.of("nullable", OPEN, EMBEDDED, INT_OR_STRING);
+  private static final List<String> UNDEFINED = List.of("default", "x-kubernetes-list-type", "x-kubernetes-map-type");
+
+  private static final Set<String> METADATA_KEYWORDS =
+      Set.of("type", "default", "properties", "example", "externalDocs");
+
+  /** The only {@code anyOf} that may name types. */
+  private static final JsonNode INTEGER_OR_STRING = types("integer", "string");
 
   private Structure() {}
 
-  /**
-   * What is wrong with the schemas of all versions. Rules that are stored are not judged again: the server may be
-   * stricter now, and definitions must still be worked with.
-   *
-   * @param old missing when the definition is new
-   */
-  public static List<FieldError> errors(JsonNode definition, JsonNode old, Release release) {
-    var structure = new Structure();
-    var versions = definition.path("spec").path("versions");
-    for (int i = 0; i < versions.size(); i++) {
-      var schema = versions.get(i).path("schema").path("openAPIV3Schema");
-      if (schema.isObject()) {
-        var path = "spec.versions[" + i + "].schema.openAPIV3Schema";
-        int before = structure.errors.size();
-        structure.root(path, schema);
-        if (structure.errors.size() == before && !isStored(schema, old)) {
-          structure.errors.addAll(RuleDefinitions.errors(path, schema, release));
-        }
+  private static JsonNode types(String first, String second) {
+    var types = JsonNodeFactory.instance.arrayNode();
+    List.of(first, second).forEach(type -> types.addObject().put("type", type));
+    return types;
+  }
+
+  static void check(FieldValue root) {
+    node(root, "at the root");
+    if (!root.at("type").blank() && !root.at("type").is("object")) {
+      root.at("type").invalid("must be object at the root");
+    }
+    if (root.at("additionalProperties").present()) {
+      root.at("additionalProperties").forbidden("must not be used at the root");
+    }
+    if (!root.at(EMBEDDED).flag()) {
+      resourceFields(root);
+    }
+    var metadata = root.at("properties").key("metadata");
+    if (!METADATA_KEYWORDS.containsAll(metadata.keys())
+        || !Set.of("name", "generateName").containsAll(metadata.at("properties").keys())) {
+      metadata.forbidden(
+          "must not specify anything other than name and generateName, but metadata is implicitly specified");
+    }
+    Subschemas.combined(root).forEach(constraint -> declared(constraint, root));
+  }
+
+  /** Reports a missing or different type. */
+  static void requireType(FieldValue schema, String type, String reason) {
+    if (schema.at("type").blank()) {
+      schema.at("type").required("must be " + type + " if " + reason);
+    } else if (!schema.at("type").is(type)) {
+      schema.at("type").invalid("must be " + type + " if " + reason);
+    }
+  }
+
+  private static void node(FieldValue schema, String where) {
+    if (schema.at(EMBEDDED).flag()) {
+      embedded(schema);
+    } else if (schema.at("type").blank() && !schema.at(INT_OR_STRING).flag() && !schema.at(OPEN).flag()) {
+      schema.at("type").required("must not be empty " + where);
+    }
+    for (var keyword : List.of(OPEN, EMBEDDED)) {
+      if (schema.at(INT_OR_STRING).flag() && schema.at(keyword).flag()) {
+        schema.at(keyword).invalid("must be false if " + INT_OR_STRING + " is true");
       }
     }
-    return structure.errors;
-  }
-
-  private static boolean isStored(JsonNode schema, JsonNode old) {
-    return old.path("spec").path("versions").valueStream()
-        .anyMatch(version -> Trees.same(version.path("schema").path("openAPIV3Schema"), schema));
-  }
-
-  private void root(String path, JsonNode schema) {
-    var type = schema.path("type").asText();
-    if (type.isEmpty()) {
-      errors.add(FieldError.required(path + ".type", "must not be empty at the root"));
-    } else if (!type.equals("object")) {
-      errors.add(FieldError.invalid(path + ".type", type, "must be object at the root"));
+    constraints(schema, true, true);
+    schema.at("properties").entries().forEach(property -> node(property, "for specified object fields"));
+    if (schema.at("additionalProperties").node().isObject()) {
+      node(schema.at("additionalProperties"), "for specified object fields");
     }
-    node(path, schema);
-  }
-
-  private void node(String path, JsonNode schema) {
-    var type = schema.path("type").asText();
-    if (!type.isEmpty() && !TYPES.contains(type)) {
-      errors.add(FieldError.notSupported(path + ".type", type, TYPES));
-    }
-    if (schema.path("uniqueItems").asBoolean()) {
-      errors.add(FieldError.forbidden(path + ".uniqueItems",
-          "uniqueItems cannot be set to true since the runtime complexity becomes quadratic"));
-    }
-    if (!schema.path("$ref").asText("").isEmpty()) {
-      errors.add(FieldError.forbidden(path + ".$ref", "$ref is not supported"));
-    }
-    if (schema.has("properties") && schema.path("additionalProperties").isObject()) {
-      errors.add(FieldError.forbidden(path + ".additionalProperties",
-          "additionalProperties and properties are mutual exclusive"));
-    }
-    if (schema.path("x-kubernetes-list-type").asText().equals("map")
-        && schema.path("x-kubernetes-list-map-keys").isEmpty()) {
-      errors.add(FieldError.required(path + ".x-kubernetes-list-map-keys",
-          "must not be empty if x-kubernetes-list-type is map"));
-    }
-    parts(path, schema);
-  }
-
-  private void parts(String path, JsonNode schema) {
-    schema.path("properties").properties().forEach(property ->
-        part(path + ".properties[" + property.getKey() + "]", property.getValue(), "specified object fields"));
-    if (schema.path("additionalProperties").isObject()) {
-      part(path + ".additionalProperties", schema.path("additionalProperties"), "specified object fields");
-    }
-    if (schema.path("items").isObject()) {
-      part(path + ".items", schema.path("items"), "specified array items");
-    } else if (schema.path("type").asText().equals("array")) {
-      errors.add(FieldError.required(path + ".items", "must be specified"));
+    if (schema.at("items").node().isObject()) {
+      node(schema.at("items"), "for specified array items");
+    } else if (schema.at("type").is("array")) {
+      schema.at("items").required("must be specified");
     }
   }
 
-  private void part(String path, JsonNode schema, String what) {
-    boolean free = schema.path("x-kubernetes-int-or-string").asBoolean()
-        || schema.path("x-kubernetes-preserve-unknown-fields").asBoolean();
-    if (schema.path("type").asText().isEmpty() && !free) {
-      errors.add(FieldError.required(path + ".type", "must not be empty for " + what));
+  private static void embedded(FieldValue schema) {
+    requireType(schema, "object", EMBEDDED + " is true");
+    if (schema.at("additionalProperties").present()) {
+      schema.at("additionalProperties").forbidden("must not be used if " + EMBEDDED + " is set");
     }
-    node(path, schema);
+    if (!schema.at(OPEN).flag() && schema.at("properties").blank()) {
+      schema.at("properties").required("must not be empty if " + EMBEDDED + " is true without " + OPEN);
+    }
+    resourceFields(schema);
+  }
+
+  private static void resourceFields(FieldValue schema) {
+    for (var name : RESOURCE_FIELDS) {
+      var field = schema.at("properties").key(name);
+      var type = name.equals("metadata") ? "object" : "string";
+      if (field.present() && !field.at("type").is(type)) {
+        field.at("type").invalid("must be " + type);
+      }
+    }
+  }
+
+  /**
+   * Checks the pattern and the combined schemas.
+   *
+   * @param inAnyOf whether {@code anyOf} may be {@link #INTEGER_OR_STRING}
+   * @param inAllOf whether the {@code anyOf} of the first {@code allOf} may
+   */
+  private static void constraints(FieldValue schema, boolean inAnyOf, boolean inAllOf) {
+    pattern(schema.at("pattern"));
+    if (!inAnyOf || !schema.at("anyOf").node().equals(INTEGER_OR_STRING)) {
+      schema.at("anyOf").items().forEach(inner -> constraint(inner, false));
+    }
+    var all = schema.at("allOf").items();
+    for (int i = 0; i < all.size(); i++) {
+      constraint(all.get(i), inAllOf && i == 0);
+    }
+    schema.at("oneOf").items().forEach(inner -> constraint(inner, false));
+    constraint(schema.at("not"), false);
+  }
+
+  private static void pattern(FieldValue pattern) {
+    if (pattern.blank()) {
+      return;
+    }
+    try {
+      var _ = Patterns.compile(pattern.text());
+    } catch (PatternSyntaxException wrong) {
+      pattern.invalid("must be a valid regular expression, but isn't: " + wrong.getMessage());
+    }
+  }
+
+  private static void constraint(FieldValue schema, boolean mayNameTypes) {
+    if (!schema.node().isObject()) {
+      return;
+    }
+    EMPTY.stream().map(schema::at).filter(value -> !value.blank()).forEach(value -> forbid(value, "empty"));
+    FALSE.stream().map(schema::at).filter(FieldValue::flag).forEach(value -> forbid(value, "false"));
+    UNDEFINED.stream().map(schema::at).filter(FieldValue::present).forEach(value -> forbid(value, "undefined"));
+    var others = schema.at("additionalProperties");
+    if (others.flag() || others.node().isObject()) {
+      forbid(others, "undefined");
+    }
+    if (schema.at("properties").key("metadata").present()) {
+      schema.at("properties").key("metadata").forbidden("must not be specified in a nested context");
+    }
+    constraints(schema, mayNameTypes, false);
+    constraint(schema.at("items"), false);
+    schema.at("properties").entries().forEach(property -> constraint(property, false));
+  }
+
+  private static void forbid(FieldValue keyword, String absent) {
+    keyword.forbidden("must be " + absent + " to be structural");
+  }
+
+  /** What a combined schema constrains must be declared outside of it, or it would be pruned first. */
+  private static void declared(FieldValue constraint, FieldValue schema) {
+    if (!constraint.node().isObject()) {
+      return;
+    }
+    if (!schema.node().isObject()) {
+      schema.required("because it is defined in " + constraint.path());
+      return;
+    }
+    Subschemas.combined(constraint).forEach(inner -> declared(inner, schema));
+    declared(constraint.at("items"), schema.at("items"));
+    constraint.at("properties").keys()
+        .forEach(name -> declared(constraint.at("properties").key(name), schema.at("properties").key(name)));
   }
 }

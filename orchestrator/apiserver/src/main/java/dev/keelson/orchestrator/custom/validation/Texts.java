@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import dev.keelson.orchestrator.cel.Patterns;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,11 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class Texts {
   private final Map<String, Optional<Pattern>> patterns = new ConcurrentHashMap<>();
+  private final Release release;
+
+  Texts(Release release) {
+    this.release = release;
+  }
 
   void check(String path, String text, JsonNode schema, List<FieldError> errors) {
     int length = text.codePointCount(0, text.length());
@@ -33,7 +39,7 @@ final class Texts {
       errors.add(Wording.invalid(path, TextNode.valueOf(text), "should match '" + pattern + "'"));
     }
     var format = schema.path("format").asText();
-    if (!Formats.accepts(format, text)) {
+    if (!Formats.accepts(format, text, release)) {
       errors.add(Wording.type(path, text, format));
     }
   }

@@ -2,11 +2,12 @@ package dev.keelson.orchestrator.custom.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.gotext.GoQuote;
+import dev.keelson.orchestrator.release.Release;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the formats of strings in a CustomResourceDefinition that Kubernetes does not know, and so does not check. */
+/** Finds the formats in a CustomResourceDefinition that Kubernetes does not know, and so does not check. */
 public final class UnrecognizedFormats {
   /** Without hyphens, which do not matter in the name of a format. */
   private static final Set<String> KNOWN = Set.of("bsonobjectid", "uri", "email", "hostname", "ipv4", "ipv6", "cidr",
@@ -16,29 +17,40 @@ public final class UnrecognizedFormats {
   private UnrecognizedFormats() {}
 
   /** Each once, and only those that the old definition, which may be missing, does not have. */
-  public static List<String> warnings(JsonNode definition, JsonNode old) {
-    var formats = in(definition);
-    formats.removeAll(in(old));
+  public static List<String> warnings(JsonNode definition, JsonNode old, Release release) {
+    var formats = in(definition, release);
+    formats.removeAll(in(old, release));
     return formats.stream().map(format -> "unrecognized format " + GoQuote.quote(format)).toList();
   }
 
-  private static Set<String> in(JsonNode definition) {
+  private static Set<String> in(JsonNode definition, Release release) {
     var found = new LinkedHashSet<String>();
     definition.path("spec").path("versions")
-        .forEach(version -> collect(version.path("schema").path("openAPIV3Schema"), found));
+        .forEach(version -> collect(version.path("schema").path("openAPIV3Schema"), found, release));
     return found;
   }
 
-  private static void collect(JsonNode schema, Set<String> found) {
+  private static boolean isKnown(String format, String type, Release release) {
+    if (!type.equals("string") && !release.atLeast(Release.V1_36)) {
+      return true;
+    }
+    return switch (type) {
+      case "", "string" -> KNOWN.contains(format.replace("-", "")) || Formats.isName(format, release);
+      case "integer" -> format.equals("int32") || format.equals("int64");
+      case "number" -> format.equals("float") || format.equals("double");
+      default -> false;
+    };
+  }
+
+  private static void collect(JsonNode schema, Set<String> found, Release release) {
     if (!schema.isObject()) {
       return;
     }
     var format = schema.path("format").asText();
-    if (schema.path("type").asText().equals("string") && !format.isEmpty()
-        && !KNOWN.contains(format.replace("-", ""))) {
+    if (!format.isEmpty() && !isKnown(format, schema.path("type").asText(), release)) {
       found.add(format);
     }
-    schema.path("properties").forEach(inner -> collect(inner, found));
-    List.of("items", "additionalProperties").forEach(inner -> collect(schema.path(inner), found));
+    schema.path("properties").forEach(inner -> collect(inner, found, release));
+    List.of("items", "additionalProperties").forEach(inner -> collect(schema.path(inner), found, release));
   }
 }

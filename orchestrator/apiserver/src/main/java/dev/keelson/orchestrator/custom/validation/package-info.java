@@ -1,10 +1,12 @@
 /**
  * Validates custom resources against the schema of their definition, with the messages of Kubernetes' OpenAPI library.
+ * Also validates these schemas themselves.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.custom.validation.SchemaCheck}. Any thread may validate: only compiled
- * expressions and patterns are kept, in concurrent maps.
+ * <p>Enter at {@link dev.keelson.orchestrator.custom.validation.ObjectCheck} or {@link
+ * dev.keelson.orchestrator.custom.validation.DefinitionCheck}. Any thread may validate: only compiled expressions and
+ * patterns are kept, in concurrent maps.
  *
- * <p>Must not know: what a definition is, HTTP, storage.
+ * <p>Must not know: how a definition is served, HTTP, storage.
  */
 @NullMarked
 package dev.keelson.orchestrator.custom.validation;

@@ -33,6 +33,7 @@ public final class Definitions implements Observer {
   private final Schema schema;
   private final Converter converter;
   private final Cleanup cleanup;
+  private final OwnWrites writes;
   private final InstantSource clock;
   private final TreeMap<String, Known> known = new TreeMap<>();
 
@@ -50,12 +51,13 @@ public final class Definitions implements Observer {
     }
   }
 
-  public Definitions(ResourceCatalog catalog, Schema schema, Converter converter, Cleanup cleanup,
+  public Definitions(ResourceCatalog catalog, Schema schema, Converter converter, Cleanup cleanup, OwnWrites writes,
       InstantSource clock) {
     this.catalog = catalog;
     this.schema = schema;
     this.converter = converter;
     this.cleanup = cleanup;
+    this.writes = writes;
     this.clock = clock;
   }
 
@@ -105,7 +107,8 @@ public final class Definitions implements Observer {
       return definition;
     }
     try {
-      return stored().replace(withAcceptedNames, definition).orElse(definition);
+      return writes.replaceStatus(Definition.GROUP, Definition.PLURAL, withAcceptedNames, definition)
+          .orElse(definition);
     } catch (RuntimeException failed) {
       LOG.warn("Failed to establish CustomResourceDefinition {}; will retry when it changes",
           Metadata.name(definition), failed);

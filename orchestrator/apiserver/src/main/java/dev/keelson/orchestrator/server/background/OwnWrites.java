@@ -53,6 +53,18 @@ public final class OwnWrites implements ClusterObjects {
         _ -> new Desired(object, false), served.resource().has(Trait.UPSERT) ? Upsert.ALWAYS : Upsert.NEVER));
   }
 
+  /**
+   * Writes a status without admission, which may depend on what is being set up.
+   *
+   * @return empty if another write came first
+   */
+  Optional<ObjectNode> replaceStatus(String group, String plural, ObjectNode object, ObjectNode old) {
+    var served = served(group, plural);
+    var manager = new Owner(MANAGER, served.stored().version().toString(), "status");
+    pipelines.ownership().update(served.stored(), Optional.of(old), object, manager);
+    return served.objects().replace(object, old);
+  }
+
   /** What has gone meanwhile is as gone as it should be. */
   void delete(Served served, ObjectNode object) {
     var options = new DeleteOptions(

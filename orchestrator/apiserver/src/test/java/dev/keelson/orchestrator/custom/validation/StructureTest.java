@@ -24,7 +24,7 @@ final class StructureTest {
   }
 
   private static List<String> errors(JsonNode definition, JsonNode old) {
-    return Structure.errors(definition, old, Release.V1_32).stream().map(FieldError::text)
+    return DefinitionCheck.errors(definition, old, Release.V1_32).stream().map(FieldError::text)
         .map(text -> text.lines().findFirst().orElseThrow().replace(PATH, "").replace(ADVICE, "")
             .replaceFirst("apiextensions.ValidationRule\\{.*}:", "RULE:")).toList();
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.release.Release;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +15,9 @@ final class UnrecognizedFormatsTest {
         spec: {versions: [{schema: {openAPIV3Schema: {properties: {a: {type: string, format: date-time},
           b: {type: array, items: {type: string, format: int32}}, c: {type: integer, format: uint32}}}}}]}""");
     assertEquals(List.of("unrecognized format \"int32\""),
-        UnrecognizedFormats.warnings(definition, MissingNode.getInstance()));
-    assertEquals(List.of(), UnrecognizedFormats.warnings(definition, definition));
+        UnrecognizedFormats.warnings(definition, MissingNode.getInstance(), Release.V1_34));
+    assertEquals(List.of(), UnrecognizedFormats.warnings(definition, definition, Release.V1_34));
+    assertEquals(List.of("unrecognized format \"int32\"", "unrecognized format \"uint32\""),
+        UnrecognizedFormats.warnings(definition, MissingNode.getInstance(), Release.V1_36));
   }
 }

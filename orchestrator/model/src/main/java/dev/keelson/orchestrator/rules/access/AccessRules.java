@@ -21,8 +21,7 @@ public final class AccessRules {
   public static final KindRules MUTATING_POLICY = KindRules.of(MutatingPolicies::policy);
   public static final KindRules MUTATING_POLICY_BINDING = KindRules.of(MutatingPolicies::binding);
   public static final KindRules API_SERVICE = KindRules.of(Extensions::service);
-  public static final KindRules CUSTOM_RESOURCE_DEFINITION =
-      KindRules.of(Extensions::definition, Extensions::definitionChanged);
+  public static final KindRules CUSTOM_RESOURCE_DEFINITION = Definitions.RULES;
   public static final KindRules FLOW_SCHEMA = KindRules.of(Fairness::flow).status(Fairness::statusChanged);
   public static final KindRules PRIORITY_LEVEL_CONFIGURATION =
       KindRules.of(Fairness::level).status(Fairness::statusChanged);

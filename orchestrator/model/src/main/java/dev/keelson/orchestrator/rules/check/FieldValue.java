@@ -228,6 +228,11 @@ public final class FieldValue {
     add(() -> new FieldError(path(), "InternalError", "Internal error: " + detail));
   }
 
+  /** An error that was found elsewhere, whose own path is replaced by this one. */
+  public void report(FieldError error) {
+    add(() -> new FieldError(path(), error.reason(), error.body()));
+  }
+
   private void add(Supplier<FieldError> error) {
     if (errors.size() < FieldError.REPORTED_MAX) {
       errors.add(worded(error.get()));

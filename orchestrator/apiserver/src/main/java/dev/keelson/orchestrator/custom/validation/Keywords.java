@@ -1,0 +1,120 @@
+package dev.keelson.orchestrator.custom.validation;
+
+import com.google.common.base.CaseFormat;
+import dev.keelson.orchestrator.rules.check.FieldValue;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Checks that a schema has only the keywords and values of JSON Schema that Kubernetes supports. */
+final class Keywords {
+  private static final Set<String> TYPES = Set.of("array", "boolean", "integer", "number", "object", "string");
+  private static final List<String> UNSUPPORTED =
+      List.of("id", "$schema", "$ref", "patternProperties", "dependencies", "additionalItems", "definitions");
+
+  /** Other keywords at the root would relate the status to the rest of the object, which is written separately. */
+  private static final List<String> WITH_STATUS = List.of("description", "type", "format", "title", "maximum",
+      "exclusiveMaximum", "minimum", "exclusiveMinimum", "maxLength", "minLength", "pattern", "maxItems", "minItems",
+      "uniqueItems", "multipleOf", "required", "items", "properties", "externalDocs", "example", Structure.OPEN,
+      "x-kubernetes-validations");
+
+  private Keywords() {}
+
+  /**
+   * Where a schema is.
+   *
+   * @param noDefault why it cannot have a default; empty if it can
+   */
+  private record Place(boolean inResourceField, String noDefault) {}
+
+  static void check(FieldValue root) {
+    if (root.at("nullable").flag()) {
+      root.at("nullable").forbidden("nullable cannot be true at the root");
+    }
+    node(root, new Place(false, ""), true);
+  }
+
+  /** Reports only the first problem, as Kubernetes does. */
+  static void rootWithStatus(FieldValue root) {
+    var condition = " at the root of the schema if the status subresource is enabled";
+    boolean reference = List.of("id", "$schema", "$ref").stream().anyMatch(root.node()::has);
+    if (!reference && !root.at("type").blank() && !root.at("type").is("object")) {
+      root.at("type").invalid("only \"object\" is allowed as the type" + condition);
+    } else if (!WITH_STATUS.containsAll(root.keys())) {
+      var names = WITH_STATUS.stream().map(Keywords::goName).toList();
+      root.invalidWhole("only [" + String.join(" ", names) + "] fields are allowed" + condition);
+    }
+  }
+
+  private static String goName(String keyword) {
+    return keyword.startsWith("x-")
+        ? "X" + CaseFormat.LOWER_HYPHEN.to(CaseFormat.UPPER_CAMEL, keyword.replace("x-kubernetes-", ""))
+        : CaseFormat.LOWER_CAMEL.to(CaseFormat.UPPER_CAMEL, keyword);
+  }
+
+  /** Reports the first keyword that makes it pointless to ask whether the schema is structural. */
+  static void supported(FieldValue root) {
+    Subschemas.all(root).flatMap(schema -> unsupported(schema).stream()).findFirst()
+        .ifPresent(problem -> root.invalid("", problem));
+  }
+
+  private static Optional<String> unsupported(FieldValue schema) {
+    if (schema.at(Structure.OPEN).is("false")) {
+      return Optional.of("internal error: '" + Structure.OPEN + "' must be true or undefined");
+    }
+    if (!schema.at("items").items().isEmpty()) {
+      return Optional.of("OpenAPIV3Schema 'items' must be a schema, but is an array");
+    }
+    return UNSUPPORTED.stream().filter(keyword -> schema.at(keyword).present()).findFirst()
+        .map(keyword -> "OpenAPIV3Schema '" + keyword.replace("$schema", "schema") + "' is not supported");
+  }
+
+  private static void node(FieldValue schema, Place place, boolean root) {
+    values(schema);
+    ListTypes.check(schema);
+    schema.at("x-kubernetes-validations").items().forEach(rule -> RuleTexts.check(rule, schema));
+    if (schema.at("default").present() && !place.noDefault().isEmpty()) {
+      schema.at("default").forbidden("must not be set " + place.noDefault());
+    }
+    boolean embedded = schema.at(Structure.EMBEDDED).flag();
+    if (embedded && place.inResourceField()) {
+      schema.at(Structure.EMBEDDED).forbidden("must not be used inside of resource meta");
+    }
+    for (var name : schema.at("properties").keys()) {
+      var inner = (root || embedded) && Structure.RESOURCE_FIELDS.contains(name)
+          ? new Place(true, root ? "in top-level " + name : place.noDefault()) : place;
+      node(schema.at("properties").key(name), inner, false);
+    }
+    for (var inner : Subschemas.unnamed(schema)) {
+      boolean inMetadataMap = place.inResourceField() && inner.path().endsWith(".additionalProperties");
+      node(inner, inMetadataMap ? new Place(true, "inside additionalProperties applying to object metadata") : place,
+          false);
+    }
+  }
+
+  private static void values(FieldValue schema) {
+    var type = schema.at("type");
+    if (!type.blank() && !TYPES.contains(type.text())) {
+      type.unsupported(TYPES);
+    }
+    if (type.is("null")) {
+      type.forbidden("type cannot be set to null, use nullable as an alternative");
+    }
+    UNSUPPORTED.stream().filter(keyword -> !keyword.equals("$schema") && schema.at(keyword).present())
+        .forEach(keyword -> schema.at(keyword).forbidden(keyword + " is not supported"));
+    if (!schema.at("items").items().isEmpty()) {
+      schema.at("items").forbidden("items must be a schema object and not an array");
+    }
+    if (schema.at("uniqueItems").flag()) {
+      schema.at("uniqueItems")
+          .forbidden("uniqueItems cannot be set to true since the runtime complexity becomes quadratic");
+    }
+    var others = schema.at("additionalProperties");
+    if (others.present() && !others.flag() && !schema.at("properties").blank()) {
+      others.forbidden("additionalProperties and properties are mutual exclusive");
+    }
+    if (schema.at(Structure.OPEN).is("false")) {
+      schema.at(Structure.OPEN).invalid("must be true or undefined");
+    }
+  }
+}

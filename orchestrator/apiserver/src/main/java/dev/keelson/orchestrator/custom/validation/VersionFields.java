@@ -1,0 +1,113 @@
+package dev.keelson.orchestrator.custom.validation;
+
+import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.value.InvalidValue;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Checks the fields of a CustomResourceDefinition's version that point into its objects. */
+final class VersionFields {
+  private static final List<String> COLUMN_TYPES = List.of("boolean", "date", "integer", "number", "string");
+  private static final List<String> COLUMN_FORMATS =
+      List.of("byte", "date", "date-time", "double", "float", "int32", "int64", "password");
+  private static final Set<String> SELECTABLE_TYPES = Set.of("string", "boolean", "integer");
+  private static final int SELECTABLE_MAX = 8;
+
+  private VersionFields() {}
+
+  static void scale(FieldValue version) {
+    var scale = version.at("subresources", "scale");
+    if (!scale.present()) {
+      return;
+    }
+    for (var part : List.of("spec", "status")) {
+      var path = scale.at(part + "ReplicasPath");
+      if (isPath(path) && !path.text().startsWith("." + part + ".")) {
+        path.invalid("should be a json path under ." + part);
+      }
+    }
+    var selector = scale.at("labelSelectorPath");
+    if (!selector.blank() && isPath(selector)
+        && !selector.text().startsWith(".spec.") && !selector.text().startsWith(".status.")) {
+      selector.invalid("should be a json path under either .spec or .status");
+    }
+  }
+
+  /** Reports it if it is none. */
+  private static boolean isPath(FieldValue path) {
+    if (path.blank()) {
+      path.required("");
+    } else if (!path.text().startsWith(".")) {
+      path.invalid("must be a simple json path starting with .");
+    }
+    return path.text().startsWith(".");
+  }
+
+  static void columns(FieldValue version) {
+    for (var column : version.at("additionalPrinterColumns").items()) {
+      Values.requiredText(column.at("name"));
+      var type = column.at("type");
+      if (type.blank()) {
+        type.required(oneOf(COLUMN_TYPES));
+      } else if (!COLUMN_TYPES.contains(type.text())) {
+        type.invalid(oneOf(COLUMN_TYPES));
+      }
+      if (!column.at("format").blank() && !COLUMN_FORMATS.contains(column.at("format").text())) {
+        column.at("format").invalid(oneOf(COLUMN_FORMATS));
+      }
+      isPath(column.at("JSONPath").with(column.at("jsonPath").node()));
+    }
+  }
+
+  private static String oneOf(List<String> values) {
+    return "must be one of " + String.join(",", values);
+  }
+
+  static void selectable(FieldValue version) {
+    var fields = version.at("selectableFields");
+    var schema = version.at("schema", "openAPIV3Schema");
+    if (fields.blank()) {
+      return;
+    }
+    if (!schema.present()) {
+      fields.invalid("", version.path().equals("spec") ? "may only be set when validations.schema is included"
+          : "may only be set when `version.schema.openAPIV3Schema` is not included");
+      return;
+    }
+    Keywords.supported(schema);
+    var seen = new HashSet<String>();
+    for (var field : fields.items()) {
+      var path = field.at("jsonPath");
+      if (isSelectable(path, schema) && !seen.add(path.text())) {
+        path.duplicate();
+      }
+    }
+    if (seen.size() > SELECTABLE_MAX) {
+      fields.tooMany(SELECTABLE_MAX);
+    }
+  }
+
+  /** Returns whether the field exists; whatever is wrong with it is reported. */
+  private static boolean isSelectable(FieldValue path, FieldValue schema) {
+    if (path.blank()) {
+      path.required("");
+      return false;
+    }
+    try {
+      var type = FieldPaths.resolve(path.text(), schema.node(), false).path("type").asText();
+      if ((path.text() + ".").startsWith(".metadata.")) {
+        path.invalid("must not point to fields in metadata");
+      }
+      if (!SELECTABLE_TYPES.contains(type)) {
+        path.invalid("must point to a field of type string, boolean or integer. Enum string fields and strings with"
+            + " formats are allowed.");
+      }
+      return true;
+    } catch (InvalidValue wrong) {
+      path.invalid("is an invalid path: " + wrong.getMessage());
+      return false;
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package dev.keelson.orchestrator.rules.access;
+
+import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.value.Names;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Validates {@code spec.conversion} of a CustomResourceDefinition. Errors have the paths of v1beta1, as upstream. */
+final class Conversions {
+  private Conversions() {}
+
+  static void check(FieldValue conversion) {
+    var strategy = conversion.at("strategy");
+    var client = client(conversion);
+    var versions = conversion.at("conversionReviewVersions")
+        .with(conversion.at("webhook", "conversionReviewVersions").node());
+    Values.oneOf(strategy, Set.of("None", "Webhook"));
+    if (!strategy.is("Webhook")) {
+      var unused = "should not be set when strategy is not set to Webhook";
+      if (client.present()) {
+        client.forbidden(unused);
+      }
+      if (!versions.blank()) {
+        versions.forbidden(unused);
+      }
+      return;
+    }
+    if (client.present()) {
+      Webhooks.client(client);
+    } else {
+      client.required("required when strategy is set to Webhook");
+    }
+    reviewVersions(versions);
+  }
+
+  private static FieldValue client(FieldValue conversion) {
+    return conversion.at("webhookClientConfig").with(conversion.at("webhook", "clientConfig").node());
+  }
+
+  private static void reviewVersions(FieldValue versions) {
+    var seen = new HashSet<String>();
+    for (var version : versions.items()) {
+      if (seen.add(version.text())) {
+        version.invalid(Names.oldLabel(version.text()));
+      } else {
+        version.invalid("duplicate version");
+      }
+    }
+    if (seen.isEmpty()) {
+      versions.required("");
+    } else if (!seen.contains("v1") && !seen.contains("v1beta1")) {
+      versions.invalid("must include at least one of v1, v1beta1");
+    }
+  }
+
+  /** Manifests often have a placeholder that a controller replaces. It must not replace a working bundle again. */
+  static void checkCaBundle(FieldValue conversion, FieldValue old) {
+    var bundle = client(conversion).at("caBundle");
+    if (conversion.at("strategy").is("Webhook") && isPlaceholder(bundle)
+        && !isPlaceholder(client(old).at("caBundle"))) {
+      bundle.invalid("unable to load root certificates: unable to parse bytes as PEM block");
+    }
+  }
+
+  private static boolean isPlaceholder(FieldValue bundle) {
+    return !bundle.blank()
+        && !new String(Base64.getMimeDecoder().decode(bundle.text()), StandardCharsets.UTF_8).contains("-----BEGIN ");
+  }
+}
