@@ -14,7 +14,7 @@ public final class Difference {
   }
 
   private static void add(StringBuilder lines, String path, JsonNode before, JsonNode after) {
-    if (SemanticEquality.same(before, after)) {
+    if (SemanticEquality.sameWithZeros(before, after)) {
       return;
     }
     if (before.isObject() && after.isObject()) {

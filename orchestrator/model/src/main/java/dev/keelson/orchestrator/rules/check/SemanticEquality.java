@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.rules.check;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Compares two values by meaning (apimachinery's equality.Semantic): empty and absent values are equal, at any depth.
@@ -12,16 +13,25 @@ public final class SemanticEquality {
   private SemanticEquality() {}
 
   public static boolean same(JsonNode left, JsonNode right) {
-    if (empty(left) || empty(right)) {
-      return empty(left) && empty(right);
+    return same(left, right, SemanticEquality::empty);
+  }
+
+  /** False and 0 differ from an absent value. Decoding only keeps them in fields where that makes a difference. */
+  public static boolean sameWithZeros(JsonNode left, JsonNode right) {
+    return same(left, right, value -> !value.isBoolean() && !value.isNumber() && empty(value));
+  }
+
+  private static boolean same(JsonNode left, JsonNode right, Predicate<JsonNode> empty) {
+    if (empty.test(left) || empty.test(right)) {
+      return empty.test(left) && empty.test(right);
     }
     if (left.isObject() && right.isObject()) {
-      return names(left, right).stream().allMatch(name -> same(left.path(name), right.path(name)));
+      return names(left, right).stream().allMatch(name -> same(left.path(name), right.path(name), empty));
     }
     if (left.isArray() && right.isArray()) {
       var alike = left.size() == right.size();
       for (var i = 0; alike && i < left.size(); i++) {
-        alike = same(left.get(i), right.get(i));
+        alike = same(left.get(i), right.get(i), empty);
       }
       return alike;
     }

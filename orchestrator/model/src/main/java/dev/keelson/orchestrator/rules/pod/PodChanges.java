@@ -104,7 +104,8 @@ public final class PodChanges {
 
   /** With what may change put back, nothing else may differ. */
   private static void rest(FieldValue spec, FieldValue before) {
-    if (SemanticEquality.same(spec.node(), before.node()) || !(spec.node() instanceof ObjectNode changed)) {
+    if (SemanticEquality.sameWithZeros(spec.node(), before.node())
+        || !(spec.node() instanceof ObjectNode changed)) {
       return;
     }
     var munged = changed.deepCopy();
@@ -125,7 +126,7 @@ public final class PodChanges {
     if (!before.at("schedulingGates").blank()) {
       gated(spec, before, munged);
     }
-    if (!SemanticEquality.same(munged, before.node())) {
+    if (!SemanticEquality.sameWithZeros(munged, before.node())) {
       spec.forbidden(UPDATABLE + "\n" + Difference.of(before.node(), munged));
     }
   }
@@ -194,7 +195,7 @@ public final class PodChanges {
       var after = containers.items().stream().filter(container -> container.at("name").is(name)).findFirst();
       if (after.isEmpty()) {
         containers.forbidden("existing ephemeral containers \"" + name + "\" may not be removed\n");
-      } else if (!SemanticEquality.same(after.get().node(), before.node())) {
+      } else if (!SemanticEquality.sameWithZeros(after.get().node(), before.node())) {
         containers.forbidden("existing ephemeral containers \"" + name + "\" may not be changed\n"
             + Difference.of(before.node(), after.get().node()));
       }
