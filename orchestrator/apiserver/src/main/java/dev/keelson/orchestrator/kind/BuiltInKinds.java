@@ -28,7 +28,7 @@ public final class BuiltInKinds implements Kinds {
   public void defaults(Resource resource, ObjectNode object) {
     BuiltInKind.of(resource).fillIn(resource.version().version(), object);
     if (resource.kind().equals("Pod")) {
-      PodStrategy.statusDefaults(object, release);
+      PodStrategy.defaults(object, release);
     }
   }
 

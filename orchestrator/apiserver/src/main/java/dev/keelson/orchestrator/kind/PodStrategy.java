@@ -13,6 +13,7 @@ import java.util.List;
 /** The changes that the server makes when a pod or one of its subresources is written. */
 final class PodStrategy {
   private static final String OBSERVED = "observedGeneration";
+  private static final String GRACE = "terminationGracePeriodSeconds";
   private static final List<String> LISTS = List.of("containers", "initContainers");
 
   /** Admission may have added resources to containers, so the pod's own are completed again. */
@@ -46,10 +47,13 @@ final class PodStrategy {
   }
 
   /** The defaults that depend on the release. */
-  static void statusDefaults(ObjectNode pod, Release release) {
+  static void defaults(ObjectNode pod, Release release) {
     var status = pod.withObjectProperty("status");
     if (release.atLeast(Release.V1_33)) {
       addresses(status);
+      if (pod.path("spec").path(GRACE).asLong() < 0) {
+        pod.withObjectProperty("spec").put(GRACE, 1);
+      }
     } else if (status.path("phase").asText("").isEmpty()) {
       status.put("phase", "Pending");
     }

@@ -51,6 +51,8 @@ final class Warnings {
   static void ofStatus(Resource resource, ObjectNode object, Release release, Consumer<String> warnings) {
     if (release.atLeast(Release.V1_33) && (resource.kind().equals("Service") || resource.kind().equals("Ingress"))) {
       AddressWarnings.ofLoadBalancer(FieldValue.of(object, new ArrayList<>(), release), new Findings(warnings));
+    } else if (release.atLeast(Release.V1_33) && resource.kind().equals("Pod")) {
+      AddressWarnings.ofPodStatus(FieldValue.of(object, new ArrayList<>(), release), new Findings(warnings));
     }
   }
 

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.network.AddressFields;
 import dev.keelson.orchestrator.value.IpForms;
 import dev.keelson.orchestrator.value.IpNetwork;
+import java.util.stream.Stream;
 
 /** Warns of IP addresses and CIDRs that are spelled ambiguously, in any built-in kind. */
 public final class AddressWarnings {
@@ -22,6 +23,11 @@ public final class AddressWarnings {
   public static void ofLoadBalancer(FieldValue object, Findings found) {
     object.at("status", "loadBalancer", "ingress").items()
         .forEach(entry -> address(entry.with(entry.at("ip").node()), found));
+  }
+
+  public static void ofPodStatus(FieldValue pod, Findings found) {
+    Stream.of("podIPs", "hostIPs").flatMap(list -> pod.at("status", list).items().stream())
+        .forEach(entry -> address(entry.at("ip"), found));
   }
 
   private static void address(FieldValue address, Findings found) {

@@ -34,6 +34,10 @@ public final class PodWarnings {
       variables(container.at("env"), found);
     }
     PortWarnings.find(containers, found);
+    var grace = spec.at("terminationGracePeriodSeconds");
+    if (grace.number() < 0) {
+      found.add(grace, "must be >= 0; negative values are invalid and will be treated as 1");
+    }
     SchedulingWarnings.ofPods(spec, found);
   }
 

@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.subresource.Binding;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -198,6 +199,27 @@ final class PodReleasesTest {
         + "spec.containers[0].volumeMounts[0].name: Not found: \"v\"", LATEST.errors(pod));
     assertEquals("spec.volumes[0].emptyDir: Forbidden: may not specify more than 1 volume type",
         PodWrites.in(32).errors(pod));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      {runAsGroup: 1}                                  | {runAsGroup: 1, runAsUser: 0}
+      {runAsGroup: 1, allowPrivilegeEscalation: false} | {runAsGroup: 1}
+      """)
+  void an_update_cannot_add_or_remove_a_zero(String before, String after) {
+    var old = LATEST.created("containers: [{securityContext: " + before + "}]");
+    var pod = old.deepCopy();
+    pod.withObject("/spec/containers/0").set("securityContext", Yaml.node(after));
+    assertTrue(LATEST.write("", pod, old).startsWith("spec: Forbidden: pod updates may not change"));
+  }
+
+  @Test
+  void a_negative_grace_period_becomes_one_second() {
+    var old = PodWrites.in(32).created("terminationGracePeriodSeconds: -1");
+    var pod = old.deepCopy();
+    assertEquals("", LATEST.write("", pod, old));
+    assertEquals(List.of(-1, 1),
+        Stream.of(old, pod).map(each -> each.at("/spec/terminationGracePeriodSeconds").asInt()).toList());
   }
 
   @ParameterizedTest

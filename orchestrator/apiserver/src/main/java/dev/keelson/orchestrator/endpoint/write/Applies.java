@@ -78,6 +78,9 @@ public final class Applies {
     refuseUndeclared(served, desired, decoded);
     Problems.reportProblems(call, decoded, validation,
         text -> Refusals.badRequest("error strict decoding YAML: " + text));
+    if (call.release().atLeast(Release.V1_33)) {
+      RequiredKeys.fill(desired, served.resource().shape());
+    }
     boolean force = call.query().flag("force");
     return old -> {
       var before = old.map(stored -> served.fromStored(stored.deepCopy()));

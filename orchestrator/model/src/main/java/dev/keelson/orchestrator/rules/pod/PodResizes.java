@@ -63,7 +63,7 @@ public final class PodResizes {
         }
       }
     }
-    if (!SemanticEquality.same(munged, before.node())) {
+    if (!SemanticEquality.sameWithZeros(munged, before.node())) {
       spec.forbidden(ONLY_CPU_AND_MEMORY);
     }
   }
@@ -149,7 +149,12 @@ public final class PodResizes {
     if (!container.release().atLeast(Release.V1_34) && restartsFor(container).noneMatch("memory"::equals)) {
       notLower(resources.at("limits").key("memory"), old.at("resources", "limits").key("memory"));
     }
-    return SemanticEquality.same(fixed(resources), fixed(old.at("resources")))
+    var fixed = fixed(resources);
+    if (container.errorCount() > 0) {
+      // Kubernetes overlooks a list that is new. Here that is refused too, unless there are other errors to report.
+      AMOUNTS.stream().filter(list -> old.at("resources", list).blank()).forEach(fixed::putObject);
+    }
+    return SemanticEquality.same(fixed, fixed(old.at("resources")))
         && SemanticEquality.same(container.at("resizePolicy").node(), old.at("resizePolicy").node());
   }
 
@@ -172,7 +177,7 @@ public final class PodResizes {
   }
 
   /** What a resize cannot change. */
-  private static JsonNode fixed(FieldValue resources) {
+  private static ObjectNode fixed(FieldValue resources) {
     ObjectNode rest = resources.node() instanceof ObjectNode given
         ? given.deepCopy() : JsonNodeFactory.instance.objectNode();
     AMOUNTS.forEach(list -> rest.withObjectProperty(list).remove(List.of("cpu", "memory")));

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.rules.pod;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.Addresses;
@@ -77,7 +78,9 @@ final class PodStatuses {
     invalid.ifPresent(address -> list.internalError(
         "failed to check for dual stack with error:invalid IP[" + addresses.indexOf(address) + "]: " + address));
     if (invalid.isPresent() || addresses.stream().map(IpSyntax::isV6).distinct().count() < addresses.size()) {
-      list.invalid("may specify no more than one IP for each IP family");
+      var shown = JsonNodeFactory.instance.arrayNode(); // with the field name of Kubernetes' internal type
+      addresses.forEach(address -> shown.addObject().put("IP", address));
+      list.invalid(shown, "may specify no more than one IP for each IP family");
     }
   }
 
