@@ -54,11 +54,7 @@ final class ThreeNodes implements AutoCloseable {
 
   /** Whatever registry an image names, its nodes reach this one and no other. */
   static ThreeNodes up(OutsideRegistry outside) {
-    var nodes = new ThreeNodes("acceptance/target/nodes-" + ProcessHandle.current().pid(), Map.of(
-        "KEELSON_NETWORK", freeNetwork(), "KEELSON_PORT_BASE", Integer.toString(Ports.row(PORTS)),
-        "KEELSON_REGISTRIES", outside.address(), "KEELSON_OCI_RUNTIME", "crun,runc,crun"));
-    // A test run that is interrupted must not leave nodes behind, nor a mount that ./dev clean cannot remove.
-    Runtime.getRuntime().addShutdownHook(new Thread(nodes::closeIfUp));
+    var nodes = notYetUp(outside.address());
     try {
       nodes.succeeds("mkdir -p " + SMALL_DISK + " && mount -t tmpfs -o size=2g keelson-test " + SMALL_DISK);
       nodes.succeeds("for certificates in $KEELSON_RUN/node{1,2,3}/etc/ssl/certs; do mkdir -p $certificates"
@@ -69,6 +65,16 @@ final class ThreeNodes implements AutoCloseable {
       nodes.close();
       throw failed;
     }
+  }
+
+  /** For a test that runs {@code ./dev up} itself. */
+  static ThreeNodes notYetUp(String registries) {
+    var nodes = new ThreeNodes("acceptance/target/nodes-" + ProcessHandle.current().pid(), Map.of(
+        "KEELSON_NETWORK", freeNetwork(), "KEELSON_PORT_BASE", Integer.toString(Ports.row(PORTS)),
+        "KEELSON_REGISTRIES", registries, "KEELSON_OCI_RUNTIME", "crun,runc,crun"));
+    // A test run that is interrupted must not leave nodes behind, nor a mount that ./dev clean cannot remove.
+    Runtime.getRuntime().addShutdownHook(new Thread(nodes::closeIfUp));
+    return nodes;
   }
 
   /** Why this machine cannot run nodes, if it cannot. */

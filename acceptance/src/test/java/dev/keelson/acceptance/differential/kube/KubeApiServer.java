@@ -5,6 +5,7 @@ import dev.keelson.acceptance.cluster.Cluster;
 import dev.keelson.acceptance.cluster.Ports;
 import dev.keelson.acceptance.cluster.Program;
 import dev.keelson.acceptance.cluster.ServerProcess;
+import dev.keelson.acceptance.cluster.Upstream;
 import dev.keelson.acceptance.kube.ApiProcess;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import java.io.IOException;
@@ -46,9 +47,8 @@ final class KubeApiServer implements AutoCloseable {
     Await.until("kube-apiserver is ready", READY_LIMIT, process::tail, () -> player.get("/readyz").isSuccess());
   }
 
-  /** scripts/tests.sh sets the variable. */
   static Optional<Path> program() {
-    return Optional.ofNullable(System.getenv("KEELSON_TEST_KUBE_APISERVER")).map(Path::of).filter(Files::isExecutable);
+    return Upstream.program("kube-apiserver");
   }
 
   List<Answer> play(Episode episode) {
