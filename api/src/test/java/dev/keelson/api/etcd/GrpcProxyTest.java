@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import dev.keelson.api.etcd.answer.EtcdError;
+import dev.keelson.api.etcd.client.ResponseBudget;
 import dev.keelson.api.etcd.config.ConfigException;
 import dev.keelson.api.etcd.grpcproxy.GrpcProxy;
 import dev.keelson.api.proto.etcd.ClusterGrpc;
@@ -34,7 +35,12 @@ import dev.keelson.api.proto.lock.LockRequest;
 import dev.keelson.api.proto.lock.UnlockRequest;
 import dev.keelson.api.proto.mvcc.KeyValue;
 import dev.keelson.serving.lifecycle.Closer;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.BlockingClientCall;
@@ -44,6 +50,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -174,6 +181,55 @@ class GrpcProxyTest {
   }
 
   @Test
+  void watchers_are_limited_on_each_stream_and_in_total() throws Exception {
+    var small = PARTS.add(GrpcProxy.start(List.of("start", "--listen-addr=127.0.0.1:0", "--endpoints=" + member.url()),
+        18 << 10));
+    var line = connect(small.address());
+    var first = watch(line, "n", 0);
+    assertEquals("", addWatcher(first));
+    assertTrue(addWatcher(first).contains("too many watchers on this stream (at most 2,"));
+    var second = watch(line, "n", 0);
+    var third = watch(line, "n", 0);
+    assertTrue(addWatcher(second).contains("too many watchers in total (at most 4,"));
+
+    cancel(third);
+    assertEquals("", addWatcher(second));
+    first.cancel("frees its watchers", null);
+    while (!addWatcher(third).isEmpty()) {
+      Thread.onSpinWait();
+    }
+    assertEquals("", addWatcher(third));
+  }
+
+  @Test
+  void responses_are_limited_together() throws Exception {
+    long revision = put(direct, "large", "v".repeat(200_000));
+    var limited = ClientInterceptors.intercept(direct.getChannel(), new ResponseBudget(300_000, "full"));
+    var reader = KVGrpc.newBlockingStub(limited);
+    var received = new CountDownLatch(2);
+    var holder = limited.newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
+    holder.start(new ClientCall.Listener<>() {
+      @Override
+      public void onMessage(WatchResponse response) {
+        received.countDown();
+      }
+    }, new Metadata());
+    holder.request(2);
+    holder.sendMessage(WatchRequest.newBuilder()
+        .setCreateRequest(WatchCreateRequest.newBuilder().setKey(bytes("large")).setStartRevision(revision)).build());
+    received.await();
+
+    var refused = assertThrows(StatusRuntimeException.class, () -> reader.range(key("large").build())).getStatus();
+    assertEquals(Status.Code.RESOURCE_EXHAUSTED, refused.getCode());
+    assertEquals("full", refused.getDescription());
+    holder.request(1);
+    for (int i = 0; i < 3; i++) {
+      assertEquals(1, reader.range(key("large").build()).getCount());
+    }
+    holder.cancel("done", null);
+  }
+
+  @Test
   void a_watch_of_compacted_revisions_is_cancelled() throws Exception {
     long first = put(kv, "o", "1");
     long last = put(kv, "o", "2");
@@ -234,6 +290,13 @@ class GrpcProxyTest {
         .setCreateRequest(WatchCreateRequest.newBuilder().setKey(bytes(key)).setStartRevision(start)).build()));
     assertTrue(requireNonNull(watch.read()).getCreated());
     return watch;
+  }
+
+  /** Returns why it was refused, or an empty text. */
+  private static String addWatcher(BlockingClientCall<WatchRequest, WatchResponse> watch) throws Exception {
+    assertTrue(watch.write(
+        WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder().setKey(bytes("n"))).build()));
+    return requireNonNull(watch.read()).getCancelReason();
   }
 
   private static void cancel(BlockingClientCall<WatchRequest, WatchResponse> watch) throws Exception {

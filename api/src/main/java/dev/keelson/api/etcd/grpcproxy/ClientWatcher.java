@@ -69,7 +69,7 @@ final class ClientWatcher {
   void cancelled(WatchResponse response) {
     detach();
     if (!created) {
-      session.refuse(response);
+      session.refuse(this, response);
     } else if (response.getCreated()) { // typically, the token has expired; clients resume with a new one
       session.end(Status.UNAVAILABLE.withDescription(
           "grpc-proxy: failed to resume the watch: " + response.getCancelReason()));

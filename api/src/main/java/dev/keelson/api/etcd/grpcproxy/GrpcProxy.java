@@ -5,6 +5,7 @@ import dev.keelson.api.etcd.call.Readers;
 import dev.keelson.api.etcd.call.Unary;
 import dev.keelson.api.etcd.call.Verb;
 import dev.keelson.api.etcd.client.MemberChannels;
+import dev.keelson.api.etcd.client.ResponseBudget;
 import dev.keelson.api.etcd.config.ConfigException;
 import dev.keelson.api.etcd.config.RemoteSettings;
 import dev.keelson.api.etcd.metrics.GrpcMetrics;
@@ -55,6 +56,9 @@ public final class GrpcProxy implements AutoCloseable {
   private static final Duration CONNECT_WAIT = Duration.ofSeconds(2);
   /** A response is in memory several times while it is converted. */
   private static final int RESPONSE_HEAP_SHARE = 8;
+  /** Responses arrive in direct memory, as they leave in it, so the same total fits. */
+  private static final long RESPONSES_BYTES_MAX = HttpServerLimits.DEFAULT.totals().unreadBytesMax();
+  private static final int WATCHERS_HEAP_SHARE = 4;
   private static final int PAGE_THREADS = 2;
   private static final int PAGES_WAITING_MAX = 64;
 
@@ -70,9 +74,14 @@ public final class GrpcProxy implements AutoCloseable {
 
   /** Starts with the arguments after {@code grpc-proxy}. */
   public static GrpcProxy start(List<String> arguments) throws ConfigException, IOException {
+    return start(arguments, Runtime.getRuntime().maxMemory() / WATCHERS_HEAP_SHARE);
+  }
+
+  /** The same, with this much memory for watchers. */
+  public static GrpcProxy start(List<String> arguments, long watcherBytesMax) throws ConfigException, IOException {
     var proxy = new GrpcProxy(ProxyFlags.parse(arguments));
     try {
-      proxy.open();
+      proxy.open(new WatcherBudget(watcherBytesMax));
       return proxy;
     } catch (ConfigException | IOException | RuntimeException failed) {
       proxy.close();
@@ -90,7 +99,7 @@ public final class GrpcProxy implements AutoCloseable {
     return fault.join();
   }
 
-  private void open() throws ConfigException, IOException {
+  private void open(WatcherBudget watchers) throws ConfigException, IOException {
     RemoteSettings remote = flags.remote();
     var clientTls = new ClientTls(remote.security());
     if (!clientTls.commonName().isEmpty()) {
@@ -99,9 +108,12 @@ public final class GrpcProxy implements AutoCloseable {
     }
     var channels = parts.add(MemberChannels.open(remote, responseBytesMax()));
     var cache = new RangeCache(time);
-    Channel members = ClientInterceptors.intercept(flags.namespace.isEmpty() ? channels
-        : ClientInterceptors.intercept(channels, new KeyPrefix(ByteString.copyFromUtf8(flags.namespace))), cache);
-    var watches = new SharedWatches(members, parts.add(ThreadLoop.start("watch", time, fault::complete)));
+    Channel limited = ClientInterceptors.intercept(channels, new ResponseBudget(RESPONSES_BYTES_MAX,
+        "grpc-proxy: concurrent responses exceed " + RESPONSES_BYTES_MAX + " bytes; try again, use a limit or"
+            + " RangeStream, or spread clients over more proxies"));
+    Channel members = ClientInterceptors.intercept(flags.namespace.isEmpty() ? limited
+        : ClientInterceptors.intercept(limited, new KeyPrefix(ByteString.copyFromUtf8(flags.namespace))), cache);
+    var watches = new SharedWatches(members, parts.add(ThreadLoop.start("watch", time, fault::complete)), watchers);
     var registry = new ProxyRegistry(members, flags.resolverPrefix, flags.advertiseClientUrl, flags.resolverTtl);
     var services = services(members, cache, watches, registry);
     var calls = new GrpcMetrics(services, false);

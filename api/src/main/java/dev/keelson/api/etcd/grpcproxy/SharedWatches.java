@@ -25,20 +25,22 @@ final class SharedWatches {
 
   private final Channel members;
   private final Loop loop;
+  private final WatcherBudget budget;
   private final Map<Selection, MemberWatch> shared = new HashMap<>();
   private final LongAdder coalescedWatchers = new LongAdder();
   private final LongAdder coalescedEvents = new LongAdder();
 
-  SharedWatches(Channel members, Loop loop) {
+  SharedWatches(Channel members, Loop loop, WatcherBudget budget) {
     this.members = members;
     this.loop = loop;
+    this.budget = budget;
   }
 
   ServerMethodDefinition<WatchRequest, WatchResponse> method() {
     return ServerMethodDefinition.create(WatchGrpc.getWatchMethod(), (call, headers) -> {
       call.sendHeaders(new Metadata());
       call.request(1);
-      return new WatchSession(call, headers, this, loop);
+      return new WatchSession(call, headers, this, loop, budget.newShare());
     });
   }
 

@@ -30,6 +30,7 @@ final class WatchSession extends ServerCall.Listener<WatchRequest> {
   private final Metadata headers;
   private final SharedWatches watches;
   private final Loop loop;
+  private final WatcherBudget.Share budget;
   private final Map<Long, ClientWatcher> watchers = new HashMap<>();
   /** New watchers, and those that left their watch because the client was not ready. */
   private final SequencedSet<ClientWatcher> waiting = new LinkedHashSet<>();
@@ -42,11 +43,13 @@ final class WatchSession extends ServerCall.Listener<WatchRequest> {
   private boolean answered;
   private boolean ended;
 
-  WatchSession(ServerCall<WatchRequest, WatchResponse> call, Metadata headers, SharedWatches watches, Loop loop) {
+  WatchSession(ServerCall<WatchRequest, WatchResponse> call, Metadata headers, SharedWatches watches, Loop loop,
+      WatcherBudget.Share budget) {
     this.call = call;
     this.headers = headers;
     this.watches = watches;
     this.loop = loop;
+    this.budget = budget;
   }
 
   @Override
@@ -65,6 +68,9 @@ final class WatchSession extends ServerCall.Listener<WatchRequest> {
   }
 
   private void take(WatchRequest request) {
+    if (ended) {
+      return;
+    }
     answered = !request.hasCreateRequest();
     switch (request.getRequestUnionCase()) {
       case CREATE_REQUEST -> create(request.getCreateRequest());
@@ -79,9 +85,11 @@ final class WatchSession extends ServerCall.Listener<WatchRequest> {
   }
 
   private void create(WatchCreateRequest request) {
-    if (request.getWatchId() != 0 && watchers.containsKey(request.getWatchId())) {
+    var refusal = request.getWatchId() != 0 && watchers.containsKey(request.getWatchId())
+        ? Optional.of("mvcc: duplicate watch ID provided on the WatchStream") : budget.take(request);
+    if (refusal.isPresent()) {
       send(WatchResponse.newBuilder().setHeader(lastHeader).setWatchId(INVALID_ID).setCreated(true).setCanceled(true)
-          .setCancelReason("mvcc: duplicate watch ID provided on the WatchStream").build());
+          .setCancelReason(refusal.get()).build());
       answered = true;
     } else {
       waiting.add(new ClientWatcher(this, request));
@@ -123,7 +131,8 @@ final class WatchSession extends ServerCall.Listener<WatchRequest> {
   }
 
   /** The member has refused a new watcher. */
-  void refuse(WatchResponse response) {
+  void refuse(ClientWatcher watcher, WatchResponse response) {
+    budget.release(watcher.request());
     send(response);
     answered = true;
     opened();
@@ -140,6 +149,7 @@ final class WatchSession extends ServerCall.Listener<WatchRequest> {
   void remove(long id, WatchResponse last) {
     ClientWatcher watcher = watchers.remove(id);
     if (watcher != null) {
+      budget.release(watcher.request());
       watcher.detach();
       waiting.remove(watcher);
       unanswered.clear();
@@ -190,6 +200,7 @@ final class WatchSession extends ServerCall.Listener<WatchRequest> {
   void end(Status status) {
     if (!ended) {
       ended = true;
+      budget.releaseAll();
       watchers.values().forEach(ClientWatcher::detach);
       Optional.ofNullable(opening).ifPresent(ClientWatcher::detach);
       call.close(status, new Metadata());
