@@ -50,7 +50,6 @@ import dev.keelson.agent.runtime.RuntimePods;
 import dev.keelson.agent.runtime.RuntimeStart;
 import dev.keelson.agent.runtime.archive.CtrImageStore;
 import dev.keelson.agent.runtime.archive.ImageArchives;
-import dev.keelson.agent.runtime.archive.ImageStore;
 import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.runtime.containerd.CniPlugins;
@@ -61,6 +60,7 @@ import dev.keelson.agent.runtime.containerd.ToolPaths;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.VersionResponse;
+import dev.keelson.agent.runtime.image.Pulls;
 import dev.keelson.agent.server.MetricSources;
 import dev.keelson.agent.server.NodeServer;
 import dev.keelson.agent.server.NodeServerSettings;
@@ -162,7 +162,7 @@ final class NodeAgent {
     var runtime = RuntimeStart.await(cri, socket, settings.runtime().isEmpty(), SystemTime.CLOCK);
     var events = parts.add(EventWriter.start(client, SystemTime.CLOCK))
         .recorder(new EventSource("kubelet", settings.name()));
-    var archives = importArchives(new CtrImageStore(runtime.getRuntimeName(), socket, name -> has(cri, name)), events);
+    var archives = importArchives(cri, runtime.getRuntimeName(), socket, events);
     var contents = new CriContents(cri, LOGS, settings.containers().pauseImage(), archives::images);
     endOldShims(socket, cri, contents);
     var machine = LinuxMachine.open(MachinePaths.USUAL, settings.data());
@@ -223,7 +223,10 @@ final class NodeAgent {
         SystemTime.CLOCK, random));
   }
 
-  private ImageArchives importArchives(ImageStore store, EventRecorder events) {
+  private ImageArchives importArchives(Cri cri, String runtimeName, Path socket, EventRecorder events) {
+    // First, so that an imported image is not taken for the result of an interrupted pull.
+    Pulls.recover(cri, settings.data().resolve(RuntimeSettings.PULL_RECORDS));
+    var store = new CtrImageStore(runtimeName, socket, name -> has(cri, name));
     var packaged = Optional.ofNullable(System.getProperty("keelson.home")).map(home -> Path.of(home, "share/images"));
     var node = NodeEvents.reference(settings.name());
     return parts.add(ImageArchives.start(packaged, settings.imageDirectory(),

@@ -21,13 +21,16 @@ import java.util.List;
 public record RuntimeSettings(
     Path pods, Path logs, String nodeName, List<String> nodeAddresses, String dns, String domain,
     NodeResolvers resolvers, long memoryBytes, String runtimeName, boolean seccompDefault, boolean verifiesPulls) {
+  /** The name of {@link #pullRecords} in the data directory. */
+  public static final String PULL_RECORDS = "image-pulls";
+
   public RuntimeSettings {
     nodeAddresses = List.copyOf(nodeAddresses);
   }
 
   /** The directory that records which credentials have pulled each image. */
   public Path pullRecords() {
-    return pods.resolveSibling("image-pulls");
+    return pods.resolveSibling(PULL_RECORDS);
   }
 
   /** The directory with the logs of a pod's containers. */

@@ -42,6 +42,11 @@ final class PullRecords {
     List<Image> images() throws CriFailure;
   }
 
+  /** Finds an image of the runtime by its name. */
+  interface Lookup {
+    Optional<Image> find(String name) throws CriFailure;
+  }
+
   /**
    * A pull with credentials that has begun.
    *
@@ -99,6 +104,13 @@ final class PullRecords {
       add(present.get(), marker.name().repository());
     }
     Files.deleteIfExists(marker.file());
+  }
+
+  /** Before the first pull: those that an earlier agent left unfinished count as failed. */
+  void recover(Lookup lookup) throws IOException, CriFailure {
+    for (var marker : markers()) {
+      fail(marker, lookup.find(marker.name().toString()));
+    }
   }
 
   /** After a pull with these credentials. */

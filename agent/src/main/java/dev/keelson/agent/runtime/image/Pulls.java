@@ -10,9 +10,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Pulls images with the credentials of pods, and decides which pods may use an image that is present. Blocks. */
 public final class Pulls {
+  private static final Logger LOG = LoggerFactory.getLogger(Pulls.class);
+
   private final Cri cri;
   private final PullCredentials credentials;
   private final PullRecords records;
@@ -28,6 +32,16 @@ public final class Pulls {
     this.credentials = credentials;
     this.records = new PullRecords(directory);
     this.verifies = verifies;
+  }
+
+  /** Resolves the pulls that an earlier agent left unfinished. Call it before any image is pulled or imported. */
+  public static void recover(Cri cri, Path directory) {
+    try {
+      new PullRecords(directory).recover(cri.images()::find);
+    } catch (CriFailure | IOException failed) {
+      LOG.warn("Failed to resolve the interrupted pulls in {}; until the next start, new images of their repositories"
+          + " need credentials: {}", directory, failed.toString());
+    }
   }
 
   /** Whether the pod may use the image without asking its registry. */

@@ -65,6 +65,18 @@ final class PullRecordsTest {
   }
 
   @Test
+  void after_a_restart_an_interrupted_pull_restricts_only_the_image_that_it_left() throws Exception {
+    var imported = Image.newBuilder().setId("sha256:2").addRepoTags("registry.test/app:2").build();
+    var _ = records().begin(NAME, List::of);
+    var _ = records().begin(ImageName.of("registry.test/app:2"), List::of);
+    assertFalse(records().isOpen(imported));
+
+    records().recover(name -> Optional.of(IMAGE).filter(image -> image.getRepoTagsList().contains(name)));
+    assertTrue(records().isOpen(imported));
+    assertFalse(records().isOpen(IMAGE) || records().allows(IMAGE, NAME, List.of(ANN)));
+  }
+
+  @Test
   void a_record_goes_after_its_image() throws Exception {
     pull();
     records().fail(records().begin(NAME, () -> List.of(IMAGE)), Optional.empty());
