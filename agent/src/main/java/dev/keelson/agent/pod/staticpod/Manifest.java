@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -32,9 +33,9 @@ final class Manifest {
   private Manifest() {}
 
   /** The pod of a file. The error names the file, the line and the cause. */
-  static ObjectNode pod(TextFile file, String nodeName) throws IOException {
+  static ObjectNode pod(TextFile file, String nodeName, Consumer<String> warnings) throws IOException {
     try {
-      return pod(file.text(), file.name(), nodeName);
+      return pod(file.text(), file.name(), nodeName, warnings);
     } catch (BadManifest wrong) {
       var settings = new SettingsFile(file);
       var _ = settings.object(); // its errors of syntax are clearer than those for clients of the API
@@ -46,8 +47,9 @@ final class Manifest {
    * The pod of a file's text.
    *
    * @param place of the file: the same text in another file is another pod
+   * @param warnings gets a sentence for each field that has no effect
    */
-  static ObjectNode pod(String text, String place, String nodeName) throws BadManifest {
+  static ObjectNode pod(String text, String place, String nodeName, Consumer<String> warnings) throws BadManifest {
     if (text.isBlank()) {
       throw new BadManifest("the file is empty");
     }
@@ -57,7 +59,10 @@ final class Manifest {
     PodDefaults.pod(pod);
     pod.withObjectProperty("status").put("phase", "Pending");
     // Pods that an earlier agent started must keep running. Pod-level resources could change their cgroup.
-    pod.withObjectProperty("spec").remove("resources");
+    var resources = pod.withObjectProperty("spec").remove("resources");
+    if (resources != null && !resources.isEmpty()) {
+      warnings.accept("spec.resources has no effect in a static pod; set the resources of its containers instead");
+    }
     var errors = Rules.of(Release.LATEST).lenient().create(PodRules.POD, true, pod);
     if (!errors.isEmpty()) {
       throw new BadManifest(

@@ -111,7 +111,8 @@ final class ManifestDirectory {
       throw failed; // read again at the next check: chmod does not change the stamp
     }
     try {
-      return Optional.of(Manifest.pod(TextFile.decode(file.toString(), content), nodeName));
+      return Optional.of(Manifest.pod(TextFile.decode(file.toString(), content), nodeName,
+          warning -> LOG.warn("{}: {}", file, warning)));
     } catch (IOException wrong) {
       LOG.error("{} is not a valid pod manifest: {}", file.getFileName(), wrong.getMessage());
       return Optional.empty();

@@ -11,6 +11,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.gotext.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +37,7 @@ final class ManifestTest {
 
   private static ObjectNode pod(String text) throws BadManifest {
     return Manifest.pod(TextFile.decodeLeniently("", text.getBytes(StandardCharsets.UTF_8)).text(), "/etc/web.yaml",
-        "node1");
+        "node1", _ -> {});
   }
 
   private static String refusal(String text) {
@@ -50,6 +52,15 @@ final class ManifestTest {
   @Test
   void pod_level_resources_are_dropped() throws Exception {
     assertFalse(pod(WEB + "  resources: {requests: {cpu: 1}}\n").path("spec").has("resources"));
+  }
+
+  @Test
+  void dropped_resources_cause_a_warning() throws Exception {
+    var warnings = new ArrayList<String>();
+    var _ = Manifest.pod(WEB, "web.yaml", "node1", warnings::add);
+    assertEquals(List.of(), warnings);
+    var _ = Manifest.pod(WEB + "  resources: {limits: {cpu: 1}}\n", "web.yaml", "node1", warnings::add);
+    assertTrue(warnings.getFirst().startsWith("spec.resources has no effect"), warnings::toString);
   }
 
   @Test
@@ -95,7 +106,7 @@ final class ManifestTest {
 
   @Test
   void utf16_gives_the_same_pod() throws Exception {
-    assertEquals(pod(WEB), Manifest.pod(TextFile.decode("/etc/web.yaml", WEB.getBytes(UTF_16)), "node1"));
+    assertEquals(pod(WEB), Manifest.pod(TextFile.decode("/etc/web.yaml", WEB.getBytes(UTF_16)), "node1", _ -> {}));
   }
 
   @ParameterizedTest
@@ -104,7 +115,8 @@ final class ManifestTest {
       "name: web|name: We_b|4|Invalid value", "apiVersion|```apiVersion|1|code fence"})
   void an_error_names_file_line_and_cause(String right, String wrong, int line, String cause) {
     var file = new TextFile("web.yaml", WEB.replaceFirst(right, wrong));
-    var message = String.valueOf(assertThrows(IOException.class, () -> Manifest.pod(file, "node1")).getMessage());
+    var message = String.valueOf(
+        assertThrows(IOException.class, () -> Manifest.pod(file, "node1", _ -> {})).getMessage());
     assertTrue(message.startsWith("web.yaml, line " + line + ": ") && message.contains(cause), message);
   }
 }
