@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.warning.PodWarnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Selects the warnings for an object of a built-in kind. When it emulates 1.32, the server gives none. */
 final class Warnings {
@@ -40,6 +41,10 @@ final class Warnings {
     network(resource.kind(), value, old.isMissingNode(), found);
     if (resource.kind().equals("Node") && !value.at("spec", "externalID").blank()) {
       found.add(value.at("spec", "externalID"), "this field is deprecated, and is unused by Kubernetes");
+    }
+    if (resource.kind().equals("PersistentVolumeClaim")) {
+      Stream.of("requests", "limits")
+          .forEach(list -> found.fractionalBytes(value.at("spec", "resources", list).key("storage")));
     }
     var reclaim = value.at("spec", "persistentVolumeReclaimPolicy");
     if (reclaim.is("Recycle")) {

@@ -80,7 +80,7 @@ final class ServiceAddresses {
     if (!object.enabled(Feature.MULTI_CIDR_SERVICE_ALLOCATOR)) {
       networks(object);
     } else if (before.size() == 1 && cidrs.size() == NETWORKS_MAX) {
-      networks(object, 1);
+      networks(object, cidrs.at(0).is(before.at(0).text()) ? 1 : 0);
     }
     boolean comparable = cidrs.size() == before.size() || (before.size() == 1 && cidrs.size() == NETWORKS_MAX);
     if (comparable && object.enabled(Feature.MULTI_CIDR_SERVICE_ALLOCATOR)) {

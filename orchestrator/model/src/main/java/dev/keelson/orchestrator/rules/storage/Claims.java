@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.rules.storage;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.rules.check.Amounts;
@@ -74,6 +75,13 @@ final class Claims {
         && !Stream.of("apiGroup", "kind", "name").allMatch(field -> source.at(field).is(reference.at(field).text()))) {
       spec.invalid(JsonNodeFactory.instance.objectNode(), "must match dataSourceRef");
     }
+    if (spec.exact() && !reference.at("namespace").blank()) {
+      Values.label(reference.at("namespace"));
+      if (source.present()) {
+        spec.invalid(JsonNodeFactory.instance.objectNode(),
+            "may not be specified when dataSourceRef.namespace is specified");
+      }
+    }
   }
 
   static void changed(FieldValue claim, FieldValue old) {
@@ -92,7 +100,7 @@ final class Claims {
       List.of(left, right).forEach(Claims::withoutSize);
       List.of(left, right).forEach(copy -> copy.remove(VolumeAttributes.FIELD));
     }
-    if (!SemanticEquality.same(left, right)) {
+    if (!SemanticEquality.same(left, right) || (claim.exact() && left.has("selector") != right.has("selector"))) {
       spec.forbidden("spec is immutable after creation except resources.requests and volumeAttributesClassName for"
           + " bound claims\n" + Difference.of(before.node(), spec.node()));
     }
@@ -109,6 +117,10 @@ final class Claims {
   static void statusChanged(FieldValue claim, FieldValue old) {
     if (!claim.exact()) {
       return;
+    }
+    for (var amount : claim.at("status", "capacity").entries().toList()) {
+      Amounts.of(amount).filter(quantity -> quantity.amount().signum() < 0).ifPresent(quantity ->
+          amount.invalid(LongNode.valueOf(quantity.amount().longValue()), "must be a valid resource quantity"));
     }
     var amounts = claim.at("status", "allocatedResources");
     amounts.keys().forEach(name -> resourceName(amounts.with(TextNode.valueOf(name))));

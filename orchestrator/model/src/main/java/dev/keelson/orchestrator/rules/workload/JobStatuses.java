@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.value.InvalidValue;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Validates the status of a Job. Other controllers may write it ({@code spec.managedBy}), and CronJobs rely on it. */
 final class JobStatuses {
@@ -26,7 +27,8 @@ final class JobStatuses {
     }
     for (var type : List.of("Failed", "Complete", "FailureTarget")) {
       if (isTrue(old.at("status"), type) && !isTrue(status, type)) {
-        status.at("conditions").invalid("cannot disable the terminal " + type + "=True condition");
+        Consumer<String> error = job.exact() ? status.at("conditions")::invalidWhole : status.at("conditions")::invalid;
+        error.accept("cannot disable the terminal " + type + "=True condition");
       }
     }
     if (job.exact()) {
@@ -38,7 +40,10 @@ final class JobStatuses {
   }
 
   private static void pods(FieldValue status) {
-    if (status.at("ready").number() > status.at("active").number()) {
+    if (isFinished(status) && status.at("active").number() > 0) {
+      status.at("active").invalid("active>0 is invalid for finished job");
+    }
+    if (status.at("ready").present() && status.at("ready").number() > status.at("active").number()) {
       status.at("ready").invalid("cannot set more ready pods than active");
     }
     var seen = new HashSet<String>();
@@ -79,19 +84,22 @@ final class JobStatuses {
   private static void conditions(FieldValue spec, FieldValue status, FieldValue before) {
     var conditions = status.at("conditions");
     if (isTrue(status, "Complete") && !isTrue(status, CRITERIA_MET)) {
-      conditions.invalid("cannot set Complete=True condition without the SuccessCriteriaMet=true condition");
+      conditions.invalidWhole("cannot set Complete=True condition without the SuccessCriteriaMet=true condition");
       if (spec.at("successPolicy").present()) {
-        conditions.invalid("cannot set Complete=True for Job with SuccessPolicy unless SuccessCriteriaMet=True");
+        conditions.invalidWhole("cannot set Complete=True for Job with SuccessPolicy unless SuccessCriteriaMet=True");
       }
     }
     if (isTrue(before, CRITERIA_MET) && !isTrue(status, CRITERIA_MET)) {
-      conditions.invalid("cannot disable the SuccessCriteriaMet=True condition");
+      conditions.invalidWhole("cannot disable the SuccessCriteriaMet=True condition");
     }
     if (isTrue(status, "Failed") && !isTrue(status, "FailureTarget")) {
-      conditions.invalid("cannot set Failed=True condition without the FailureTarget=true condition");
+      conditions.invalidWhole("cannot set Failed=True condition without the FailureTarget=true condition");
     }
     if (isTrue(status, "Complete") && isTrue(status, "Failed")) {
-      conditions.invalid("cannot set Complete=True and Failed=true conditions");
+      conditions.invalidWhole("cannot set Complete=True and Failed=true conditions");
+    }
+    if (isTrue(status, "Complete") && isTrue(status, "FailureTarget")) {
+      conditions.invalidWhole("cannot set Complete=True and FailureTarget=true conditions");
     }
   }
 
@@ -106,10 +114,19 @@ final class JobStatuses {
     if (before.at("completionTime").present()) {
       Values.unchanged(completion, before.at("completionTime"));
     }
-    // The controller of earlier versions finishes a suspended Job without a start time.
-    if ((complete || isTrue(status, "Failed")) && !status.at("startTime").present() && !spec.at("suspend").flag()) {
-      status.at("startTime").required("startTime is required for finished job");
+    var start = status.at("startTime");
+    boolean suspended = spec.at("suspend").flag();
+    // A suspended Job that needs no completions finishes without ever starting.
+    if (isFinished(status) && !start.present() && !(suspended && spec.at("completions").is("0"))) {
+      start.required("startTime is required for finished job");
     }
+    if (before.at("startTime").present() && !start.present() && !suspended) {
+      start.required("startTime cannot be removed for unsuspended job");
+    }
+  }
+
+  private static boolean isFinished(FieldValue status) {
+    return isTrue(status, "Complete") || isTrue(status, "Failed");
   }
 
   static boolean isTrue(FieldValue status, String type) {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /** Validates jobs. */
 final class Jobs {
   private static final int INDEXED_PARALLELISM_MAX = 100_000;
+  private static final int INDEXES_LISTED_MAX = 100_000;
   private static final int MANAGER_LENGTH_MAX = 63;
   private static final List<String> NOT_NEGATIVE = List.of("parallelism", "completions", "activeDeadlineSeconds",
       "backoffLimit", "ttlSecondsAfterFinished", "backoffLimitPerIndex", "maxFailedIndexes");
@@ -39,7 +40,7 @@ final class Jobs {
         name.invalid("will not able to create pod with invalid DNS label: " + last);
       }
     }
-    SuccessPolicies.check(spec); // it never changes
+    SuccessPolicies.check(spec);
     selected(spec);
     if (job.exact() && !spec.at("manualSelector").flag() && Templates.isUsable(spec)) {
       generated(spec);
@@ -85,7 +86,9 @@ final class Jobs {
     if (spec.at("completionMode").is("Indexed")) {
       indexed(spec);
     } else {
-      List.of("backoffLimitPerIndex", "maxFailedIndexes", "successPolicy").stream().map(spec::at)
+      boolean known = !spec.exact() || spec.at("completionMode").blank() || spec.at("completionMode").is("NonIndexed");
+      (known ? Stream.of("backoffLimitPerIndex", "maxFailedIndexes", "successPolicy") : Stream.of("successPolicy"))
+          .map(spec::at)
           .filter(FieldValue::present).forEach(field -> field.invalid("requires indexed completion mode"));
     }
     var failurePolicy = spec.at("podFailurePolicy");
@@ -108,6 +111,11 @@ final class Jobs {
         && spec.at("maxFailedIndexes").number() > spec.at("completions").number()) {
       spec.at("maxFailedIndexes").invalid("must be less than or equal to completions");
     }
+    // The status lists the failed indexes, and must stay small.
+    if (spec.exact() && spec.at("completions").number() > INDEXES_LISTED_MAX
+        && spec.at("backoffLimitPerIndex").present() && !spec.at("maxFailedIndexes").present()) {
+      spec.at("maxFailedIndexes").required("must be specified when completions is above " + INDEXES_LISTED_MAX);
+    }
   }
 
   private static void restartPolicy(FieldValue policy, boolean withFailurePolicy) {
@@ -129,6 +137,14 @@ final class Jobs {
     Values.unchanged(spec.at("selector"), before.at("selector"));
     template(job, old);
     FIXED.forEach(field -> Values.unchanged(spec.at(field), before.at(field)));
+    if (job.exact()) {
+      SuccessPolicies.check(spec);
+      // 0 means no retries, which is not the same as no limit.
+      var limit = spec.at("backoffLimitPerIndex");
+      if (limit.is("0") && !before.at("backoffLimitPerIndex").present()) {
+        limit.invalid(Values.IMMUTABLE);
+      }
+    }
   }
 
   private static void completions(FieldValue spec, FieldValue before) {
