@@ -1,9 +1,12 @@
 package dev.keelson.orchestrator.authz;
 
+import dev.keelson.orchestrator.release.Feature;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.user.User;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -28,6 +31,7 @@ public record Attributes(
     String name,
     String path,
     Map<String, String> selected) {
+  private static final Set<String> POD_STREAMS = Set.of("exec", "attach", "portforward");
   private static final Set<String> SELECTING = Set.of("list", "watch");
   private static final Pattern SELECTED = Pattern.compile("([^=!]+)==?([^=!/%]+)");
 
@@ -83,6 +87,14 @@ public record Attributes(
   /** The same object, to be created: an update may come to that. */
   public Attributes creating() {
     return new Attributes(user, "create", group, version, resource, subresource, namespace, name, path, Map.of());
+  }
+
+  /** What else the request needs. A WebSocket to a container begins with GET, but is no more a read than a POST. */
+  public Optional<Attributes> implied(Release release) {
+    boolean opensStream = verb.equals("get") && group.isEmpty() && resource.equals("pods")
+        && POD_STREAMS.contains(subresource);
+    return opensStream && release.has(Feature.AUTHORIZE_POD_WEBSOCKET_UPGRADE_CREATE_PERMISSION)
+        ? Optional.of(creating()) : Optional.empty();
   }
 
   Attributes withVerb(String other) {

@@ -68,8 +68,13 @@ final class AccessGate implements Gate {
       AuditContext.current().authorized(true, "the route checks permissions itself");
       return;
     }
-    access.require(attributes(user, call, info),
-        decision -> AuditContext.current().authorized(decision.isAllowed(), decision.reason()));
+    var request = attributes(user, call, info);
+    require(request);
+    request.implied(release).ifPresent(this::require);
+  }
+
+  private void require(Attributes wanted) {
+    access.require(wanted, decision -> AuditContext.current().authorized(decision.isAllowed(), decision.reason()));
   }
 
   /**

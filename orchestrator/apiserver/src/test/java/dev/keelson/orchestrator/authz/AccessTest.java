@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.keelson.orchestrator.authn.Impersonation;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.status.Refusal;
@@ -61,6 +62,13 @@ class AccessTest {
     var target = new RequestInfo.Target(GroupVersion.of("v1"), "ns", "secrets", "", "", "");
     var request = new RequestInfo(verb, "/api/v1/namespaces/ns/secrets", Optional.of(target));
     assertEquals(name, Attributes.of(user("u"), request, fieldSelector).name());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"get pods/exec, V1_35, create", "get pods/attach, V1_36, create", "get pods/portforward, V1_36, create",
+      "get pods/exec, V1_34, ''", "create pods/exec, V1_36, ''", "get pods/log, V1_36, ''", "get pods, V1_36, ''"})
+  void a_websocket_to_a_container_also_needs_create(String request, Release release, String verb) {
+    assertEquals(verb, attributes(user("u"), request + " ns/p").implied(release).map(Attributes::verb).orElse(""));
   }
 
   @Test
