@@ -106,10 +106,12 @@ public final class GrpcProxy implements AutoCloseable {
       throw new ConfigException("cert has non empty Common Name (" + clientTls.commonName() + "): " + flags.cert
           + "; members would give that user's permissions to all clients of the proxy, so use a certificate without");
     }
-    var channels = parts.add(MemberChannels.open(remote, responseBytesMax()));
+    int responseBytesMax = responseBytesMax();
+    var channels = parts.add(MemberChannels.open(remote, responseBytesMax));
+    long total = Math.max(RESPONSES_BYTES_MAX, responseBytesMax);
     var cache = new RangeCache(time);
-    Channel limited = ClientInterceptors.intercept(channels, new ResponseBudget(RESPONSES_BYTES_MAX,
-        "grpc-proxy: concurrent responses exceed " + RESPONSES_BYTES_MAX + " bytes; try again, use a limit or"
+    Channel limited = ClientInterceptors.intercept(channels, new ResponseBudget(total,
+        "grpc-proxy: concurrent responses exceed " + total + " bytes; try again, use a limit or"
             + " RangeStream, or spread clients over more proxies"));
     Channel members = ClientInterceptors.intercept(flags.namespace.isEmpty() ? limited
         : ClientInterceptors.intercept(limited, new KeyPrefix(ByteString.copyFromUtf8(flags.namespace))), cache);
