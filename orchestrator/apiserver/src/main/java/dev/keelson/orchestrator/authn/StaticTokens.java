@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.authn;
 
 import dev.keelson.gotext.TextFile;
 import dev.keelson.gotext.Typography;
+import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.user.VerifiedCache;
 import java.io.IOException;
@@ -89,7 +90,11 @@ public final class StaticTokens implements TokenAuthenticator {
 
   @Override
   public Optional<TokenUser> authenticate(String token, List<String> audiences) {
-    return Optional.ofNullable(users.get(key(token)))
-        .map(user -> new TokenUser(user, Audiences.commonOrRefuse(audiences, apiAudiences)));
+    var found = Optional.ofNullable(users.get(key(token)))
+        .map(user -> new TokenUser(user, Audiences.common(audiences, apiAudiences)));
+    if (found.isPresent() && found.get().audiences().isEmpty()) {
+      throw new BadCredentials("invalid bearer token"); // as Kubernetes says of a token that names no audiences
+    }
+    return found;
   }
 }
