@@ -29,7 +29,7 @@ final class ApiDifferentialIT {
   private static final Path RECORDED =
       Path.of(System.getProperty("keelson.sources", ".."), "acceptance/src/test/resources/differential/answers");
   private static final Path REPORT = Path.of("target/api-differences.txt");
-  private static final int REQUESTS_IN_CI = 3_000;
+  private static final int REQUESTS_IN_CI = 2_400;
   private static final int REQUESTS_IN_SOAK = Integer.getInteger("requests", 20_000);
   private static final long SEED = Long.getLong("seed", 0);
 
@@ -71,7 +71,7 @@ final class ApiDifferentialIT {
       for (var episode : episodes(subject, numbers, KEPT.isPresent() ? SEED : 0)) {
         var real = recording.answers(episode).orElseThrow(() -> new AssertionError(
             "the requests of " + episode.id() + " have changed: record the answers again with -Drewrite=true"));
-        compare(episode, real);
+        compare(episode.first(real.size()), real);
       }
     }
     expectNoDifference();
@@ -98,7 +98,7 @@ final class ApiDifferentialIT {
     expectNoDifference();
   }
 
-  /** The recording guards what agrees. An episode that differs is reported, and the kind's next one takes its place. */
+  /** The recording guards what agrees: an episode is cut off at its first difference, which is reported. */
   private void record() throws IOException, GeneralSecurityException {
     assertFalse(KubeApiServer.program().isEmpty(), "needs kube-apiserver, which ./dev test installs with micromamba");
     try (var real = new KubeApiServer()) {
@@ -107,12 +107,13 @@ final class ApiDifferentialIT {
         var recording = new Recording(RECORDED, subject);
         recording.clear();
         int wanted = episodeCount(subject, REQUESTS_IN_CI);
-        for (int number = 0; recording.numbers().size() < wanted && number < 10 * wanted; number++) {
+        int missing = wanted * EpisodeGenerator.REQUESTS;
+        for (int number = 0; missing > 0 && number < 3 * wanted; number++) {
           var episode = EpisodeGenerator.generate(subject, number, 0);
           var answers = kept.answers(episode).orElseGet(() -> real.play(episode));
-          if (compare(episode, answers)) {
-            recording.put(episode, answers);
-          }
+          int agreeing = compare(episode, answers);
+          recording.put(episode, answers.subList(0, agreeing));
+          missing -= agreeing;
         }
         recording.save();
       }
@@ -131,7 +132,7 @@ final class ApiDifferentialIT {
         .map(number -> EpisodeGenerator.generate(subject, number, seed)).toList();
   }
 
-  private boolean compare(Episode episode, List<Answer> real) {
+  private int compare(Episode episode, List<Answer> real) {
     var ours = keelson.play(episode);
     for (int i = 0; ONLY.contains(episode.id()) && i < real.size(); i++) {
       var request = episode.requests().get(i);

@@ -13,6 +13,10 @@ import java.util.stream.Collectors;
  * @param path of the object
  */
 record Episode(String id, Subject subject, String path, List<Request> requests) {
+  Episode first(int count) {
+    return new Episode(id, subject, path, requests.subList(0, count));
+  }
+
   /** Identifies the requests, so that answers to other requests are never taken for theirs. */
   String digest() {
     var text = requests.stream().map(request -> request.line() + request.body()).collect(Collectors.joining("\n"));

@@ -27,16 +27,16 @@ final class Report {
     private String example = "";
   }
 
-  /** Returns whether the episode has no unexplained difference. */
-  boolean add(Episode episode, List<Answer> real, List<Answer> ours) {
-    boolean agrees = true;
+  /** Returns the number of answers before the first unexplained difference. */
+  int add(Episode episode, List<Answer> real, List<Answer> ours) {
+    int agreeing = real.size();
     for (int i = 0; i < real.size(); i++) {
       var request = episode.requests().get(i);
       var pair = explained(new Pair(Masks.apply(real.get(i), request), ours.get(i)), request);
       compared++;
       succeeded += pair.real().isSuccess() ? 1 : 0;
       if (!pair.agrees()) {
-        agrees = false;
+        agreeing = Math.min(agreeing, i);
         note(episode, i, pair);
       }
       // Once the servers store different objects, the remaining answers say nothing new.
@@ -46,7 +46,7 @@ final class Report {
         break;
       }
     }
-    return agrees;
+    return agreeing;
   }
 
   private Pair explained(Pair answers, Request request) {
