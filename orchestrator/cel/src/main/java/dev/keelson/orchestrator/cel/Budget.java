@@ -24,8 +24,8 @@ public final class Budget {
     left = -1;
   }
 
-  /** @throws Spent when there is not as much */
-  void spend(long units) {
+  /** Throws {@link Spent} when there is not as much. */
+  public void spend(long units) {
     left -= units;
     if (left < 0) {
       throw new Spent(false, "validation failed due to running out of cost budget, no further validation rules will be"

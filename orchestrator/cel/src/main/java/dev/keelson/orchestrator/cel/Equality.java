@@ -1,15 +1,17 @@
 package dev.keelson.orchestrator.cel;
 
+import com.google.common.collect.ImmutableList;
 import dev.cel.common.CelOptions;
 import dev.cel.runtime.CelFunctionBinding;
+import dev.cel.runtime.ConcatenatedListView;
 import dev.cel.runtime.RuntimeEquality;
 import dev.cel.runtime.RuntimeHelpers;
 import dev.cel.runtime.standard.AddOperator.AddOverload;
 import dev.cel.runtime.standard.EqualsOperator.EqualsOverload;
 import dev.cel.runtime.standard.InOperator.InOverload;
 import dev.cel.runtime.standard.NotEqualsOperator.NotEqualsOverload;
+import dev.keelson.orchestrator.cel.cost.Meter;
 import dev.keelson.orchestrator.value.Quantity;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,7 @@ final class Equality {
   }
 
   static boolean same(Object one, Object other) {
+    Meter.visit();
     return switch (one) {
       case Unordered list -> other instanceof Collection<?> items && list.has(items);
       case Collection<?> list -> other instanceof Collection<?> items && sameItems(list, items);
@@ -77,10 +80,17 @@ final class Equality {
 
   private static List<Object> joined(Collection<?> list, Collection<?> more) {
     if (list instanceof Unordered known) {
+      Meter.handle((long) known.size() + more.size());
       return known.with(more);
     }
-    var all = new ArrayList<Object>(list);
-    all.addAll(more);
-    return all;
+    if (list instanceof ConcatenatedListView<?>) {
+      // The accumulator of a macro such as map, which the library expects to be extended in place.
+      @SuppressWarnings("unchecked") // it holds any value
+      var accumulator = (List<Object>) list;
+      accumulator.addAll(more);
+      return accumulator;
+    }
+    Meter.handle((long) list.size() + more.size());
+    return ImmutableList.builder().addAll(list).addAll(more).build();
   }
 }

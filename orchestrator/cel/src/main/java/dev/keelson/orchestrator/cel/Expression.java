@@ -32,7 +32,7 @@ public final class Expression {
   public Object evaluate(Map<String, ?> variables, Budget budget) {
     var meter = new Meter();
     try {
-      var result = program.run(variables, meter);
+      var result = meter.during(() -> program.run(variables, meter));
       pay(meter, budget);
       return result;
     } catch (CelEvaluationException failed) {

@@ -35,6 +35,7 @@ final class Libraries {
     var standard = CelStandardFunctions.newBuilder().filterFunctions((_, overload) ->
         !Equality.replaces(overload) && !Printing.replaces(overload) && !Matching.replaces(overload)).build();
     var builder = CelFactory.plannerCelBuilder().setOptions(options).setStandardFunctions(standard)
+        .setValueProvider(MeteredValues.WITHOUT_STRUCTS)
         .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
         .addCompilerLibraries(strings, CelExtensions.optional(), CelExtensions.sets())
         .addRuntimeLibraries(strings, CelExtensions.optional(), CelExtensions.sets())

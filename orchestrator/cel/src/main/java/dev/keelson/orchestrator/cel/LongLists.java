@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.cel;
 
+import com.google.common.collect.ImmutableList;
 import dev.cel.common.types.ListType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.extensions.CelListsExtensions;
@@ -34,7 +35,7 @@ final class LongLists {
   }
 
   private static List<Long> range(long size) {
-    return LongStream.range(0, bounded(size)).boxed().toList();
+    return LongStream.range(0, bounded(size)).boxed().collect(ImmutableList.toImmutableList());
   }
 
   private static List<?> flatten(List<?> list, long depth) {
@@ -47,14 +48,14 @@ final class LongLists {
       copied = bounded(
           copied + flat.stream().mapToLong(item -> item instanceof Collection<?> inner ? inner.size() : 1).sum());
       flat = flat.stream().<Object>flatMap(item -> item instanceof Collection<?> all ? all.stream() : Stream.of(item))
-          .toList();
+          .collect(ImmutableList.toImmutableList());
     }
     return flat;
   }
 
   private static long bounded(long size) {
     if (size > Meter.LIMIT) {
-      throw new IllegalArgumentException("operation cancelled: actual cost limit exceeded");
+      Meter.abort();
     }
     return size;
   }

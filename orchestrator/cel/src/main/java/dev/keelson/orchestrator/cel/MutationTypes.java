@@ -32,9 +32,9 @@ record MutationTypes(CelTypeProvider others, ImmutableSet<String> words) impleme
 
   static CelBuilder addTypes(CelBuilder builder, CelTypeProvider others, String expression) {
     var words = WORD.matcher(expression).results().map(MatchResult::group).collect(ImmutableSet.toImmutableSet());
-    return builder.setTypeProvider(new MutationTypes(others, words)).setValueProvider((type, fields) ->
-        isObject(type) || type.equals(Initializer.JSON_PATCH)
-            ? Optional.of(new Initializer(type, fields)) : Optional.empty());
+    return builder.setTypeProvider(new MutationTypes(others, words)).setValueProvider(new MeteredValues(
+        (type, fields) -> isObject(type) || type.equals(Initializer.JSON_PATCH)
+            ? Optional.of(new Initializer(type, fields)) : Optional.empty()));
   }
 
   private static boolean isObject(String type) {

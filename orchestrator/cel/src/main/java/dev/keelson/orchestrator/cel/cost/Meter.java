@@ -1,7 +1,9 @@
 package dev.keelson.orchestrator.cel.cost;
 
 import com.google.common.math.LongMath;
+import dev.cel.common.CelErrorCode;
 import dev.cel.common.ast.CelExpr;
+import dev.cel.common.exceptions.CelRuntimeException;
 import dev.cel.common.values.CelByteString;
 import dev.cel.runtime.CelEvaluationListener;
 import java.util.Collection;
@@ -17,25 +19,69 @@ public final class Meter implements CelEvaluationListener {
   /** Of one evaluation: about a tenth of a second. */
   public static final long LIMIT = 1_000_000;
 
+  /**
+   * Kubernetes' costs ignore the size of a concatenation and of nested values, which can double at each step. So values
+   * that are visited are counted as well, up to a few seconds of work.
+   */
+  private static final long VISITS_PER_UNIT = 400;
+
+  /** Of an item in a list or map that the expression has made: four million in one evaluation. */
+  private static final long VISITS_PER_ITEM = 100;
+
+  private static final ScopedValue<Meter> CURRENT = ScopedValue.newInstance();
+
   private final Map<Long, Object> values = new HashMap<>();
   private long cost;
+  private long visits;
 
-  /** Without a stack trace: it only ends the evaluation. */
-  private static final class Exceeded extends RuntimeException {
+  /** For any other type of exception, the library prints the arguments of the function, which may be huge. */
+  private static final class Exceeded extends CelRuntimeException {
     private static final long serialVersionUID = 1;
 
     Exceeded() {
-      super("actual cost limit exceeded", null, false, false);
+      super(new IllegalStateException("actual cost limit exceeded"), CelErrorCode.ITERATION_BUDGET_EXCEEDED);
     }
   }
 
+  /** Runs the evaluation that this meter belongs to. */
+  public <X extends Exception> Object during(ScopedValue.CallableOp<Object, X> evaluation) throws X {
+    return ScopedValue.where(CURRENT, this).call(evaluation);
+  }
+
+  /** Counts a value that the current evaluation looks at. */
+  public static void visit() {
+    count(1);
+  }
+
+  /** Counts items that the current evaluation copies, or has made and passes on. */
+  public static void handle(long items) {
+    count(items * VISITS_PER_ITEM);
+  }
+
+  private static void count(long visits) {
+    if (CURRENT.isBound()) {
+      var meter = CURRENT.get();
+      meter.visits += visits;
+      if (meter.isExceeded()) {
+        throw new Exceeded();
+      }
+    }
+  }
+
+  /** Ends the current evaluation as too expensive, in a way that {@code ||} and {@code exists} cannot forgive. */
+  public static void abort() {
+    var meter = CURRENT.get();
+    meter.cost = Math.max(meter.cost, LIMIT + 1);
+    throw new Exceeded();
+  }
+
   public long cost() {
-    return cost;
+    return Math.max(cost, visits / VISITS_PER_UNIT);
   }
 
   /** Whether the evaluation was ended. Its result, if it has one, means nothing: the language forgives some errors. */
   public boolean isExceeded() {
-    return cost > LIMIT;
+    return cost() > LIMIT;
   }
 
   @Override
@@ -120,6 +166,7 @@ public final class Meter implements CelEvaluationListener {
   }
 
   private static long traversal(@Nullable Object value) {
+    visit();
     return switch (value) {
       case Collection<?> list -> list.stream().mapToLong(Meter::traversal).sum();
       case Map<?, ?> map -> map.entrySet().stream()
