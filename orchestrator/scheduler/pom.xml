@@ -13,6 +13,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.keelson</groupId>
+      <artifactId>keelson-gotext</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.keelson</groupId>
       <artifactId>keelson-model</artifactId>
     </dependency>
     <dependency>

@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -100,6 +101,24 @@ final class DeviceAllocationTest {
       assertEquals("", cluster.nodeOf("p"));
       report(cluster, "b", "Attached");
       cluster.await("bound", () -> cluster.nodeOf("p").equals("n1"));
+    }
+  }
+
+  @Test
+  void a_claim_is_allocated_anew_after_the_binding_timeout() throws InterruptedException {
+    try (var cluster = new SmallCluster(directory)) {
+      deviceClass(cluster);
+      node(cluster, "n1", "{name: a, bindingConditions: [Attached], bindingFailureConditions: [Broken]}");
+      newClaim(cluster, "c");
+      pod(cluster, "p", "c");
+      cluster.startScheduler(1, (_, _, _, _) -> { }, SchedulerConfiguration.read(Yaml.node("""
+          {apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration,
+           profiles: [{pluginConfig: [{name: DynamicResources, args: {bindingTimeout: 1s}}]}]}""")));
+      cluster.await("a allocated", () -> claim(cluster, "c").findPath("device").asText().equals("a"));
+      node(cluster, "n2", "{name: b}");
+      cluster.admin().patch(ResourceTypes.RESOURCE_SLICES, ObjectKey.of("n1"),
+          Patch.merge(Yaml.node("{spec: {devices: []}}")));
+      cluster.await("bound", () -> cluster.nodeOf("p").equals("n2"));
     }
   }
 }

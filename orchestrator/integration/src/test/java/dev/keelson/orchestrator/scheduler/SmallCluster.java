@@ -69,6 +69,10 @@ final class SmallCluster implements AutoCloseable {
 
   /** @param first hears of each event before it is written */
   LiveScheduler startScheduler(long seed, EventRecorder first) {
+    return startScheduler(seed, first, SchedulerConfiguration.usual());
+  }
+
+  LiveScheduler startScheduler(long seed, EventRecorder first, SchedulerConfiguration configuration) {
     var client = api.user("system:kube-scheduler");
     var informers = parts.add(new InformerPool(client, new SplittableRandom(seed)).open());
     var events = parts.add(EventWriter.start(client, Clock.systemUTC()));
@@ -79,7 +83,7 @@ final class SmallCluster implements AutoCloseable {
     };
     var dependencies = new LiveScheduler.Dependencies(client, both,
         Clock.systemUTC(), new SplittableRandom(seed), metrics.scheduler());
-    return parts.add(LiveScheduler.start(dependencies, informers, SchedulerConfiguration.usual()));
+    return parts.add(LiveScheduler.start(dependencies, informers, configuration));
   }
 
   /** Binds volumes and claims. */

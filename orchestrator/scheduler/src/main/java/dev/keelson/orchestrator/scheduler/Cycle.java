@@ -58,7 +58,7 @@ final class Cycle implements AutoCloseable {
     this.queue = queue;
     this.inbox = inbox;
     var known = new InformedVolumes(informers);
-    deviceObjects = new InformedDevices(informers);
+    deviceObjects = new InformedDevices(informers, dependencies.clock());
     devices = new DeviceBinder(dependencies.client(), dependencies.clock(), deviceObjects);
     clusterObjects = new InformedCluster(informers, known, deviceObjects);
     volumes = new VolumeBinder(dependencies.client(), known);
@@ -81,9 +81,10 @@ final class Cycle implements AutoCloseable {
       queue.remove(pod.uid());
       return;
     }
-    boolean allocates = !pod.demand().devices().isEmpty()
-        && profile.filters().stream().anyMatch(DynamicResources.class::isInstance);
-    if (allocates && !devices.isCurrent()) {
+    var allocates = pod.demand().devices().isEmpty() ? Optional.<DynamicResources>empty()
+        : profile.filters().stream().filter(DynamicResources.class::isInstance).map(DynamicResources.class::cast)
+            .findFirst();
+    if (allocates.isPresent() && !devices.isCurrent()) {
       failed(pod, object, "");
       return;
     }
@@ -95,14 +96,14 @@ final class Cycle implements AutoCloseable {
     switch (placement) {
       case Placement.On(var node, var _, var looked) -> {
         start = (start + looked) % snapshot.size();
-        if (allocates) {
-          allocate(pod, object, node);
+        if (allocates.isPresent()) {
+          allocate(new DeviceBinder.Assignment(pod, object, node), allocates.get().bindingTimeout());
         } else {
           go(pod, object, node);
         }
       }
       case Placement.Nowhere(var diagnosis) -> {
-        if (allocates) {
+        if (allocates.isPresent()) {
           deallocate(pod, snapshot, diagnosis);
         }
         refuse(pod, object, snapshot, profile, diagnosis, randomChoice);
@@ -110,18 +111,20 @@ final class Cycle implements AutoCloseable {
     }
   }
 
-  private void allocate(PodInfo pod, ObjectNode object, NodeInfo node) throws InterruptedException {
+  private void allocate(DeviceBinder.Assignment assignment, Duration timeout) throws InterruptedException {
+    var pod = assignment.pod();
+    var node = assignment.node();
     var reservations = PodClaims.reservations(pod, deviceObjects, node.facts());
     if (reservations.isEmpty()) {
       // A claim or a class has changed at the same moment.
-      failed(pod, object, node.name());
+      failed(pod, assignment.object(), node.name());
       return;
     }
     state.assume(pod, node.name());
     var request = devices.order(pod, reservations.get());
     asyncRequests.send(() -> {
       var writes = request.get();
-      inbox.put(new Inbox.Item.Returned(() -> devices.await(new DeviceBinder.Assignment(pod, object, node), writes)));
+      inbox.put(new Inbox.Item.Returned(() -> devices.await(assignment, writes, timeout)));
     });
   }
 
@@ -134,6 +137,10 @@ final class Cycle implements AutoCloseable {
     if (claim.isPresent()) {
       asyncRequests.send(devices.deallocation(claim.get(), pod));
     }
+  }
+
+  Optional<Instant> nextTimeout() {
+    return devices.nextTimeout();
   }
 
   void slicesChanged() {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -25,9 +26,6 @@ import java.util.function.Supplier;
  * thread, except for writing.
  */
 final class DeviceBinder {
-  /** kube-scheduler's bindingTimeout. */
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
-
   /** Longer than an API server works on a request. */
   private static final Duration DOUBT = Duration.ofSeconds(70);
 
@@ -86,11 +84,16 @@ final class DeviceBinder {
     return () -> writer.deallocate(claim, pod);
   }
 
-  void await(Assignment assignment, List<Write> writes) {
+  void await(Assignment assignment, List<Write> writes, Duration timeout) {
     var now = clock.instant();
     writes.stream().filter(write -> write.reservation().allocation().isPresent())
         .forEach(write -> unseen.add(new Unseen(write, now)));
-    waits.add(new Wait(assignment, writes, now.plus(PATIENCE)));
+    waits.add(new Wait(assignment, writes, now.plus(timeout)));
+  }
+
+  /** When the first wait times out. */
+  Optional<Instant> nextTimeout() {
+    return waits.stream().map(Wait::end).min(Comparator.naturalOrder());
   }
 
   /** Forgets the allocations whose outcome the informer shows. Returns whether that has freed devices. */

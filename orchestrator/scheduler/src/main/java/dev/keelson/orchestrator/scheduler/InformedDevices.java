@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Inventory;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Selectors;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ final class InformedDevices implements DeviceObjects {
       List.of(ResourceTypes.RESOURCE_CLAIMS, ResourceTypes.RESOURCE_SLICES, ResourceTypes.DEVICE_CLASSES);
 
   private final Informers informers;
+  private final InstantSource clock;
   private final Selectors selectors = new Selectors();
 
   /** Allocations by the uid of their claim. */
@@ -33,7 +35,8 @@ final class InformedDevices implements DeviceObjects {
   private @Nullable Inventory inventory;
 
   /** It starts no informer until it is asked. */
-  InformedDevices(Informers informers) {
+  InformedDevices(Informers informers, InstantSource clock) {
+    this.clock = clock;
     this.informers = informers;
   }
 
@@ -97,5 +100,10 @@ final class InformedDevices implements DeviceObjects {
   @Override
   public Selectors selectors() {
     return selectors;
+  }
+
+  @Override
+  public InstantSource clock() {
+    return clock;
   }
 }

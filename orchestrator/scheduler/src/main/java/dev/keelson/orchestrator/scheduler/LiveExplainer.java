@@ -22,6 +22,8 @@ import dev.keelson.orchestrator.scheduler.snapshot.read.PodReader;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.status.Remedy;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -92,7 +94,9 @@ public final class LiveExplainer implements AutoCloseable {
     informers = open;
     var nodes = open.of(ResourceTypes.NODES);
     var pods = open.of(ResourceTypes.PODS);
-    var cluster = new InformedCluster(open, new InformedVolumes(open), new InformedDevices(open));
+    // An explanation should not depend on the load of this server, so only its steps limit the search for devices.
+    var devices = new InformedDevices(open, InstantSource.fixed(Instant.EPOCH));
+    var cluster = new InformedCluster(open, new InformedVolumes(open), devices);
     if (DynamicResources.concerns(explained)) {
       InformedDevices.TYPES.forEach(open::of);
     }

@@ -130,7 +130,8 @@ public final class LiveScheduler implements AutoCloseable {
   /** Until a pod's time has come. */
   private Duration timeout() {
     var now = clock.instant();
-    return queue.nextWake()
+    var timeout = cycle.nextTimeout();
+    return queue.nextWake().filter(wake -> timeout.filter(wake::isAfter).isEmpty()).or(() -> timeout)
         .map(wake -> wake.isAfter(now) ? Duration.between(now, wake) : Duration.ZERO)
         .filter(wait -> wait.compareTo(Limits.IDLE_MAX) < 0).orElse(Limits.IDLE_MAX);
   }

@@ -47,7 +47,7 @@ record Plugin(
       filter("VolumeZone", _ -> new VolumeZone()),
       both("PodTopologySpread", PluginArguments::spread, 2, PluginArguments::spread),
       both("InterPodAffinity", Plugin::interPodAffinity, 2, Plugin::interPodAffinity),
-      both("DynamicResources", _ -> new DynamicResources(), 2, _ -> new DynamicResources()),
+      both("DynamicResources", PluginArguments::devices, 2, PluginArguments::devices),
       filter("NodeDeclaredFeatures", _ -> new NodeDeclaredFeatures()),
       DEFAULT_PREEMPTION,
       score("NodeResourcesBalancedAllocation", 1, arguments -> new BalancedAllocation(arguments.balanced())),

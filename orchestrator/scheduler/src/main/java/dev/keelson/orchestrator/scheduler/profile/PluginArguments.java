@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.scheduler.profile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.keelson.gotext.GoDuration;
+import dev.keelson.orchestrator.scheduler.plugin.device.DynamicResources;
 import dev.keelson.orchestrator.scheduler.plugin.resource.FitScore;
 import dev.keelson.orchestrator.scheduler.plugin.resource.FitScore.RequestedToCapacityRatio;
 import dev.keelson.orchestrator.scheduler.plugin.resource.NodeResourcesFit;
@@ -11,6 +13,7 @@ import dev.keelson.orchestrator.scheduler.plugin.topology.PodTopologySpread;
 import dev.keelson.orchestrator.scheduler.snapshot.SpreadRule;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeAffinityTerms;
 import dev.keelson.orchestrator.scheduler.snapshot.read.ConstraintReader;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -97,6 +100,22 @@ final class PluginArguments {
           rule.path("whenUnsatisfiable").asText("").equals("DoNotSchedule"), Optional.empty(), 1, true, false));
     }
     return new PodTopologySpread(rules, false);
+  }
+
+  DynamicResources devices() {
+    return new DynamicResources(duration("filterTimeout", "10s", Duration.ZERO, "must be zero or positive"),
+        duration("bindingTimeout", "10m", Duration.ofSeconds(1), "must be at least 1 second"));
+  }
+
+  private Duration duration(String field, String usual, Duration least, String rule) {
+    var text = of("DynamicResources").path(field).asText(usual);
+    var invalid = "Invalid value: \"" + text + "\": ";
+    var duration = GoDuration.find(text)
+        .orElseThrow(() -> new BadConfiguration(field, invalid + "must be a duration such as " + usual));
+    if (duration.compareTo(least) < 0) {
+      throw new BadConfiguration(field, invalid + rule);
+    }
+    return duration;
   }
 
   NodeAffinityTerms addedAffinity() {

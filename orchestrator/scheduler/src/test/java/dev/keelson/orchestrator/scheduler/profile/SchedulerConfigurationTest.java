@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.scheduler.plugin.Filter;
 import dev.keelson.orchestrator.scheduler.plugin.Profile;
+import dev.keelson.orchestrator.scheduler.plugin.device.DynamicResources;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,18 @@ final class SchedulerConfigurationTest {
     assertRefused("podInitialBackoffSeconds: must be greater than 0", "podInitialBackoffSeconds: 0");
     assertRefused("scoringStrategy.type: Unsupported value: \"Best\"",
         "profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: Best}}}]}]");
+  }
+
+  @Test
+  void the_timeouts_for_devices_are_read_and_checked() {
+    var arguments = "profiles: [{pluginConfig: [{name: DynamicResources, args: {%s}}]}]";
+    var profile = read(arguments.formatted("filterTimeout: 0s, bindingTimeout: 1m")).profiles()
+        .get("default-scheduler");
+    assertTrue(requireNonNull(profile).filters().contains(new DynamicResources(Duration.ZERO, Duration.ofMinutes(1))));
+    assertRefused("filterTimeout: Invalid value: \"-1s\": must be zero or positive",
+        arguments.formatted("filterTimeout: -1s"));
+    assertRefused("bindingTimeout: Invalid value: \"soon\": must be a duration such as 10m",
+        arguments.formatted("bindingTimeout: soon"));
   }
 
   private static void assertRefused(String expected, String yaml) {

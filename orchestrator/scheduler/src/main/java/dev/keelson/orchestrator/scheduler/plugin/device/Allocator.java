@@ -9,6 +9,9 @@ import dev.keelson.orchestrator.scheduler.snapshot.device.Inventory;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Selectors;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Usage;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -30,6 +33,10 @@ final class Allocator {
   private final Usage usage;
   private final Budget budget = new Budget(Budget.RULES);
   private final List<ObjectNode> claims;
+  private final InstantSource clock;
+
+  /** Of the search on one node; zero for none. */
+  private final Duration timeout;
 
   /** The requests of all claims. */
   private final List<Need> needs = new ArrayList<>();
@@ -47,7 +54,9 @@ final class Allocator {
   private record Candidates(List<Pick> picks, Optional<Unallocatable> failure) {}
 
   /** Throws an {@link Unallocatable} if no node could satisfy the claims. */
-  Allocator(List<ObjectNode> claims, DeviceObjects objects) {
+  Allocator(List<ObjectNode> claims, DeviceObjects objects, Duration timeout) {
+    this.clock = objects.clock();
+    this.timeout = timeout;
     this.claims = claims;
     var classes = objects.classes();
     for (int i = 0; i < claims.size(); i++) {
@@ -96,6 +105,7 @@ final class Allocator {
   private final class Search {
     private final NodeFacts node;
     private final List<Device> devices;
+    private final Instant deadline = timeout.isZero() ? Instant.MAX : clock.instant().plus(timeout);
     private final int stepsMax = Math.min(steps + NODE_STEPS_MAX, STEPS_MAX);
     private final List<List<Pick>> chosen = claims.stream().<List<Pick>>map(_ -> new ArrayList<>()).toList();
     private final IdentityHashMap<Request, Candidates> known = new IdentityHashMap<>();
@@ -167,6 +177,13 @@ final class Allocator {
       if (++steps > stepsMax) {
         throw new Unallocatable("gave up searching for devices: the claims allow too many combinations");
       }
+      checkDeadline();
+    }
+
+    private void checkDeadline() {
+      if (clock.instant().isAfter(deadline)) {
+        throw new Unallocatable("timed out trying to allocate devices");
+      }
     }
 
     private boolean isFree(Pick pick) {
@@ -203,6 +220,7 @@ final class Allocator {
       var picks = new ArrayList<Pick>();
       try {
         for (var device : devices) {
+          checkDeadline();
           if ((request.isForAll() || ((request.isAdmin() || open.contains(device)) && request.tolerates(device)))
               && request.selects(device, selectors, budget)) {
             Pick.of(request, device).ifPresent(picks::add);

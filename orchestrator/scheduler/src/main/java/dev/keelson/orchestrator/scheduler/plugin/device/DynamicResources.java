@@ -11,13 +11,17 @@ import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
+import java.time.Duration;
 import java.util.List;
 
 /**
  * Accepts only nodes where the pod's allocated claims are available and the others can be allocated. Prefers those
  * that satisfy earlier alternatives of {@code firstAvailable}.
+ *
+ * @param filterTimeout of the search for devices on one node; zero for none
+ * @param bindingTimeout how long a pod waits for the binding conditions of its devices
  */
-public final class DynamicResources implements Filter, Score {
+public record DynamicResources(Duration filterTimeout, Duration bindingTimeout) implements Filter, Score {
   private static final String CLASS_PREFIX = "deviceclass.resource.kubernetes.io/";
 
   @Override
@@ -41,7 +45,7 @@ public final class DynamicResources implements Filter, Score {
       if (pod.demand().devices().isEmpty()) {
         return new Preparation.Content();
       }
-      var claims = new PodClaims(pod, objects);
+      var claims = new PodClaims(pod, objects, filterTimeout);
       return new Preparation.Ask(node -> claims.objection(node.facts()).map(FilterFailure::unresolvable));
     } catch (Unallocatable waits) {
       return new Preparation.Refuse(waits.reason());
@@ -80,7 +84,7 @@ public final class DynamicResources implements Filter, Score {
   public long[] of(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
     var objects = pod.demand().devices().isEmpty() ? null : snapshot.cluster().devices().orElse(null);
     try {
-      var claims = objects == null ? null : new PodClaims(pod, objects);
+      var claims = objects == null ? null : new PodClaims(pod, objects, filterTimeout);
       if (claims == null || !claims.hasAlternatives()) {
         return Scores.noOpinion();
       }

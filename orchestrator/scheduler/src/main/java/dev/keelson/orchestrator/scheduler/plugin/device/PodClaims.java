@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Reach;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,7 @@ public final class PodClaims {
   }
 
   /** Throws an {@link Unallocatable} if the pod has to wait, whatever the node. */
-  PodClaims(PodInfo pod, DeviceObjects objects) {
+  PodClaims(PodInfo pod, DeviceObjects objects, Duration filterTimeout) {
     for (var wanted : pod.demand().devices()) {
       var claim = claim(pod, wanted, objects);
       var status = claim.path("status");
@@ -58,7 +59,7 @@ public final class PodClaims {
         pending.add(claim);
       }
     }
-    allocator = pending.isEmpty() ? Optional.empty() : Optional.of(new Allocator(pending, objects));
+    allocator = pending.isEmpty() ? Optional.empty() : Optional.of(new Allocator(pending, objects, filterTimeout));
   }
 
   private static ObjectNode claim(PodInfo pod, PodDemand.DeviceClaim wanted, DeviceObjects objects) {
@@ -91,7 +92,7 @@ public final class PodClaims {
   /** What has to be written before the pod is bound to the node; empty if it does not fit there (any more). */
   public static Optional<List<Reservation>> reservations(PodInfo pod, DeviceObjects objects, NodeFacts node) {
     try {
-      return new PodClaims(pod, objects).reservations(node);
+      return new PodClaims(pod, objects, Duration.ZERO).reservations(node);
     } catch (Unallocatable _) {
       return Optional.empty();
     }
@@ -116,7 +117,7 @@ public final class PodClaims {
    */
   public static Optional<ObjectNode> inTheWay(PodInfo pod, DeviceObjects objects, List<NodeFacts> nodes) {
     try {
-      return new PodClaims(pod, objects).allocated.stream()
+      return new PodClaims(pod, objects, Duration.ZERO).allocated.stream()
           .filter(each -> isOnlyFor(each.claim(), pod) && !nodes.stream().allMatch(each::isAvailableOn))
           .map(Allocated::claim).findFirst();
     } catch (Unallocatable _) {

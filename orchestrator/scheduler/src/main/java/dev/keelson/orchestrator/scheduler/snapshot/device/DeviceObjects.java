@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.scheduler.snapshot.device;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,4 +21,7 @@ public interface DeviceObjects {
   Inventory inventory();
 
   Selectors selectors();
+
+  /** For the timeout of a search. */
+  InstantSource clock();
 }

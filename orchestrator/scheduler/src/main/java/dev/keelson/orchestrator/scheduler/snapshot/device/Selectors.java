@@ -10,6 +10,10 @@ import java.util.WeakHashMap;
 public final class Selectors {
   private static final int CACHED_MAX = 64;
 
+  /** A pod with more selectors than the cache holds has them compiled again for every node. */
+  private static final int COMPILATION_COST = 5_000;
+  private static final int CHARACTER_COST = 5;
+
   private final LinkedHashMap<String, Compiled> cache = new LinkedHashMap<>(CACHED_MAX, 1, true);
 
   /** The results go with the inventory that their devices belong to. */
@@ -17,8 +21,10 @@ public final class Selectors {
 
   /** Throws a {@link BadExpression} if the selector fails, or exceeds the budget. */
   public boolean matches(String expression, Device device, Budget budget) {
-    var compiled = cache.computeIfAbsent(expression, _ -> new Compiled(new DeviceSelector(expression),
-        new WeakHashMap<>()));
+    var compiled = cache.computeIfAbsent(expression, _ -> {
+      budget.spend(COMPILATION_COST + (long) CHARACTER_COST * expression.length());
+      return new Compiled(new DeviceSelector(expression), new WeakHashMap<>());
+    });
     if (cache.size() > CACHED_MAX) {
       cache.pollFirstEntry();
     }

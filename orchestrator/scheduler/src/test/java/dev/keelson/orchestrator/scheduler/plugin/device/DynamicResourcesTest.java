@@ -16,6 +16,9 @@ import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Inventory;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Selectors;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +40,8 @@ final class DynamicResourcesTest {
     final List<JsonNode> allocations = new ArrayList<>();
     final Selectors selectors = new Selectors();
     Optional<ObjectNode> claim = Optional.empty();
+    Instant now = Instant.EPOCH;
+    Duration tick = Duration.ZERO;
 
     @Override
     public Optional<DeviceObjects> devices() {
@@ -73,6 +78,11 @@ final class DynamicResourcesTest {
     @Override
     public Selectors selectors() {
       return selectors;
+    }
+
+    @Override
+    public InstantSource clock() {
+      return () -> now = now.plus(tick);
     }
   }
 
@@ -124,6 +134,15 @@ final class DynamicResourcesTest {
     assertEquals("n2 a", one("count: 1"));
     assertEquals(TOO_FEW, one("count: 1"));
     assertEquals("n2 a,b", one("count: 2, adminAccess: true"));
+  }
+
+  @Test
+  void a_search_ends_at_the_filter_timeout() {
+    devices("n1", "{name: a}, {name: b}, {name: c}");
+    world.tick = Duration.ofSeconds(4);
+    assertEquals(NONE + "1 cannot allocate all claims, 1 timed out trying to allocate devices.", one("count: 3"));
+    var withoutTimeout = new PodClaims(POD, world, Duration.ZERO);
+    assertEquals(Optional.empty(), withoutTimeout.objection(snapshot.node("n1").orElseThrow().facts()));
   }
 
   @Test
