@@ -72,6 +72,9 @@ final class LabelKeys {
     var keys = term.at(field);
     if (!keys.blank() && !term.at("labelSelector").present()) {
       keys.forbidden("must not be specified when labelSelector is not set");
+      if (term.exact()) {
+        return;
+      }
     }
     keys.items().forEach(Values::qualifiedName);
   }

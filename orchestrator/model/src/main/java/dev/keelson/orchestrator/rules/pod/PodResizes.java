@@ -152,7 +152,8 @@ public final class PodResizes {
     var fixed = fixed(resources);
     if (container.errorCount() > 0) {
       // Kubernetes overlooks a list that is new. Here that is refused too, unless there are other errors to report.
-      AMOUNTS.stream().filter(list -> old.at("resources", list).blank()).forEach(fixed::putObject);
+      Stream.of("requests", "limits", "claims").filter(list -> old.at("resources", list).blank())
+          .forEach(fixed::putObject);
     }
     return SemanticEquality.same(fixed, fixed(old.at("resources")))
         && SemanticEquality.same(container.at("resizePolicy").node(), old.at("resizePolicy").node());
