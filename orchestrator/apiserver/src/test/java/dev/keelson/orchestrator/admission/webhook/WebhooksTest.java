@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.admission.Reviews;
 import dev.keelson.orchestrator.admission.match.ExpressionCheck;
 import dev.keelson.orchestrator.authz.Decision;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import java.nio.charset.StandardCharsets;
