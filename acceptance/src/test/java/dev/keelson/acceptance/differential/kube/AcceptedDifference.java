@@ -3,7 +3,9 @@ package dev.keelson.acceptance.differential.kube;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -170,6 +172,83 @@ enum AcceptedDifference {
         return answer.with(body);
       });
     }
+  },
+
+  /** The address goes into the node's NAT rules. */
+  HOST_IP {
+    @Override
+    Pair remove(Pair pair) {
+      return pair.withoutOurs(cause -> cause.path("field").asText().matches(".*\\.ports\\[\\d+]\\.hostIP")
+          && cause.path("message").asText().contains(": must be a valid IP address"));
+    }
+  },
+
+  /** A Binding is the only way to store a pod that is invalid in Kubernetes. */
+  INVALID_STORED_POD {
+    @Override
+    boolean concerns(Request request) {
+      return request.path().contains("/pods/") && !request.body().toString().contains("nodeName");
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      return pair.withoutReal(cause -> FieldErrors.text(cause).startsWith("spec.nodeName: Invalid value"));
+    }
+  },
+
+  /** Keelson checks the namespace's label in admission, which follows validation. */
+  ADMIN_ACCESS {
+    @Override
+    Pair remove(Pair pair) {
+      return pair.ours().code() != 422 ? pair
+          : pair.withoutReal(cause -> FieldErrors.text(cause).contains(".adminAccess: Forbidden: admin access to"));
+    }
+  },
+
+  /** Kubernetes allocates before it validates and warns. */
+  WARNING_BEFORE_ALLOCATION {
+    @Override
+    Pair remove(Pair pair) {
+      var real = pair.real();
+      boolean failed = real.warnings().isEmpty() && real.causes().size() == 1
+          && FieldErrors.text(real.causes().get(0)).matches("spec\\.ipFamilies.*: not configured on this cluster");
+      return failed ? new Pair(real, new Answer(pair.ours().code(), List.of(), pair.ours().body())) : pair;
+    }
+  },
+
+  /** Kubernetes writes the pod's status, and then deletes the pod. */
+  EVICTION_IN_TWO_WRITES {
+    @Override
+    boolean concerns(Request request) {
+      return request.path().endsWith("/eviction");
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      var real = pair.real();
+      if (real.code() == 409 && real.body().path("message").asText().contains(" in the precondition ")
+          && pair.ours().code() == 422 && pair.ours().body().at("/details/kind").asText().equals("DeleteOptions")) {
+        return new Pair(real, real);
+      }
+      var warnings = real.warnings().stream().filter(text -> !text.startsWith("299 - \"status.")).toList();
+      return new Pair(new Answer(real.code(), warnings, real.body()), pair.ours());
+    }
+  },
+
+  /** Kubernetes compares the Go structs in an atomic list, where an omitted quantity differs from a stored 0. */
+  OMITTED_DIVISOR {
+    @Override
+    Pair remove(Pair pair) {
+      boolean omitted = pair.real().body().at("/spec/volumes").findValues("projected").stream()
+          .anyMatch(projected -> projected.findValuesAsText("divisor").contains("0"));
+      return !omitted ? pair : pair.map(answer -> {
+        JsonNode body = answer.body().deepCopy();
+        if (body.at("/metadata/managedFields") instanceof ArrayNode entries) {
+          entries.removeIf(entry -> removeOwned(entry.path("fieldsV1"), "f:sources"));
+        }
+        return answer.with(body);
+      });
+    }
   };
 
   private static final Pattern PADDED_ADDRESS =
@@ -179,6 +258,23 @@ enum AcceptedDifference {
   record Pair(Answer real, Answer ours) {
     Pair map(UnaryOperator<Answer> change) {
       return new Pair(change.apply(real), change.apply(ours));
+    }
+
+    /** Without errors that only Keelson reports. If it has no others, the real server must have accepted. */
+    Pair withoutOurs(Predicate<JsonNode> extra) {
+      if (ours.causes().valueStream().noneMatch(extra) || real.causes().valueStream().anyMatch(extra)) {
+        return this;
+      }
+      return real.isSuccess() && ours.causes().valueStream().allMatch(extra) ? new Pair(real, real)
+          : new Pair(real, FieldErrors.without(ours, extra));
+    }
+
+    Pair withoutReal(Predicate<JsonNode> extra) {
+      return swapped().withoutOurs(extra).swapped();
+    }
+
+    private Pair swapped() {
+      return new Pair(/* real= */ ours, /* ours= */ real);
     }
 
     boolean agrees() {
@@ -194,6 +290,15 @@ enum AcceptedDifference {
 
   private static boolean showsPaddedAddress(JsonNode cause) {
     return PADDED_ADDRESS.matcher(cause.path("message").asText()).lookingAt();
+  }
+
+  /** Removes a field from a set of managed fields, and the parents that had no other. Returns whether none is left. */
+  private static boolean removeOwned(JsonNode fields, String name) {
+    if (!(fields instanceof ObjectNode set) || set.isEmpty()) {
+      return false;
+    }
+    set.properties().removeIf(field -> field.getKey().equals(name) || removeOwned(field.getValue(), name));
+    return set.isEmpty();
   }
 
   /** Changes {@code ours} in place. */

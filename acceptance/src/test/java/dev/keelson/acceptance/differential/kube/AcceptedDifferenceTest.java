@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.acceptance.differential.kube.AcceptedDifference.Pair;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +51,15 @@ final class AcceptedDifferenceTest {
     assertFalse(agree(stored("{}"), invalid(padded, "Forbidden")));
     assertFalse(agree(stored("{}"), invalid(padded.replace("000", "0"))));
     assertFalse(agree(stored("{}"), invalid(padded.replace("000", "100"))));
+  }
+
+  @Test
+  void an_extra_error_hides_neither_other_errors_nor_another_refusal() {
+    Predicate<JsonNode> extra = cause -> cause.path("message").asText().equals("Forbidden");
+    assertTrue(new Pair(stored("{}"), invalid("Forbidden")).withoutOurs(extra).agrees());
+    assertFalse(new Pair(stored("{}"), invalid("Forbidden", "Required value")).withoutOurs(extra).agrees());
+    assertFalse(new Pair(invalid("Required value"), invalid("Forbidden")).withoutOurs(extra).agrees());
+    assertFalse(new Pair(invalid("Forbidden"), stored("{}")).withoutOurs(extra).agrees());
   }
 
   private static boolean agree(Answer real, Answer ours) {

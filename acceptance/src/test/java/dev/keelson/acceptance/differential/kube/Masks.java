@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 final class Masks {
   /** The generator's own times are before 2024, and its own UIDs are words. */
   private static final Pattern TIME =
-      Pattern.compile("20(2[4-9]|[3-9]\\d)-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z");
+      Pattern.compile("2(02[4-9]|0[3-9]\\d|1\\d\\d)-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z");
   private static final Map<Pattern, String> RANDOM = Map.of(
       TIME, "TIME",
       Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}"), "UID",
@@ -21,6 +21,7 @@ final class Masks {
       Pattern.compile("(?<=Invalid value: )3[0-2]\\d{3}\\b"), "30000",
       Pattern.compile("(?<=kube-api-access-)[a-z0-9]{5}\\b"), "RANDOM",
       Pattern.compile("(?<=ResourceVersion in record \\()\\d+"), "VERSION",
+      Pattern.compile("(?<=ResourceVersion in object meta: )\\d+"), "VERSION",
       Pattern.compile("eyJ[\\w-]+\\.[\\w-]+\\.[\\w-]+"), "TOKEN");
 
   private static final int PREFIX_LENGTH_MAX = 58;
