@@ -43,13 +43,15 @@ final class Apply {
     var merged = Merge.of(live, desired, shape);
     var object = Nulls.dropped(Pruning.of(merged, shape, last.fields(), managers.owned()), shape);
 
-    var changes = Comparison.of(live, object, shape).without(writer.ignored());
+    // A null inside an atomic list would otherwise count as a change of the list.
+    var before = Nulls.dropped(live, shape);
+    var changes = Comparison.of(before, object, shape).without(writer.ignored());
     var conflicts = new Conflicts(managers.contested(self, changes.written()));
     if (!conflicts.isEmpty() && !force && !LastApplied.allows(conflicts, live, shape, writer)) {
       throw conflicts.refusal();
     }
     managers.release(changes.written().union(changes.removed()), Optional.of(self));
-    stamp(last, claimed.difference(UnmanagedFields.META), !Trees.same(Nulls.dropped(live, shape), object), release);
+    stamp(last, claimed.difference(UnmanagedFields.META), !Trees.same(before, object), release);
     LastApplied.renew(object, desired, writer);
     Entries.put(object, managers);
     return object.deepCopy();

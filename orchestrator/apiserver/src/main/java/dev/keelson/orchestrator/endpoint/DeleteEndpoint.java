@@ -36,13 +36,13 @@ final class DeleteEndpoint implements Endpoint {
     served.warn(call);
     var options = options(call, served);
     var write = Writer.write(call, served, options.dryRun(), options.given(), "");
-    var outcome = deletion.delete(write, served.objects(), options);
-    var object = outcome.object();
     if (call.release().atLeast(Release.V1_33) && served.resource().qualified().equals("jobs.batch")
         && options.propagation().isEmpty()) {
       call.warn("child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove"
           + " them or set propagationPolicy=Orphan to suppress this warning");
     }
+    var outcome = deletion.delete(write, served.objects(), options);
+    var object = outcome.object();
     if (outcome.gone() && !isShownWhenGone(served)) {
       call.reply(200, StatusJson.deleted(served.resource(), Metadata.name(object), Metadata.uid(object)));
     } else {

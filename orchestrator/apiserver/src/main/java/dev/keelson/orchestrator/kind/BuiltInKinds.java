@@ -26,10 +26,7 @@ public final class BuiltInKinds implements Kinds {
 
   @Override
   public void defaults(Resource resource, ObjectNode object) {
-    BuiltInKind.of(resource).fillIn(resource.version().version(), object);
-    if (resource.kind().equals("Pod")) {
-      PodStrategy.defaults(object, release);
-    }
+    ReleaseDefaults.fillIn(resource, object, release);
   }
 
   @Override

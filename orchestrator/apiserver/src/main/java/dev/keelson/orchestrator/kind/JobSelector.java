@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.kind;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** Sets the selector of a Job to labels that no other job can have (batch strategy's generateSelector). */
@@ -9,7 +10,27 @@ final class JobSelector {
   private static final String NAME = "batch.kubernetes.io/job-name";
   private static final String NAME_BEFORE = "job-name";
 
+  /** The labels that a Job has only as a default, from its template. They also get the generated ones. */
+  @SuppressWarnings({"serial", "unchecked"})
+  private static final class InheritedLabels extends ObjectNode {
+    InheritedLabels(ObjectNode labels) {
+      super(JsonNodeFactory.instance);
+      setAll(labels);
+    }
+
+    @Override
+    public ObjectNode deepCopy() {
+      return new InheritedLabels(this);
+    }
+  }
+
   private JobSelector() {}
+
+  static void markInheritedLabels(ObjectNode job) {
+    if (job.path("metadata").path("labels") instanceof ObjectNode labels) {
+      job.withObjectProperty("metadata").set("labels", new InheritedLabels(labels));
+    }
+  }
 
   static void generate(ObjectNode job) {
     var spec = job.withObjectProperty("spec");
@@ -20,7 +41,8 @@ final class JobSelector {
     var uid = job.path("metadata").path("uid").asText("");
     var labels = spec.withObjectProperty("template").withObjectProperty("metadata").withObjectProperty("labels");
     labels.put(UID, uid).put(UID_BEFORE, uid).put(NAME, name).put(NAME_BEFORE, name);
-    if (job.path("metadata").path("labels").isEmpty()) {
+    var own = job.path("metadata").path("labels");
+    if (own.isEmpty() || own instanceof InheritedLabels) {
       job.withObjectProperty("metadata").set("labels", labels.deepCopy()); // the default of a Job's labels
     }
     spec.withObjectProperty("selector").withObjectProperty("matchLabels").put(UID, uid);

@@ -91,6 +91,7 @@ final class OffFeatures {
 
   /** NodeDeclaredFeatures; 1.32 keeps the field as with drivers. */
   static void dropOfNodeStatus(JsonNode node, JsonNode old, Release release) {
+    dropOfNode(node, old, release);
     if (release != Release.V1_32 && !release.has(Feature.NODE_DECLARED_FEATURES)) {
       drop(node.path("status"), old.path("status"), "declaredFeatures");
     }

@@ -17,9 +17,11 @@ final class FieldAccounts implements Ownership {
   private static final FieldSet STATUS = FieldSet.names("status");
 
   private final ManagedFields fields;
+  private final Release release;
 
   FieldAccounts(InstantSource clock, Release release) {
     this.fields = new ManagedFields(clock, release);
+    this.release = release;
   }
 
   @Override
@@ -33,14 +35,15 @@ final class FieldAccounts implements Ownership {
     return fields.apply(old, desired, resource.shape(), writer(resource, owner), force);
   }
 
-  private static Writer writer(Resource resource, Owner owner) {
+  private Writer writer(Resource resource, Owner owner) {
     return new Writer(owner.name(), owner.apiVersion(), owner.subresource(), ignored(resource, owner.subresource()));
   }
 
-  private static FieldSet ignored(Resource resource, String subresource) {
+  private FieldSet ignored(Resource resource, String subresource) {
     var ignored = switch (subresource) {
       case "" -> resource.has("status") ? STATUS : FieldSet.EMPTY;
       case "status", "approval" -> SPEC;
+      case "ephemeralcontainers" -> release.atLeast(Release.V1_33) ? FieldSet.EMPTY : STATUS;
       default -> STATUS;
     };
     if (resource.qualified().equals("certificatesigningrequests.certificates.k8s.io")) {

@@ -11,8 +11,13 @@ public interface Change {
    *
    * @param object with defaults, in the version in which it is stored
    * @param accounted whether it has its managedFields already
+   * @param patched whether a patch has made it; another uid is then an invalid change, and not a failed precondition
    */
-  record Desired(ObjectNode object, boolean accounted) {}
+  record Desired(ObjectNode object, boolean accounted, boolean patched) {
+    public Desired(ObjectNode object, boolean accounted) {
+      this(object, accounted, false);
+    }
+  }
 
   /**
    * What becomes of the old object.

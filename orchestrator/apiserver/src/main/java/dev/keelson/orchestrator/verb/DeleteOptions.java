@@ -22,8 +22,8 @@ public record DeleteOptions(
     boolean dryRun,
     Optional<Long> graceSeconds,
     Optional<Propagation> propagation,
-    String uid,
-    String resourceVersion,
+    Optional<String> uid,
+    Optional<String> resourceVersion,
     ObjectNode given) {
   /** What becomes of dependents. */
   public enum Propagation {
@@ -49,7 +49,8 @@ public record DeleteOptions(
 
   /** The same, for an object as it was seen; what the client has seen himself counts for more. */
   public DeleteOptions ifVersion(String seen) {
-    return resourceVersion.isEmpty() ? new DeleteOptions(dryRun, graceSeconds, propagation, uid, seen, given) : this;
+    return resourceVersion.isPresent() ? this
+        : new DeleteOptions(dryRun, graceSeconds, propagation, uid, Optional.of(seen), given);
   }
 
   private static DeleteOptions of(ObjectNode body, List<FieldError> errors, Release release) {
@@ -60,7 +61,13 @@ public record DeleteOptions(
     var preconditions = body.path("preconditions");
     return new DeleteOptions(WriteOptions.dryRun(dry, errors, release), grace,
         propagation(body.path("propagationPolicy"), orphan, errors),
-        preconditions.path("uid").asText(""), preconditions.path("resourceVersion").asText(""), body);
+        precondition(preconditions.path("uid"), release), precondition(preconditions.path("resourceVersion"), release),
+        body);
+  }
+
+  /** An empty text matches no object. For 1.32 it matches any, as in earlier versions of Keelson. */
+  private static Optional<String> precondition(JsonNode given, Release release) {
+    return Optional.ofNullable(given.textValue()).filter(text -> !text.isEmpty() || release.atLeast(Release.V1_33));
   }
 
   private static ObjectNode asBody(Query query) {

@@ -146,24 +146,26 @@ public final class Deletion {
       checkDefinition(resource, old, "UID", options.uid(), Metadata.uid(old));
       checkDefinition(resource, old, "ResourceVersion", options.resourceVersion(), Metadata.resourceVersion(old));
     }
-    if (!options.uid().isEmpty() && !options.uid().equals(Metadata.uid(old))) {
+    if (options.uid().isPresent() && !options.uid().get().equals(Metadata.uid(old))) {
       throw Refusals.conflict(resource.group(), resource.kind(), Metadata.name(old),
           ("the UID in the precondition (%s) does not match the UID in record (%s). The object might have been deleted"
-              + " and then recreated").formatted(options.uid(), Metadata.uid(old)));
+              + " and then recreated").formatted(options.uid().get(), Metadata.uid(old)));
     }
     var version = Metadata.resourceVersion(old);
-    if (!options.resourceVersion().isEmpty() && !options.resourceVersion().equals(version)) {
+    if (options.resourceVersion().isPresent() && !options.resourceVersion().get().equals(version)) {
       throw Refusals.conflict(resource.group(), resource.kind(), Metadata.name(old),
           ("the ResourceVersion in the precondition (%s) does not match the ResourceVersion in record (%s). The object"
-              + " might have been modified").formatted(options.resourceVersion(), version));
+              + " might have been modified").formatted(options.resourceVersion().get(), version));
     }
   }
 
   /** Kubernetes deletes CustomResourceDefinitions with code of their own, which has another message. */
-  private static void checkDefinition(Resource resource, ObjectNode old, String field, String wanted, String is) {
-    if (!wanted.isEmpty() && !wanted.equals(is)) {
+  private static void checkDefinition(
+      Resource resource, ObjectNode old, String field, Optional<String> wanted, String is) {
+    if (wanted.isPresent() && !wanted.get().equals(is)) {
       throw Refusals.conflict(resource.group(), resource.plural(), Metadata.name(old),
-          "Precondition failed: %1$s in precondition: %2$s, %1$s in object meta: %3$s".formatted(field, wanted, is));
+          "Precondition failed: %1$s in precondition: %2$s, %1$s in object meta: %3$s"
+              .formatted(field, wanted.get(), is));
     }
   }
 

@@ -8,9 +8,11 @@ import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.resource.Trait;
+import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.verb.Change.Desired;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -94,7 +96,7 @@ public final class Update {
   /** @return empty when another write came first */
   private Optional<ObjectNode> once(Write write, ObjectRegistry objects, Change change, ObjectNode old) {
     var desired = change.of(Optional.of(old));
-    UpdateChecks.identity(write, desired.object(), old, kinds.release());
+    UpdateChecks.identity(write, desired, old, kinds.release());
     var object = prepare(write, desired, old);
     if (Unchanged.is(object, old)) {
       return Optional.of(old);
@@ -126,8 +128,12 @@ public final class Update {
     var resource = write.resource();
     var object = desired.object().deepCopy();
     var subresource = write.subject().subresource();
+    boolean exact = kinds.release().atLeast(Release.V1_33);
+    if (exact && !resource.isCustom()) {
+      keepEmptyLists(object, old);
+    }
     // As in Kubernetes, the manager then also owns the changes to the spec that this subresource discards.
-    boolean early = subresource.equals("ephemeralcontainers") && kinds.release().atLeast(Release.V1_33);
+    boolean early = subresource.equals("ephemeralcontainers") && exact;
     if (!desired.accounted() && early) {
       write.account(kinds, ownership, Optional.of(old), object);
     }
@@ -143,11 +149,15 @@ public final class Update {
       kinds.prepareSubresource(resource, subresource, object, old, creation::now);
     }
     if (!APART.contains(subresource)) {
+      // Kubernetes drops the disabled fields of these kinds only after it has compared the specs.
+      boolean changed = resource.group().equals("resource.k8s.io") && isNewGeneration(resource, object, old);
       kinds.prepareUpdate(resource, object, old);
-      if (countsGenerations(resource) && isNewGeneration(resource, object, old)) {
+      if (countsGenerations(resource) && (changed || isNewGeneration(resource, object, old))) {
         Metadata.of(object).put("generation", Metadata.generation(old) + 1);
       }
     }
+    var immutable = exact ? UpdateChecks.exposeSystemFields(write, desired.object(), object, old)
+        : List.<FieldError>of();
     var validating = kinds.validating(write.subject().requested(), resource);
     var errors = kinds.checkUpdate(validating, subresource, object, old);
     if (!errors.isEmpty() && subresource.isEmpty()) {
@@ -155,6 +165,7 @@ public final class Update {
           .ifPresent(allocated -> write.refuse(kinds.checkUpdate(validating, "", allocated, old), object));
     }
     write.refuse(errors, object);
+    write.refuse(immutable, object);
     write.refuse(UpdateChecks.finalizers(object, old), object);
     if (subresource.isEmpty()) {
       kinds.warn(resource, object, old, write.warnings());
@@ -163,6 +174,15 @@ public final class Update {
     }
     admission.check(review);
     return object;
+  }
+
+  /** Kubernetes cannot tell a stored empty list from null, so one in place of the other changes nothing. */
+  private static void keepEmptyLists(ObjectNode object, ObjectNode old) {
+    for (var field : object.properties()) {
+      if (field.getValue().isNull() && old.path(field.getKey()).isArray() && old.path(field.getKey()).isEmpty()) {
+        field.setValue(object.arrayNode());
+      }
+    }
   }
 
   /** A CSIDriver has no generation until its spec changes. */

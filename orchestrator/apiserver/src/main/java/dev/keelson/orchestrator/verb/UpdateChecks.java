@@ -6,17 +6,21 @@ import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The checks that apply to every update. */
 final class UpdateChecks {
+  private static final String GRACE = "deletionGracePeriodSeconds";
+
   private UpdateChecks() {}
 
   /** The object must be the one that is stored, and the version the client has seen must be the last. */
-  static void identity(Write write, ObjectNode object, ObjectNode old, Release release) {
+  static void identity(Write write, Change.Desired desired, ObjectNode old, Release release) {
+    var object = desired.object();
     var resource = write.resource();
     var uid = Metadata.uid(object);
-    if (!uid.isEmpty() && !uid.equals(Metadata.uid(old))) {
+    if (!desired.patched() && !uid.isEmpty() && !uid.equals(Metadata.uid(old))) {
       throw Refusals.conflict(resource.group(), resource.plural(), write.subject().name(),
           ("StorageError: invalid object, Code: 4, Key: %s/%s/%s, ResourceVersion: 0, AdditionalErrorMsg:"
               + " Precondition failed: UID in precondition: %s, UID in object meta: %s").formatted(
@@ -36,7 +40,28 @@ final class UpdateChecks {
 
   private static String path(Write write) {
     var subject = write.subject();
-    return subject.namespace().isEmpty() ? subject.name() : subject.namespace() + "/" + subject.name();
+    return !write.resource().namespaced() ? subject.name() : subject.namespace() + "/" + subject.name();
+  }
+
+  /**
+   * Puts back what the client has changed of the fields that only the server sets, so that validation reports it.
+   *
+   * @return the errors for kinds and subresources whose validation does not
+   */
+  static List<FieldError> exposeSystemFields(Write write, ObjectNode desired, ObjectNode object, ObjectNode old) {
+    var errors = new ArrayList<FieldError>();
+    var uid = Metadata.uid(desired);
+    if (!uid.isEmpty() && !uid.equals(Metadata.uid(old))) {
+      Metadata.of(object).put("uid", uid);
+      errors.add(FieldError.invalid("metadata.uid", uid, "field is immutable"));
+    }
+    var grace = desired.path("metadata").path(GRACE);
+    if (grace.isNumber() && !Metadata.isDeleting(old) && !old.path("metadata").has(GRACE)
+        && write.subject().subresource().equals("status") && !write.resource().isCustom()) {
+      Metadata.of(object).set(GRACE, grace);
+      errors.add(FieldError.invalid("metadata." + GRACE, grace, "field is immutable"));
+    }
+    return errors;
   }
 
   /** What is being deleted takes no new finalizers. */

@@ -14,6 +14,9 @@ final class ErrorMessages {
   private ErrorMessages() {}
 
   static String text(CelValidationException wrong) {
+    if (wrong.getSource().getContent().size() == 0) {
+      return "ERROR: <input>:1:0: " + worded(wrong.getErrors().getFirst().getMessage());
+    }
     return wrong.getErrors().stream()
         .map(issue -> CelIssue.formatError(issue.getExprId(), issue.getSourceLocation(), worded(issue.getMessage()))
             .toDisplayString(wrong.getSource()))

@@ -65,7 +65,10 @@ public final class VolumeDefaults {
 
   public static void claim(ObjectNode claim) {
     claimSpec(Fill.struct(claim, "spec"));
-    Fill.text(Fill.struct(claim, "status"), "phase", "Pending");
+    var status = Fill.struct(claim, "status");
+    Fill.text(status, "phase", "Pending");
+    Fill.in(status, "capacity", ResourceDefaults::amounts);
+    Fill.in(status, "allocatedResources", ResourceDefaults::amounts);
   }
 
   private static void claimSpec(ObjectNode spec) {

@@ -86,10 +86,10 @@ public final class Applies {
       var before = old.map(stored -> served.fromStored(stored.deepCopy()));
       var object = ownership.apply(served.resource(), before, desired.deepCopy(), write.manager(), force);
       Writer.checkPlace(call, served, object);
-      old.ifPresent(there -> Writer.checkUid(served, desired, there));
+      old.ifPresent(there -> Writer.checkUid(call, served, desired, there));
       var stored = served.toDecided(codec.decode(object, target).object());
       kinds.defaults(served.decided(), stored);
-      return new Desired(stored, true);
+      return new Desired(stored, true, true);
     };
   }
 }

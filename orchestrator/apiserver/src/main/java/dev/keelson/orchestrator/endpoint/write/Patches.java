@@ -36,7 +36,7 @@ public final class Patches {
       Problems.reportProblems(call, decoded, validation, text -> Refusals.invalid("", "", "",
           List.of(FieldError.invalid("patch", decoded.object().toString(), text))));
       Writer.checkPlace(call, served, decoded.object());
-      Writer.checkUid(served, decoded.object(), old.orElseThrow());
+      Writer.checkUid(call, served, decoded.object(), old.orElseThrow());
       return desired(served, decoded.object());
     };
   }
@@ -55,6 +55,6 @@ public final class Patches {
   private Desired desired(Served served, ObjectNode object) {
     var stored = served.toDecided(object);
     kinds.defaults(served.decided(), stored);
-    return new Desired(stored, false);
+    return new Desired(stored, false, true);
   }
 }

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.admission.Review.Subject;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.verb.Ownership.Owner;
@@ -70,9 +71,12 @@ public final class Writer {
 
   /**
    * No patch makes another object of the one that is there. Who replaces an object says by the uid which one he means,
-   * and is told of a conflict.
+   * and is told of a conflict. After 1.32, validation reports this together with the object's other errors.
    */
-  static void checkUid(Served served, ObjectNode patched, ObjectNode old) {
+  static void checkUid(ApiCall call, Served served, ObjectNode patched, ObjectNode old) {
+    if (call.release().atLeast(Release.V1_33)) {
+      return;
+    }
     var uid = Metadata.uid(patched);
     if (!uid.isEmpty() && !uid.equals(Metadata.uid(old))) {
       throw Refusals.invalid(served.resource().group(), served.resource().kind(), Metadata.name(old),

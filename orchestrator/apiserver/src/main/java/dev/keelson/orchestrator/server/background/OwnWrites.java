@@ -68,7 +68,8 @@ public final class OwnWrites implements ClusterObjects {
   /** What has gone meanwhile is as gone as it should be. */
   void delete(Served served, ObjectNode object) {
     var options = new DeleteOptions(
-        false, Optional.empty(), Optional.empty(), Metadata.uid(object), "", object.objectNode());
+        false, Optional.empty(), Optional.empty(), Optional.of(Metadata.uid(object)), Optional.empty(),
+        object.objectNode());
     happens(Reason.NOT_FOUND, () -> {
       var _ = pipelines.deletion().delete(write(served, object), served.objects(), options);
     });

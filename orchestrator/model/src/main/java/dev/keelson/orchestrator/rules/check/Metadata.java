@@ -73,6 +73,10 @@ public final class Metadata {
     }
     Values.unchanging("name", "namespace", "uid", "creationTimestamp", "deletionTimestamp",
         "deletionGracePeriodSeconds").on(metadata, old);
+    var grace = metadata.at("deletionGracePeriodSeconds");
+    if (metadata.exact() && grace.is("0") && !old.at("deletionGracePeriodSeconds").present()) {
+      grace.invalid(Values.IMMUTABLE);
+    }
     common(metadata);
     finalizers(metadata.at("finalizers"));
   }

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** The rules of the kinds of {@code resource.k8s.io}. */
 public final class DeviceRules {
-  private static final Change SAME_SPEC = Values.unchanging("spec");
+  private static final Change SAME_SPEC = DeviceRules::sameSpec;
   private static final List<String> NOT_IN_TEMPLATES = List.of("name", "generateName", "namespace", "selfLink",
       "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds",
       "ownerReferences", "finalizers", "managedFields");
@@ -23,6 +23,16 @@ public final class DeviceRules {
       (slice, old) -> Slices.changed(slice.at("spec"), old.at("spec")));
 
   private DeviceRules() {}
+
+  /** An empty name of an attribute is not the same as none. */
+  private static void sameSpec(FieldValue object, FieldValue old) {
+    var spec = object.at("spec");
+    if (spec.node().findValues("distinctAttribute").equals(old.at("spec").node().findValues("distinctAttribute"))) {
+      Values.unchanged(spec, old.at("spec"));
+    } else {
+      spec.invalid(Values.IMMUTABLE);
+    }
+  }
 
   private static void deviceClass(FieldValue deviceClass) {
     var spec = deviceClass.at("spec");

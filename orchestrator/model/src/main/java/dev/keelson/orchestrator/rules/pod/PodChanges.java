@@ -104,8 +104,7 @@ public final class PodChanges {
 
   /** With what may change put back, nothing else may differ. */
   private static void rest(FieldValue spec, FieldValue before) {
-    if (SemanticEquality.sameWithZeros(spec.node(), before.node())
-        || !(spec.node() instanceof ObjectNode changed)) {
+    if (same(spec, before) || !(spec.node() instanceof ObjectNode changed)) {
       return;
     }
     var munged = changed.deepCopy();
@@ -126,9 +125,14 @@ public final class PodChanges {
     if (!before.at("schedulingGates").blank()) {
       gated(spec, before, munged);
     }
-    if (!SemanticEquality.sameWithZeros(munged, before.node())) {
+    if (!same(spec.with(munged), before)) {
       spec.forbidden(UPDATABLE + "\n" + Difference.of(before.node(), munged));
     }
+  }
+
+  private static boolean same(FieldValue value, FieldValue old) {
+    return value.node().equals(old.node()) || (SemanticEquality.sameWithZeros(value.node(), old.node())
+        && !(value.exact() && SemanticEquality.differInStructs(value.node(), old.node())));
   }
 
   /** Before it is scheduled, a gated pod may be bound to fewer nodes. */
@@ -148,6 +152,9 @@ public final class PodChanges {
     if (affinity.present() || oldAffinity.present()) {
       terms(affinity.at(REQUIRED, "nodeSelectorTerms"), oldAffinity.at(REQUIRED, "nodeSelectorTerms"));
       put(munged.withObjectProperty("affinity"), "nodeAffinity", oldAffinity.node());
+    }
+    if (munged.path("affinity").isEmpty() && before.at("affinity").blank()) {
+      put(munged, "affinity", before.at("affinity").node());
     }
   }
 
@@ -195,7 +202,7 @@ public final class PodChanges {
       var after = containers.items().stream().filter(container -> container.at("name").is(name)).findFirst();
       if (after.isEmpty()) {
         containers.forbidden("existing ephemeral containers \"" + name + "\" may not be removed\n");
-      } else if (!SemanticEquality.sameWithZeros(after.get().node(), before.node())) {
+      } else if (!same(after.get(), before)) {
         containers.forbidden("existing ephemeral containers \"" + name + "\" may not be changed\n"
             + Difference.of(before.node(), after.get().node()));
       }

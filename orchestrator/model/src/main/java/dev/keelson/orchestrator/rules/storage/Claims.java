@@ -100,7 +100,8 @@ final class Claims {
       List.of(left, right).forEach(Claims::withoutSize);
       List.of(left, right).forEach(copy -> copy.remove(VolumeAttributes.FIELD));
     }
-    if (!SemanticEquality.same(left, right) || (claim.exact() && left.has("selector") != right.has("selector"))) {
+    if (!SemanticEquality.same(left, right) || (claim.exact()
+        && Stream.of("selector", VolumeAttributes.FIELD).anyMatch(field -> left.has(field) != right.has(field)))) {
       spec.forbidden("spec is immutable after creation except resources.requests and volumeAttributesClassName for"
           + " bound claims\n" + Difference.of(before.node(), spec.node()));
     }

@@ -42,19 +42,31 @@ final class Jobs {
     }
     SuccessPolicies.check(spec);
     selected(spec);
-    if (job.exact() && !spec.at("manualSelector").flag() && Templates.isUsable(spec)) {
-      generated(spec);
-    }
+    generated(job);
   }
 
-  /** The selector may ask only for labels that the server generates. */
-  private static void generated(FieldValue spec) {
-    var labels = JsonNodeFactory.instance.objectNode();
-    for (var key : List.of("job-name", "controller-uid")) {
-      Stream.of(key, "batch.kubernetes.io/" + key)
-          .forEach(name -> labels.put(name, spec.at("template", "metadata", "labels").key(name).text()));
+  /** The template has the labels that the server generates, and the selector asks for no others. */
+  private static void generated(FieldValue job) {
+    var spec = job.at("spec");
+    if (!job.exact() || spec.at("manualSelector").flag() || !spec.at("selector").present()) {
+      return;
     }
-    if (spec.at("selector").present() && !LabelSelector.of(spec.at("selector").node()).matches(labels)) {
+    var expected = JsonNodeFactory.instance.objectNode();
+    for (var prefix : List.of("", "batch.kubernetes.io/")) {
+      expected.put(prefix + "controller-uid", job.at("metadata", "uid").text())
+          .put(prefix + "job-name", job.at("metadata", "name").text());
+    }
+    var labels = spec.at("template", "metadata", "labels");
+    for (var entry : expected.properties()) {
+      var label = labels.key(entry.getKey());
+      var detail = "must be '" + entry.getValue().asText() + "'";
+      if (!label.present()) {
+        label.required(detail);
+      } else if (!label.node().equals(entry.getValue())) {
+        label.with(labels.node()).invalid(detail);
+      }
+    }
+    if (Templates.isUsable(spec) && !LabelSelector.of(spec.at("selector").node()).matches(expected)) {
       spec.at("selector").invalid("`selector` not auto-generated");
     }
   }
@@ -133,6 +145,7 @@ final class Jobs {
     var before = old.at("spec");
     spec(spec);
     selected(spec);
+    generated(job);
     completions(spec, before);
     Values.unchanged(spec.at("selector"), before.at("selector"));
     template(job, old);
@@ -172,6 +185,7 @@ final class Jobs {
     }
     var same = (suspended && unstarted)
         ? SemanticEquality.same(closed(template.node()), closed(before.node()))
+        : job.exact() ? SemanticEquality.sameWithZeros(template.node(), before.node())
         : SemanticEquality.same(template.node(), before.node());
     if (!same) {
       template.invalid(Values.IMMUTABLE);

@@ -1,0 +1,68 @@
+package dev.keelson.orchestrator.kind;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.keelson.orchestrator.release.Feature;
+import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.rules.check.FieldValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Fills in the defaults of a built-in kind, and adjusts those that depend on the release. */
+final class ReleaseDefaults {
+  private static final TextNode EMPTY = TextNode.valueOf("");
+
+  private record Field(JsonNode owner, String name) {}
+
+  private ReleaseDefaults() {}
+
+  static void fillIn(Resource resource, ObjectNode object, Release release) {
+    boolean exact = release.atLeast(Release.V1_33);
+    var empty = !exact ? List.<Field>of() : defaultedOnlyIfAbsent(resource.kind(), object)
+        .filter(field -> field.owner().path(field.name()).equals(EMPTY)).toList();
+    var images = exact && !release.has(Feature.IMAGE_VOLUME) ? imagesWithoutPolicy(resource, object)
+        : List.<JsonNode>of();
+    boolean unlabeled = object.path("metadata").path("labels").isEmpty();
+
+    BuiltInKind.of(resource).fillIn(resource.version().version(), object);
+
+    empty.forEach(field -> ((ObjectNode) field.owner()).set(field.name(), EMPTY));
+    images.forEach(image -> ((ObjectNode) image).remove("pullPolicy"));
+    if (resource.kind().equals("Pod")) {
+      PodStrategy.defaults(object, release);
+    } else if (resource.kind().equals("Job") && exact && unlabeled) {
+      JobSelector.markInheritedLabels(object);
+    } else if (resource.kind().equals("ResourceSlice") && !release.atLeast(Release.V1_35)
+        && object.path("spec") instanceof ObjectNode spec && !spec.has("devices")) {
+      spec.putNull("devices"); // later releases omit it
+    }
+  }
+
+  /** In these, validation refuses an empty text. For 1.32 it means the default, as in earlier versions of Keelson. */
+  private static Stream<Field> defaultedOnlyIfAbsent(String kind, JsonNode object) {
+    var spec = object.path("spec");
+    return switch (kind) {
+      case "Job" -> fields(spec, "completionMode", "podReplacementPolicy");
+      case "PersistentVolume", "PersistentVolumeClaim" -> fields(spec, "volumeMode");
+      case "StorageClass" -> fields(object, "volumeBindingMode");
+      case "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration" ->
+          object.path("webhooks").valueStream().flatMap(webhook -> fields(webhook, "matchPolicy", "failurePolicy"));
+      case "ValidatingAdmissionPolicy" -> fields(spec.path("matchConstraints"), "matchPolicy");
+      default -> Stream.empty();
+    };
+  }
+
+  private static Stream<Field> fields(JsonNode owner, String... names) {
+    return Stream.of(names).map(name -> new Field(owner, name));
+  }
+
+  private static List<JsonNode> imagesWithoutPolicy(Resource resource, ObjectNode object) {
+    return PodTemplates.of(resource).stream()
+        .flatMap(template -> template.apply(FieldValue.of(object, new ArrayList<>())).at("spec", "volumes").node()
+            .valueStream())
+        .map(volume -> volume.path("image")).filter(image -> image.isObject() && !image.has("pullPolicy")).toList();
+  }
+}
