@@ -105,7 +105,7 @@ enum AcceptedDifference {
     Pair remove(Pair pair) {
       var ours = pair.ours().with(nullWhereEmpty(pair.real().body(), pair.ours().body().deepCopy()));
       return new Pair(pair.real(), ours).map(answer -> FieldErrors.rewrite(answer, cause -> cause.put("message",
-          cause.path("message").asText().replaceFirst("^Invalid value: \\[]: ", "Invalid value: null: "))));
+          cause.path("message").asText().replaceFirst("^(\\w+ value): (\\[]|\\{}(?=: supported)): ", "$1: null: "))));
     }
   },
 
@@ -249,6 +249,26 @@ enum AcceptedDifference {
         return answer.with(body);
       });
     }
+  },
+
+  /** Kubernetes loses the manager when it converts managed fields to those of a Scale and back. */
+  MANAGER_AFTER_SCALE {
+    @Override
+    boolean follows(List<Request> earlier) {
+      return earlier.stream().anyMatch(request -> request.path().endsWith("/scale") && !request.isDryRun());
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      boolean lost = pair.real().body().at("/metadata/managedFields").valueStream()
+          .noneMatch(entry -> entry.at("/fieldsV1/f:spec").has("f:replicas"));
+      JsonNode body = pair.ours().body().deepCopy();
+      if (lost && body.at("/metadata/managedFields") instanceof ArrayNode entries) {
+        entries.removeIf(entry -> removeOwned(entry.at("/fieldsV1/f:spec"), "f:replicas")
+            && ((ObjectNode) entry.path("fieldsV1")).without("f:spec").isEmpty());
+      }
+      return new Pair(pair.real(), pair.ours().with(body));
+    }
   };
 
   private static final Pattern PADDED_ADDRESS =
@@ -285,6 +305,11 @@ enum AcceptedDifference {
   abstract Pair remove(Pair pair);
 
   boolean concerns(Request request) {
+    return true;
+  }
+
+  /** Whether the earlier requests of the episode can cause the difference. */
+  boolean follows(List<Request> earlier) {
     return true;
   }
 

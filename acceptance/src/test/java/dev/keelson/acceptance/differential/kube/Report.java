@@ -32,7 +32,8 @@ final class Report {
     int agreeing = real.size();
     for (int i = 0; i < real.size(); i++) {
       var request = episode.requests().get(i);
-      var pair = explained(new Pair(Masks.apply(real.get(i), request), ours.get(i)), request);
+      var pair = explained(new Pair(Masks.apply(real.get(i), request), ours.get(i)), request,
+          episode.requests().subList(0, i));
       compared++;
       succeeded += pair.real().isSuccess() ? 1 : 0;
       if (!pair.agrees()) {
@@ -49,10 +50,10 @@ final class Report {
     return agreeing;
   }
 
-  private Pair explained(Pair answers, Request request) {
+  private Pair explained(Pair answers, Request request, List<Request> earlier) {
     var pair = answers;
     for (var difference : AcceptedDifference.values()) {
-      if (!pair.agrees() && difference.concerns(request)) {
+      if (!pair.agrees() && difference.concerns(request) && difference.follows(earlier)) {
         pair = difference.remove(pair);
         accepted.merge(difference, pair.agrees() ? 1 : 0, Integer::sum);
       }

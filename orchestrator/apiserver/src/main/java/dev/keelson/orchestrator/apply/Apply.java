@@ -48,7 +48,8 @@ final class Apply {
     var changes = Comparison.of(before, object, shape).without(writer.ignored());
     var conflicts = new Conflicts(managers.contested(self, changes.written()));
     if (!conflicts.isEmpty() && !force && !LastApplied.allows(conflicts, live, shape, writer)) {
-      throw conflicts.refusal();
+      boolean scale = writer.subresource().equals("scale") && release.atLeast(Release.V1_34);
+      throw (scale ? conflicts.inVersion("autoscaling/v1") : conflicts).refusal();
     }
     managers.release(changes.written().union(changes.removed()), Optional.of(self));
     stamp(last, claimed.difference(UnmanagedFields.META), !Trees.same(before, object), release);

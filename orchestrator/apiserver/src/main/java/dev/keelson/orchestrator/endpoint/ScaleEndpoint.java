@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.endpoint.write.BodyReader;
 import dev.keelson.orchestrator.endpoint.write.CodecBodies;
 import dev.keelson.orchestrator.endpoint.write.PatchType;
 import dev.keelson.orchestrator.endpoint.write.Writer;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.request.Acceptance;
 import dev.keelson.orchestrator.request.Acceptance.Form;
 import dev.keelson.orchestrator.schema.StructShape;
@@ -96,9 +97,13 @@ final class ScaleEndpoint {
       }
       var outline = scale.objectNode()
           .put("apiVersion", write.manager().apiVersion()).put("kind", served.decided().kind());
-      var object = ownership.apply(
-          served.decided(), old, applied(served, outline, scale), write.manager(), call.query().flag("force"));
-      object.set("apiVersion", old.get().path("apiVersion"));
+      outline.putObject("metadata");
+      long replicas = scale.path("spec").path("replicas").asLong(0);
+      paths(served).ifPresentOrElse(
+          paths -> paths.scale(outline, replicas), () -> outline.putObject("spec").put("replicas", replicas));
+      var merged = ownership.apply(served.decided(), old, outline, write.manager(), call.query().flag("force"));
+      var object = applied(served, old.get(), scale);
+      Metadata.keep(object, merged, "managedFields");
       return new Desired(object, true);
     };
     call.reply(200, shown(served, update.update(write, served.objects(), change, Upsert.NEVER).object()));

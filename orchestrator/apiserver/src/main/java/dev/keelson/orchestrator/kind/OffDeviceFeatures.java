@@ -41,6 +41,14 @@ final class OffDeviceFeatures {
   static void ofSlice(JsonNode slice, JsonNode old, Release release) {
     drop(OF_SLICES, slice, old, release);
     drop(ALPHA_OF_SLICES, slice, old);
+    nullDevices(slice, release);
+  }
+
+  /** 1.34 returns null for a slice without devices; later releases omit the field. */
+  static void nullDevices(JsonNode slice, Release release) {
+    if (!release.atLeast(Release.V1_35) && slice.path("spec") instanceof ObjectNode spec && !spec.has("devices")) {
+      spec.putNull("devices");
+    }
   }
 
   static void ofClaim(JsonNode claim, JsonNode old, Release release) {

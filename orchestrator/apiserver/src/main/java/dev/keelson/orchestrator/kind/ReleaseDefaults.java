@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.kind;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.release.Feature;
@@ -35,9 +36,11 @@ final class ReleaseDefaults {
       PodStrategy.defaults(object, release);
     } else if (resource.kind().equals("Job") && exact && unlabeled) {
       JobSelector.markInheritedLabels(object);
-    } else if (resource.kind().equals("ResourceSlice") && !release.atLeast(Release.V1_35)
-        && object.path("spec") instanceof ObjectNode spec && !spec.has("devices")) {
-      spec.putNull("devices"); // later releases omit it
+    } else if (resource.kind().equals("ResourceSlice") && object.path("metadata").hasNonNull("creationTimestamp")) {
+      OffDeviceFeatures.nullDevices(object, release); // who removes them manages the null; who creates a slice does not
+    } else if (resource.kind().equals("DaemonSet") && exact
+        && object.at("/spec/updateStrategy/rollingUpdate") instanceof ObjectNode rolling) {
+      Stream.of("maxUnavailable", "maxSurge").forEach(field -> rolling.putIfAbsent(field, IntNode.valueOf(0)));
     }
   }
 

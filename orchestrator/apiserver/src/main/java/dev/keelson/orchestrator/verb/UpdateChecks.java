@@ -11,6 +11,7 @@ import java.util.List;
 
 /** The checks that apply to every update. */
 final class UpdateChecks {
+  private static final String POLICY_BINDINGS = "validatingadmissionpolicybindings.admissionregistration.k8s.io";
   private static final String GRACE = "deletionGracePeriodSeconds";
 
   private UpdateChecks() {}
@@ -27,8 +28,8 @@ final class UpdateChecks {
                   write.dryRun() ? "" : "/registry", resource.place().path(), path(write), uid, Metadata.uid(old)));
     }
     var seen = Metadata.resourceVersion(object);
-    if (seen.isEmpty() && resource.has(Trait.STRICT)) {
-      boolean recent = release.atLeast(Release.V1_34);
+    boolean recent = release.atLeast(Release.V1_34);
+    if (seen.isEmpty() && (resource.has(Trait.STRICT) || (recent && resource.qualified().equals(POLICY_BINDINGS)))) {
       throw Refusals.invalid(resource.group(), recent ? resource.plural() : resource.kind(), write.subject().name(),
           List.of(new FieldError("metadata.resourceVersion", "FieldValueInvalid",
               "Invalid value: " + (recent ? "0" : "0x0") + ": must be specified for an update")));

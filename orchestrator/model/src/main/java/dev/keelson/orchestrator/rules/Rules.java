@@ -18,12 +18,16 @@ import dev.keelson.orchestrator.value.NameRule;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Validates an object by the rules of its kind and those for all kinds. Returns the errors for {@link
  * dev.keelson.orchestrator.status.Refusals#invalid}, or none.
  */
 public final class Rules {
+  /** Of these, an update validates {@code generateName} by the kind's own rule too. */
+  private static final Set<String> NAMES_RECHECKED = Set.of("ConfigMap", "ControllerRevision", "ReplicaSet", "Secret");
+
   private final Release release;
   private final boolean lenient;
 
@@ -62,6 +66,13 @@ public final class Rules {
   public List<FieldError> update(KindRules rules, ObjectNode object, ObjectNode old) {
     return changed(object, old, (now, before) -> {
       finalizers(rules, now);
+      var prefix = now.at("metadata", "generateName");
+      if (now.exact() && !prefix.blank()) {
+        prefix.invalid(NameRule.PATH_SEGMENT.prefixProblems(prefix.text()));
+        if (NAMES_RECHECKED.contains(now.at("kind").text())) {
+          prefix.invalid(names(rules).prefixProblems(prefix.text()));
+        }
+      }
       rules.change().on(now, before);
     });
   }

@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.status.FieldError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Validates the expressions of a policy before it is stored. */
 public final class PolicyExpressions {
@@ -29,7 +30,7 @@ public final class PolicyExpressions {
   public static List<FieldError> errors(JsonNode policy, JsonNode old, Release release) {
     var expressions = new PolicyExpressions(policy.path("spec"));
     if (!policy.path("spec").equals(old.path("spec"))) {
-      expressions.validations(ExpressionCheck.language(old, release));
+      expressions.validations(ExpressionCheck.language(old, release), old, release);
     }
     return expressions.errors;
   }
@@ -43,7 +44,7 @@ public final class PolicyExpressions {
     return expressions.errors;
   }
 
-  private void validations(Language strict) {
+  private void validations(Language strict, JsonNode old, Release release) {
     if (spec.path("validations").isEmpty() && spec.path("auditAnnotations").isEmpty()) {
       errors.add(FieldError.required("spec.validations",
           "validations or auditAnnotations must contain at least one item"));
@@ -51,6 +52,33 @@ public final class PolicyExpressions {
     var language = variables(conditions(strict));
     check("validations", "expression", "bool", language);
     check("validations", "messageExpression", "string", language);
+    if (release.atLeast(Release.V1_33)) {
+      auditValues(language, old.findValuesAsText("valueExpression"));
+    }
+  }
+
+  /** Earlier versions of Keelson stored these unchecked, so a stored one stays valid. */
+  private void auditValues(Language language, List<String> stored) {
+    for (int i = 0; i < spec.path("auditAnnotations").size(); i++) {
+      var path = "spec.auditAnnotations[" + i + "].valueExpression";
+      var expression = spec.path("auditAnnotations").get(i).path("valueExpression").asText();
+      if (!stored.contains(expression)) {
+        auditValue(path, expression, language).ifPresent(errors::add);
+      }
+    }
+  }
+
+  private static Optional<FieldError> auditValue(String path, String expression, Language language) {
+    if (expression.isBlank()) {
+      return Optional.of(FieldError.required(path, "valueExpression is not specified"));
+    }
+    try {
+      var type = language.examine(expression).type();
+      return List.of("string", "null_type", "dyn").contains(type) ? Optional.empty() : Optional.of(
+          FieldError.invalid(path, expression, "must evaluate to one of [string null_type] but got " + type));
+    } catch (BadExpression wrong) {
+      return Optional.of(ExpressionCheck.invalid(path, expression, wrong));
+    }
   }
 
   private void mutations(Language strict) {

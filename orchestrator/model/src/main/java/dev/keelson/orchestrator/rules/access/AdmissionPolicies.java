@@ -1,18 +1,23 @@
 package dev.keelson.orchestrator.rules.access;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.LabelSelectors;
 import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.value.Names;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Validates admission policies and their bindings, apart from their expressions. */
 final class AdmissionPolicies {
   private static final Set<String> ACTIONS = Set.of("Audit", "Deny", "Warn");
   private static final Set<String> REASONS = Set.of("Forbidden", "Invalid", "RequestEntityTooLarge");
+
+  private static final Pattern IDENTIFIER = Pattern.compile("[_a-zA-Z]\\w*");
 
   private AdmissionPolicies() {}
 
@@ -22,6 +27,13 @@ final class AdmissionPolicies {
     if (spec.at("paramKind").present()) {
       Values.requiredText(spec.at("paramKind", "apiVersion"));
       Values.requiredText(spec.at("paramKind", "kind"));
+    }
+    if (policy.exact()) {
+      parameterKind(spec.at("paramKind", "apiVersion"), spec.at("paramKind", "kind"));
+      auditKeys(spec.at("auditAnnotations"), policy.at("metadata", "name").text());
+      spec.at("variables").items().stream().map(variable -> variable.at("name"))
+          .filter(name -> !name.blank() && !IDENTIFIER.matcher(name.text()).matches())
+          .forEach(name -> name.invalid("must be a valid CEL identifier"));
     }
     var match = spec.at("matchConstraints");
     if (!match.present()) {
@@ -37,6 +49,34 @@ final class AdmissionPolicies {
           .forEach(list -> spec.at(list).required("validations or auditAnnotations must contain at least one item"));
     }
     spec.at("validations").items().forEach(validation -> Values.supportedIfPresent(validation.at("reason"), REASONS));
+  }
+
+  private static void parameterKind(FieldValue apiVersion, FieldValue kind) {
+    var parts = apiVersion.text().split("/", -1);
+    var version = parts[parts.length - 1];
+    if (parts.length > 2) {
+      apiVersion.invalid("unexpected GroupVersion string: " + apiVersion.text());
+    } else if (!apiVersion.blank() && !Names.oldLabel(version).isEmpty()) {
+      apiVersion.invalid(version, String.join(",", Names.oldLabel(version)));
+    }
+    var problems = Names.oldLabel(kind.text().toLowerCase(Locale.ROOT));
+    if (!kind.blank() && !problems.isEmpty()) {
+      kind.invalid("may have mixed case, but should otherwise match: " + String.join(",", problems));
+    }
+  }
+
+  /** In an audit event, each key has the policy's name as its prefix. */
+  private static void auditKeys(FieldValue annotations, String policy) {
+    var seen = new HashSet<String>();
+    for (var annotation : annotations.items()) {
+      var key = annotation.at("key");
+      if (!policy.isEmpty()) {
+        Values.qualifiedName(key.with(TextNode.valueOf(policy + "/" + key.text())));
+      }
+      if (!seen.add(key.text())) {
+        key.duplicate();
+      }
+    }
   }
 
   static void binding(FieldValue binding) {
@@ -62,8 +102,19 @@ final class AdmissionPolicies {
     Values.supportedIfPresent(match.at("matchPolicy"), Set.of("Equivalent", "Exact"));
     LabelSelectors.check(match.at("namespaceSelector"));
     LabelSelectors.check(match.at("objectSelector"));
-    match.at("resourceRules").items().forEach(Webhooks::rule);
-    match.at("excludeResourceRules").items().forEach(Webhooks::rule);
+    match.at("resourceRules").items().forEach(AdmissionPolicies::rule);
+    match.at("excludeResourceRules").items().forEach(AdmissionPolicies::rule);
+  }
+
+  private static void rule(FieldValue rule) {
+    Webhooks.rule(rule);
+    var seen = new HashSet<String>();
+    for (var name : rule.exact() ? rule.at("resourceNames").items() : List.<FieldValue>of()) {
+      name.invalid(Names.pathSegment(name.text()));
+      if (!seen.add(name.text())) {
+        name.duplicate();
+      }
+    }
   }
 
   private static void parameters(FieldValue reference) {

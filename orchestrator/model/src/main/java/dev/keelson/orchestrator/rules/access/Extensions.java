@@ -15,8 +15,11 @@ final class Extensions {
   static void service(FieldValue service) {
     var spec = service.at("spec");
     var expected = spec.at("version").text() + "." + spec.at("group").text();
-    if (!service.at("metadata", "name").is(expected)) {
-      service.at("metadata", "name").invalid("must be `spec.version+\".\"+spec.group`: \"" + expected + "\"");
+    for (var field : service.exact() ? List.of("generateName", "name") : List.of("name")) {
+      var name = service.at("metadata", field);
+      if (!name.is(expected) && !(service.exact() && name.blank())) {
+        name.invalid("must be `spec.version+\".\"+spec.group`: \"" + expected + "\"");
+      }
     }
     if (!spec.at("group").blank()) {
       Values.subdomain(spec.at("group"));

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.rules.access;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
 import java.util.HashSet;
@@ -12,6 +13,9 @@ final class Fairness {
   private static final int QUEUES_MAX = 10_000_000;
   private static final int HASH_BITS = 60;
 
+  private static final String EXEMPT = "exempt";
+  private static final Set<String> METHODS = Set.of("ByNamespace", "ByUser");
+
   private Fairness() {}
 
   static void flow(FieldValue schema) {
@@ -21,9 +25,13 @@ final class Fairness {
       precedence.orZero().invalid("must be greater than or equal to 1");
     } else if (precedence.number() > PRECEDENCE_MAX) {
       precedence.invalid("must not be greater than " + PRECEDENCE_MAX);
+    } else if (schema.exact() && precedence.number() == 1 && !schema.at("metadata", "name").is(EXEMPT)) {
+      precedence.invalid("only the schema named 'exempt' may have matchingPrecedence 1");
     }
-    if (spec.at("distinguisherMethod").present()) {
-      Values.supported(spec.at("distinguisherMethod", "type"), Set.of("ByNamespace", "ByUser"));
+    var method = spec.at("distinguisherMethod");
+    if (method.present() && !METHODS.contains(method.at("type").text())) {
+      method.at("type").unsupported(schema.exact() ? method.node() : TextNode.valueOf(method.at("type").text()),
+          METHODS);
     }
     if (spec.at("priorityLevelConfiguration", "name").blank()) {
       spec.at("priorityLevelConfiguration", "name").required("must reference a priority level");
@@ -38,6 +46,9 @@ final class Fairness {
   static void level(FieldValue level) {
     var spec = level.at("spec");
     var limited = spec.at("limited");
+    if (level.exact() && spec.at("type").is("Exempt") != level.at("metadata", "name").is(EXEMPT)) {
+      spec.at("type").invalid("must be 'Exempt' if and only if `name` is 'exempt'");
+    }
     switch (spec.at("type").text()) {
       case "Exempt" -> {
         if (limited.present()) {
@@ -73,7 +84,12 @@ final class Fairness {
   private static void limited(FieldValue limited) {
     Values.notNegative(limited.at("nominalConcurrencyShares"));
     percent(limited.at("lendablePercent"));
-    Values.notNegative(limited.at("borrowingLimitPercent"));
+    var borrowing = limited.at("borrowingLimitPercent");
+    if (limited.exact() && borrowing.number() < 0) {
+      borrowing.invalid("if specified, must be a non-negative integer");
+    } else {
+      Values.notNegative(borrowing);
+    }
     var response = limited.at("limitResponse");
     var queuing = response.at("queuing");
     if (response.at("type").is("Queue")) {
@@ -89,7 +105,12 @@ final class Fairness {
         queuing.at("handSize").invalid("required entropy bits of deckSize " + queuing.at("queues").number()
             + " and handSize " + queuing.at("handSize").number() + " should not be greater than " + HASH_BITS);
       }
-      Values.positive(queuing.at("queueLengthLimit"));
+      var length = queuing.at("queueLengthLimit");
+      if (limited.exact() && length.number() < 1) {
+        length.orZero().invalid("must be positive");
+      } else {
+        Values.positive(length);
+      }
     } else if (!response.at("type").is("Reject")) {
       response.at("type").unsupported(Set.of("Queue", "Reject"));
     } else if (queuing.present()) {

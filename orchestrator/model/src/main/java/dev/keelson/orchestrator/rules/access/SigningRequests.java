@@ -30,7 +30,7 @@ final class SigningRequests {
 
   static void check(FieldValue request) {
     var spec = request.at("spec");
-    if (!isPem(spec.at("request"))) {
+    if (!hasBlock(spec.at("request"), "CERTIFICATE REQUEST")) {
       spec.at("request").invalid("PEM block type must be CERTIFICATE REQUEST");
     }
     if (spec.at("usages").blank()) {
@@ -45,10 +45,10 @@ final class SigningRequests {
     }
   }
 
-  private static boolean isPem(FieldValue request) {
+  private static boolean hasBlock(FieldValue pem, String type) {
     try {
-      var bytes = request.node().binaryValue();
-      return bytes != null && new String(bytes, StandardCharsets.US_ASCII).contains("BEGIN CERTIFICATE REQUEST");
+      var bytes = pem.node().binaryValue();
+      return bytes != null && new String(bytes, StandardCharsets.US_ASCII).contains("BEGIN " + type);
     } catch (IOException notBase64) {
       return false;
     }
@@ -68,8 +68,8 @@ final class SigningRequests {
       name.invalid("must be a fully qualified domain and path of the form 'example.com/signer-name'");
       return;
     }
-    Names.subdomain(parts[0]).forEach(problem -> name.invalid(parts[0], "validating label \"" + parts[0] + "\": "
-        + problem));
+    (name.exact() && !parts[0].contains(".") ? Names.label(parts[0]) : Names.subdomain(parts[0]))
+        .forEach(problem -> name.invalid(parts[0], "validating label \"" + parts[0] + "\": " + problem));
     if (!parts[0].contains(".")) {
       name.invalid(parts[0], "should be a domain with at least two segments separated by dots");
     }
@@ -104,7 +104,7 @@ final class SigningRequests {
       if (!types.add(type.text())) {
         type.duplicate();
       } else if (DECISIONS.contains(type.text()) && types.containsAll(DECISIONS)) {
-        type.invalid("Approved and Denied conditions are mutually exclusive");
+        type.shownAs(conditions).invalid("Approved and Denied conditions are mutually exclusive");
       }
     }
   }
@@ -115,6 +115,10 @@ final class SigningRequests {
     }
     var conditions = request.at("status", "conditions");
     if (request.exact()) {
+      var certificate = request.at("status", "certificate");
+      if (!certificate.blank() && !hasBlock(certificate, "CERTIFICATE-----")) {
+        certificate.invalid("<certificate data>", "must contain at least one CERTIFICATE PEM block");
+      }
       conditions(conditions);
       if (ofType("Failed", conditions).isEmpty() && !ofType("Failed", old.at("status", "conditions")).isEmpty()) {
         conditions.forbidden("updates may not remove a condition of type \"Failed\"");

@@ -108,6 +108,9 @@ final class Webhooks {
             + (field.startsWith("api") ? "API " + field.substring(3).toLowerCase(Locale.ROOT) : field));
       }
     }
+    if (rule.exact()) {
+      rule.at("apiVersions").items().forEach(Values::requiredText);
+    }
     rule.at("operations").items().forEach(operation -> Values.supported(operation, OPERATIONS));
     Values.supportedIfPresent(rule.at("scope"), Set.of("*", "Cluster", "Namespaced"));
   }

@@ -126,8 +126,9 @@ public final class Metadata {
       }
       var name = owner.at("kind").text() + "/" + owner.at("name").text();
       if (owner.at("controller").flag() && !controller.isEmpty()) {
-        owners.invalid("Only one reference can have Controller set to true. Found \"true\" in references for "
-            + controller + " and " + name);
+        owners.invalid(owners.exact() ? owners.node() : ValueText.sorted(owners.node(), owners.release()),
+            "Only one reference can have Controller set to true. Found \"true\" in references for " + controller
+                + " and " + name);
       } else if (owner.at("controller").flag()) {
         controller = name;
       }

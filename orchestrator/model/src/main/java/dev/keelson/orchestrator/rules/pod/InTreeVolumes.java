@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 
 /** Validates the formats in volume sources of network storage, beyond their required fields. */
 final class InTreeVolumes {
+  private static final String REGISTRY = "must be a host:port pair or multiple pairs separated by commas";
+
   private InTreeVolumes() {}
 
   static void check(String type, FieldValue source) {
@@ -27,24 +29,43 @@ final class InTreeVolumes {
       }
       case "quobyte" -> {
         var registry = source.at("registry");
-        if (!registry.blank() && !registry.text().contains(":")) {
-          registry.invalid("must be a host:port pair or multiple pairs separated by commas");
+        if (registry.blank()) {
+          registry.required(REGISTRY);
+        } else if (!registry.text().contains(":")) {
+          registry.invalid(REGISTRY);
         }
       }
-      case "fc" -> {
-        if (source.at("targetWWNs").blank() && source.at("wwids").blank()) {
-          source.at("targetWWNs").required("must specify either targetWWNs or wwids, but not both");
+      case "fc" -> fibreChannel(source);
+      case "flocker" -> {
+        if (source.at("datasetName").blank() && source.at("datasetUUID").blank()) {
+          source.required("one of datasetName and datasetUUID is required");
         }
       }
+      case "photonPersistentDisk" -> Values.requiredText(source.at("pdID"));
       case "azureDisk" -> azureDisk(source);
       case "cinder" -> {
         if (source.at("secretRef").present()) {
           Values.requiredText(source.at("secretRef", "name"));
         }
       }
-      case "storageos" -> Values.requiredText(source.at("volumeName"));
+      case "storageos" -> {
+        Values.requiredText(source.at("volumeName"));
+        Stream.of("volumeName", "volumeNamespace").map(source::at).filter(name -> !name.blank()).forEach(Values::label);
+      }
       case "gitRepo" -> Values.requiredText(source.at("repository"));
       default -> { }
+    }
+  }
+
+  private static void fibreChannel(FieldValue source) {
+    var targets = source.at("targetWWNs");
+    if (targets.blank() && source.at("wwids").blank()) {
+      targets.required("must specify either targetWWNs or wwids, but not both");
+    } else if (!targets.blank() && !source.at("wwids").blank()) {
+      targets.invalid("targetWWNs and wwids can not be specified simultaneously");
+    }
+    if (!targets.blank() && !source.at("lun").present()) {
+      source.at("lun").required("lun is required if targetWWNs is specified");
     }
   }
 

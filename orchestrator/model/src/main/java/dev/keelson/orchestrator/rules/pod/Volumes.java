@@ -119,7 +119,8 @@ final class Volumes {
 
   static void source(FieldValue volume, String type) {
     var source = volume.at(type).shownAs(volume.at(type.equals("gcePersistentDisk") ? "persistentDisk" : type));
-    REQUIRED.getOrDefault(type, List.of()).forEach(field -> Values.requiredText(source.at(field)));
+    REQUIRED.getOrDefault(type, List.of()).stream().filter(field -> !(source.exact() && field.equals("registry")))
+        .forEach(field -> Values.requiredText(source.at(field)));
     switch (type) {
       case "hostPath" -> hostPath(source);
       case "secret", "configMap" -> files(source, source.at("items"));

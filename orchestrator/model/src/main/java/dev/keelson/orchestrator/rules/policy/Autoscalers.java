@@ -40,6 +40,13 @@ final class Autoscalers {
     rules(spec.at("behavior", "scaleDown"));
   }
 
+  static void statusChanged(FieldValue autoscaler, FieldValue old) {
+    if (autoscaler.exact()) {
+      Values.notNegative(autoscaler.at("status", "currentReplicas"));
+      Values.notNegative(autoscaler.at("status", "desiredReplicas"));
+    }
+  }
+
   private static void rules(FieldValue rules) {
     if (!rules.present()) {
       return;

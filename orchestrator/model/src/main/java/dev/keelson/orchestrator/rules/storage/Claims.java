@@ -72,7 +72,8 @@ final class Claims {
     var source = spec.at("dataSource");
     var reference = spec.at("dataSourceRef");
     if (spec.exact() && source.present() && reference.present() && reference.at("namespace").blank()
-        && !Stream.of("apiGroup", "kind", "name").allMatch(field -> source.at(field).is(reference.at(field).text()))) {
+        && !Stream.of("apiGroup", "kind", "name").allMatch(field -> source.at(field).is(reference.at(field).text())
+            && source.at(field).present() == reference.at(field).present())) {
       spec.invalid(JsonNodeFactory.instance.objectNode(), "must match dataSourceRef");
     }
     if (spec.exact() && !reference.at("namespace").blank()) {
@@ -119,10 +120,7 @@ final class Claims {
     if (!claim.exact()) {
       return;
     }
-    for (var amount : claim.at("status", "capacity").entries().toList()) {
-      Amounts.of(amount).filter(quantity -> quantity.amount().signum() < 0).ifPresent(quantity ->
-          amount.invalid(LongNode.valueOf(quantity.amount().longValue()), "must be a valid resource quantity"));
-    }
+    claim.at("status", "capacity").entries().forEach(Claims::validQuantity);
     var amounts = claim.at("status", "allocatedResources");
     amounts.keys().forEach(name -> resourceName(amounts.with(TextNode.valueOf(name))));
     var states = claim.at("status", "allocatedResourceStatuses");
@@ -133,6 +131,11 @@ final class Claims {
         shown.unsupported(RESIZE_STATES);
       }
     }
+  }
+
+  static void validQuantity(FieldValue amount) {
+    Amounts.of(amount).filter(quantity -> amount.exact() && quantity.amount().signum() < 0).ifPresent(quantity ->
+        amount.invalid(LongNode.valueOf(quantity.amount().longValue()), "must be a valid resource quantity"));
   }
 
   private static void resourceName(FieldValue name) {

@@ -44,6 +44,7 @@ final class PersistentVolumes {
     if ((!capacity.key("storage").present() || capacity.size() > 1) && (capacity.exact() || !capacity.blank())) {
       capacity.unsupported(capacity.orEmptyMap().node(), List.of("storage"));
     }
+    capacity.entries().forEach(Claims::validQuantity);
     capacity.entries().forEach(Amounts::positive);
   }
 
@@ -64,7 +65,11 @@ final class PersistentVolumes {
     if (spec.node() instanceof ObjectNode fields && before.node() instanceof ObjectNode oldFields) {
       var left = fields.deepCopy().without(NO_SOURCES);
       var right = oldFields.deepCopy().without(NO_SOURCES);
-      if (!SemanticEquality.same(left, right)) {
+      if (spec.exact() && !before.at("csi", "controllerExpandSecretRef").present()
+          && left.path("csi") instanceof ObjectNode csi) {
+        csi.remove("controllerExpandSecretRef"); // may be added, so that an existing volume can be expanded
+      }
+      if (!SemanticEquality.same(left, right) || (spec.exact() && left.size() != right.size())) {
         spec.at("persistentvolumesource").forbidden("spec.persistentvolumesource is immutable after creation\n"
             + Difference.of(right, left));
       }

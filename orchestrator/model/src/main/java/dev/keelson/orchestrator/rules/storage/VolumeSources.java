@@ -27,8 +27,13 @@ final class VolumeSources {
       spec.required("must specify a volume type");
       return;
     }
-    types.stream().skip(1).map(type -> type.equals("cephfs") ? "cephFS" : type)
-        .forEach(type -> spec.at(type).forbidden("may not specify more than 1 volume type"));
+    for (var other : types.subList(1, types.size())) {
+      if (other.equals("flexVolume") && spec.exact() && spec.at(other, "driver").blank()) {
+        spec.at(other, "driver").required(""); // Kubernetes validates this one instead of reporting it
+      } else {
+        spec.at(other.equals("cephfs") ? "cephFS" : other).forbidden("may not specify more than 1 volume type");
+      }
+    }
     var type = types.getFirst();
     var source = spec.at(type);
     switch (type) {
@@ -42,12 +47,39 @@ final class VolumeSources {
       case "hostPath", "nfs" -> PodRules.volumeSource(spec, type);
       default -> {
         if (spec.exact()) {
-          PodRules.volumeSource(spec, type);
+          inTree(spec, type);
         }
       }
     }
     if (spec.at("hostPath", "path").is("/") && spec.at("persistentVolumeReclaimPolicy").is("Recycle")) {
       spec.at("persistentVolumeReclaimPolicy").forbidden("may not be 'recycle' for a hostPath mount of '/'");
+    }
+  }
+
+  /** As in a pod, but references need a namespace, and iSCSI has errors of its own. */
+  private static void inTree(FieldValue spec, String type) {
+    var source = spec.at(type);
+    if (type.equals("iscsi")) {
+      iscsi(source);
+      return;
+    }
+    PodRules.volumeSource(spec, type);
+    if (type.equals("cinder") && source.at("secretRef").present()) {
+      Values.requiredText(source.at("secretRef", "namespace"));
+    }
+    if (!source.at("endpointsNamespace").blank()) {
+      Values.label(source.at("endpointsNamespace"));
+    }
+  }
+
+  private static void iscsi(FieldValue source) {
+    Stream.of("targetPortal", "iqn").map(source::at).forEach(Values::requiredText);
+    Stream.of(source.at("iqn"), source.at("initiatorName").shownAs(source.at("initiatorname")))
+        .filter(name -> !name.blank() && Stream.of("iqn", "eui", "naa").noneMatch(name.text()::startsWith))
+        .forEach(name -> name.invalid("must be valid format"));
+    if ((source.at("chapAuthDiscovery").flag() || source.at("chapAuthSession").flag())
+        && !source.at("secretRef").present()) {
+      source.at("secretRef").required("");
     }
   }
 

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.rules.workload;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import java.util.List;
 
 /** Validates the counters in a status. */
 final class Counts {
@@ -14,6 +15,11 @@ final class Counts {
   }
 
   static void withinReplicas(FieldValue status, String... fields) {
+    withinReplicas(status, "readyReplicas", List.of(fields));
+  }
+
+  /** @param ready how the kind's error names that field */
+  static void withinReplicas(FieldValue status, String ready, List<String> fields) {
     var replicas = status.at("replicas").number();
     for (var field : fields) {
       if (status.at(field).number() > replicas) {
@@ -21,14 +27,16 @@ final class Counts {
       }
     }
     if (status.at("availableReplicas").number() > status.at("readyReplicas").number()) {
-      status.at("availableReplicas").orZero().invalid("cannot be greater than readyReplicas");
+      status.at("availableReplicas").orZero().invalid("cannot be greater than " + ready);
     }
   }
 
   static void collisions(FieldValue status, FieldValue old) {
     var count = status.at("collisionCount");
     Values.notNegative(count);
-    if (count.number() < old.at("collisionCount").number()) {
+    var before = old.at("collisionCount");
+    if (status.exact() ? before.present() && (!count.present() || count.number() < before.number())
+        : count.number() < before.number()) {
       count.orZero().invalid("cannot be decremented");
     }
   }

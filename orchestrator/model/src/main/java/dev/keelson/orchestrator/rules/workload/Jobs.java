@@ -183,11 +183,9 @@ final class Jobs {
       }
       return;
     }
-    var same = (suspended && unstarted)
-        ? SemanticEquality.same(closed(template.node()), closed(before.node()))
-        : job.exact() ? SemanticEquality.sameWithZeros(template.node(), before.node())
-        : SemanticEquality.same(template.node(), before.node());
-    if (!same) {
+    var left = suspended && unstarted ? closed(template.node()) : template.node();
+    var right = suspended && unstarted ? closed(before.node()) : before.node();
+    if (!(job.exact() ? SemanticEquality.sameWithZeros(left, right) : SemanticEquality.same(left, right))) {
       template.invalid(Values.IMMUTABLE);
     }
   }

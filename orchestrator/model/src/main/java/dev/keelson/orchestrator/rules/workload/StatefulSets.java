@@ -22,6 +22,9 @@ final class StatefulSets {
 
   static void created(FieldValue set) {
     check(set);
+    if (set.exact() && !set.at("spec", "serviceName").blank()) {
+      Values.label(set.at("spec", "serviceName"));
+    }
     if (set.release().atLeast(Release.V1_34)) {
       set.at("spec", "volumeClaimTemplates").items().forEach(StorageRules::claimTemplate);
     }
@@ -42,9 +45,6 @@ final class StatefulSets {
     Values.notNegative(spec.at("minReadySeconds"));
     Values.notNegative(spec.at("ordinals", "start"));
     Templates.selector(spec, "statefulset");
-    if (spec.exact() && !spec.at("serviceName").blank()) {
-      Values.label(spec.at("serviceName"));
-    }
     Templates.matched(spec);
     if (!Templates.isUsable(spec)) {
       spec.at("selector").invalid("");
@@ -116,7 +116,8 @@ final class StatefulSets {
     var status = set.at("status");
     Counts.notNegative(status, "replicas", "readyReplicas", "currentReplicas", "updatedReplicas",
         "availableReplicas", "observedGeneration");
-    Counts.withinReplicas(status, "readyReplicas", "currentReplicas", "updatedReplicas", "availableReplicas");
+    Counts.withinReplicas(status, set.exact() ? "status.readyReplicas" : "readyReplicas",
+        List.of("readyReplicas", "currentReplicas", "updatedReplicas", "availableReplicas"));
     Counts.collisions(status, old.at("status"));
   }
 }
