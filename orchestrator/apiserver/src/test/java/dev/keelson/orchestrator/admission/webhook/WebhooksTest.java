@@ -170,7 +170,7 @@ final class WebhooksTest {
     var configuration = Yaml.object("{webhooks: [{matchConditions: [{expression: \"request.nme == 'b'\"}]}]}");
     assertEquals("webhooks[0].matchConditions[0].expression: Invalid value: \"request.nme == 'b'\": compilation failed:"
         + " ERROR: <input>:1:8: undefined field 'nme'", ExpressionCheck.ofWebhooks(
-            configuration, MissingNode.getInstance()).getFirst().text().lines().findFirst().orElse(""));
-    assertEquals(List.of(), ExpressionCheck.ofWebhooks(configuration, configuration.deepCopy()));
+            configuration, MissingNode.getInstance(), Release.LATEST).getFirst().text().lines().findFirst().orElse(""));
+    assertEquals(List.of(), ExpressionCheck.ofWebhooks(configuration, configuration.deepCopy(), Release.LATEST));
   }
 }
