@@ -51,7 +51,8 @@ final class Slices {
 
   static void changed(FieldValue spec, FieldValue old) {
     Values.unchanged(spec.at("pool", "name"), old.at("pool", "name"));
-    Values.unchanging("driver", "nodeName").on(spec, old);
+    Values.unchanged(spec.at("driver"), old.at("driver"));
+    Values.unchanged(spec.at("nodeName").orEmptyMap(), old.at("nodeName"));
   }
 
   /** Of a slice or a device. */
