@@ -251,6 +251,31 @@ enum AcceptedDifference {
     }
   },
 
+  /** Kubernetes forgets to count this source among the others. */
+  SECOND_VOLUME_SOURCE {
+    @Override
+    Pair remove(Pair pair) {
+      return pair.withoutOurs(cause ->
+          FieldErrors.text(cause).equals("spec.flexVolume: Forbidden: may not specify more than 1 volume type"));
+    }
+  },
+
+  /** In later releases the field is omitted if it is empty, and so has no manager. */
+  EMPTY_DEVICES {
+    @Override
+    boolean concerns(Request request) {
+      var devices = request.body().at("/spec/devices");
+      return request.path().endsWith("/resourceslices") && devices.isArray() && devices.isEmpty();
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      JsonNode body = pair.real().body().deepCopy();
+      removeOwned(body.at("/metadata/managedFields/0/fieldsV1"), "f:devices");
+      return new Pair(pair.real().with(body), pair.ours());
+    }
+  },
+
   /** Kubernetes loses the manager when it converts managed fields to those of a Scale and back. */
   MANAGER_AFTER_SCALE {
     @Override
