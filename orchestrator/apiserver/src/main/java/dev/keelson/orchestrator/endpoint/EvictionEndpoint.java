@@ -93,8 +93,8 @@ final class EvictionEndpoint implements Endpoint {
             evicted -> Eviction.mark(evicted, Times.seconds(clock.instant())));
         return;
       } catch (Refusal refusal) {
-        boolean changed = asItIs && refusal.reason() == Reason.CONFLICT && options.resourceVersion().isEmpty();
-        if (!changed || tried == TRIES_MAX) {
+        boolean ownPrecondition = asItIs && options.resourceVersion().isEmpty();
+        if (!ownPrecondition || refusal.reason() != Reason.CONFLICT || tried == TRIES_MAX) {
           throw refusal;
         }
       }

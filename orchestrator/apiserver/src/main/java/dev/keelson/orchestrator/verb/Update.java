@@ -149,8 +149,9 @@ public final class Update {
       kinds.prepareSubresource(resource, subresource, object, old, creation::now);
     }
     if (!APART.contains(subresource)) {
-      // Kubernetes drops the disabled fields of these kinds only after it has compared the specs.
-      boolean changed = resource.group().equals("resource.k8s.io") && isNewGeneration(resource, object, old);
+      // Kubernetes drops the disabled fields of a ResourceSlice only after it has compared the specs.
+      boolean changed = resource.qualified().equals("resourceslices.resource.k8s.io")
+          && isNewGeneration(resource, object, old);
       kinds.prepareUpdate(resource, object, old);
       if (countsGenerations(resource) && (changed || isNewGeneration(resource, object, old))) {
         Metadata.of(object).put("generation", Metadata.generation(old) + 1);

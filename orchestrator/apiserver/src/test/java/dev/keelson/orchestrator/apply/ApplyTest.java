@@ -60,6 +60,14 @@ final class ApplyTest {
   }
 
   @Test
+  void a_null_in_another_managers_atomic_list_is_no_conflict() {
+    pod.update("u", "{spec:{tolerations:[{key:'a', tolerationSeconds:null}]}}");
+    assertTrue(pod.content().at("/spec/tolerations/0/tolerationSeconds").isNull());
+    pod.apply("a", "{spec:{nodeName:'n'}}");
+    assertTrue(pod.managers().contains("f:tolerations:"), pod.managers());
+  }
+
+  @Test
   void several_conflicts_are_listed_by_manager() {
     pod.update("u", "{spec:{nodeName:'a', containers:[{name:'c', image:'1'}]}}")
         .update("s", "status", "{spec:{nodeName:'a', containers:[{name:'c', image:'1'}]}, status:{phase:'Running'}}")

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.kind;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -37,6 +38,26 @@ class SuspendedJobRulesTest {
     assertFalse(allows(Release.V1_36, false, "", "100m", "200m"));
     assertFalse(allows(Release.V1_36, true, "", "first", "second"));
     assertFalse(allows(Release.V1_35, true, "", "100m", "200m"));
+  }
+
+  @Test
+  void a_generated_label_cannot_be_removed_from_the_template() {
+    var job = """
+        metadata: {name: j, uid: u}
+        spec:
+          suspend: true
+          selector: {matchLabels: {controller-uid: u}}
+          template:
+            metadata:
+              labels: {job-name: j, controller-uid: u, batch.kubernetes.io/job-name: j,
+                batch.kubernetes.io/controller-uid: u}
+            spec: {restartPolicy: Never, containers: [{name: c, image: i}]}
+        """;
+    var without = job.replace("{job-name: j, ", "{");
+    var jobs = RuleErrors.namespaced("batch", "Job");
+    assertEquals("spec.template.metadata.labels[job-name]: Required value: must be 'j'", jobs.updated(job, without));
+    assertEquals("", jobs.updated(without, without.replace("suspend: true", "suspend: false")));
+    assertEquals("", jobs.in(Release.V1_32).updated(job, without));
   }
 
   @Test

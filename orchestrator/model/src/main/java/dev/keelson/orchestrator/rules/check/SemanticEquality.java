@@ -15,17 +15,20 @@ public final class SemanticEquality {
   private static final Set<String> EMPTY_IS_ABSENT = Set.of("annotations", "labels", "limits", "matchLabels",
       "metadata", "nodeSelector", "options", "overhead", "podAffinityTerm", "preference", "requests", "resources",
       "spec", "userAnnotations", "volumeAttributes");
+  private static final Set<String> OPTIONAL_TEXTS =
+      Set.of("hostnameOverride", "resourceClaimName", "resourceClaimTemplateName", "runtimeClassName");
 
   private SemanticEquality() {}
 
-  /** Whether only one of two parts of a pod's spec has an optional struct, such as {@code securityContext: {}}. */
-  public static boolean differInStructs(JsonNode left, JsonNode right) {
+  /** Whether only one of two parts of a pod's spec has an optional field, such as {@code securityContext: {}}. */
+  public static boolean differInPresence(JsonNode left, JsonNode right) {
     if (left.isArray() && right.isArray()) {
-      return IntStream.range(0, left.size()).anyMatch(i -> differInStructs(left.path(i), right.path(i)));
+      return IntStream.range(0, left.size()).anyMatch(i -> differInPresence(left.path(i), right.path(i)));
     }
     return left.isObject() && right.isObject() && names(left, right).stream().anyMatch(name ->
         (left.path(name).isObject() != right.path(name).isObject() && !EMPTY_IS_ABSENT.contains(name))
-            || differInStructs(left.path(name), right.path(name)));
+            || (OPTIONAL_TEXTS.contains(name) && left.hasNonNull(name) != right.hasNonNull(name))
+            || differInPresence(left.path(name), right.path(name)));
   }
 
   public static boolean same(JsonNode left, JsonNode right) {

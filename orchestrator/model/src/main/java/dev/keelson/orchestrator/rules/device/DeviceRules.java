@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.rules.check.Change;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.rules.check.Metadata;
+import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.check.Values;
 import java.util.List;
 
@@ -24,12 +25,12 @@ public final class DeviceRules {
 
   private DeviceRules() {}
 
-  /** An empty name of an attribute is not the same as none. */
+  /** False, 0 and an empty name of an attribute are not the same as none. */
   private static void sameSpec(FieldValue object, FieldValue old) {
     var spec = object.at("spec");
-    if (spec.node().findValues("distinctAttribute").equals(old.at("spec").node().findValues("distinctAttribute"))) {
-      Values.unchanged(spec, old.at("spec"));
-    } else {
+    var before = old.at("spec").node();
+    if (!SemanticEquality.sameWithZeros(spec.node(), before)
+        || !spec.node().findValues("distinctAttribute").equals(before.findValues("distinctAttribute"))) {
       spec.invalid(Values.IMMUTABLE);
     }
   }

@@ -132,7 +132,7 @@ public final class PodChanges {
 
   private static boolean same(FieldValue value, FieldValue old) {
     return value.node().equals(old.node()) || (SemanticEquality.sameWithZeros(value.node(), old.node())
-        && !(value.exact() && SemanticEquality.differInStructs(value.node(), old.node())));
+        && !(value.exact() && SemanticEquality.differInPresence(value.node(), old.node())));
   }
 
   /** Before it is scheduled, a gated pod may be bound to fewer nodes. */
