@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.kind;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.rules.Rules;
@@ -32,6 +33,10 @@ public final class BuiltInKinds implements Kinds {
   @Override
   public void prepareCreate(Resource resource, ObjectNode object, User user) {
     BuiltInKind.of(resource).strategy().prepareCreate(object, user, release);
+    // The only kind that Kubernetes names by itself.
+    if (resource.kind().equals("LimitRange") && Metadata.name(object).isEmpty() && release.atLeast(Release.V1_33)) {
+      Metadata.of(object).put("name", Metadata.uid(object));
+    }
   }
 
   @Override

@@ -24,7 +24,7 @@ final class AccessReviewRules {
     }
     boolean local = kind.startsWith("Local");
     if (value.exact() && !List.of("namespace", "managedFields").containsAll(value.at("metadata").keys())) {
-      value.at("metadata").invalid(review.path("metadata"),
+      value.at("metadata").invalid(inGoOrder(review.withObjectProperty("metadata")),
           local ? "must be empty except for namespace" : "must be empty");
     }
     if (local && spec.at("resourceAttributes").present() && !spec.at("resourceAttributes", "namespace").is(namespace)) {
@@ -67,5 +67,10 @@ final class AccessReviewRules {
       requirements.required("when " + selector.path() + " is specified, requirements or rawSelector is required");
     }
     return requirements.items();
+  }
+
+  /** The request's namespace was added last. */
+  private static ObjectNode inGoOrder(ObjectNode metadata) {
+    return metadata.deepCopy().retain("name", "generateName", "namespace").setAll(metadata);
   }
 }

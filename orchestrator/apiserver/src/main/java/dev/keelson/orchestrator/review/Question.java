@@ -12,7 +12,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Reads the spec of a review. */
 final class Question {
@@ -57,17 +59,23 @@ final class Question {
   static List<String> ignoredSelectors(ObjectNode review) {
     var resource = review.path("spec").path("resourceAttributes");
     var ignored = new ArrayList<String>();
-    var fields = resource.path("fieldSelector");
-    if (!parses(fields, FieldSelector::parse) || !fields.path("requirements").valueStream().allMatch(requirement ->
-        List.of("In", "NotIn").contains(text(requirement, "operator")) && requirement.path("values").size() == 1)) {
-      ignored.add("spec.resourceAttributes.fieldSelector ignored due to parse error");
-    }
-    var labels = resource.path("labelSelector");
-    if (!parses(labels, LabelSelector::parse) || !labels.path("requirements").valueStream().allMatch(requirement ->
-        List.of("In", "NotIn", "Exists", "DoesNotExist").contains(text(requirement, "operator")))) {
-      ignored.add("spec.resourceAttributes.labelSelector ignored due to parse error");
-    }
+    ignored(resource, "fieldSelector", FieldSelector::parse, requirement ->
+        List.of("In", "NotIn").contains(text(requirement, "operator")) && requirement.path("values").size() == 1)
+        .ifPresent(ignored::add);
+    ignored(resource, "labelSelector", LabelSelector::parse, requirement ->
+        List.of("In", "NotIn", "Exists", "DoesNotExist").contains(text(requirement, "operator")))
+        .ifPresent(ignored::add);
     return ignored;
+  }
+
+  private static Optional<String> ignored(
+      JsonNode resource, String field, Consumer<String> parser, Predicate<JsonNode> usable) {
+    var requirements = resource.path(field).path("requirements");
+    if (parses(resource.path(field), parser) && requirements.valueStream().allMatch(usable)) {
+      return Optional.empty();
+    }
+    var extent = requirements.valueStream().anyMatch(usable) ? " partially" : "";
+    return Optional.of("spec.resourceAttributes." + field + extent + " ignored due to parse error");
   }
 
   private static boolean parses(JsonNode selector, Consumer<String> parser) {

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.admission.Admission;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -77,6 +78,9 @@ public final class Creation {
   private ObjectNode prepare(Write write, ObjectNode object, boolean accounted) {
     var resource = write.resource();
     systemFields.begin(write, object);
+    if (kinds.release().atLeast(Release.V1_33)) {
+      OwnerReferences.deduplicate(object, false, write.warnings());
+    }
     boolean reported = !resource.has("status") || resource.has(Trait.REPORTED);
     if (!reported) {
       object.remove("status");

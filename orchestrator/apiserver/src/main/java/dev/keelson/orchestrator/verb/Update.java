@@ -132,6 +132,9 @@ public final class Update {
     if (exact && !resource.isCustom()) {
       keepEmptyLists(object, old);
     }
+    if (exact && subresource.isEmpty()) {
+      OwnerReferences.deduplicate(object, desired.patched(), write.warnings());
+    }
     // As in Kubernetes, the manager then also owns the changes to the spec that this subresource discards.
     boolean early = subresource.equals("ephemeralcontainers") && exact;
     if (!desired.accounted() && early) {
@@ -168,7 +171,7 @@ public final class Update {
     write.refuse(errors, object);
     write.refuse(immutable, object);
     write.refuse(UpdateChecks.finalizers(object, old), object);
-    if (subresource.isEmpty()) {
+    if (subresource.isEmpty() || subresource.equals("scale")) {
       kinds.warn(resource, object, old, write.warnings());
     } else if (subresource.equals("status")) {
       kinds.warnOfStatus(resource, object, write.warnings());

@@ -53,7 +53,9 @@ public final class Rules {
       rules.check().on(value);
     }
     if (errors.isEmpty()) {
-      Metadata.created(value.at("metadata"), names(rules), namespaced);
+      // A StatefulSet's name is part of the host names of its pods.
+      var names = value.exact() && value.at("kind").is("StatefulSet") ? NameRule.LABEL : names(rules);
+      Metadata.created(value.at("metadata"), names, namespaced);
       finalizers(rules, value);
     }
     if (!rules.metadataLast()) {

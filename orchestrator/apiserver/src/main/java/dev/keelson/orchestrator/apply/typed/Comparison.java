@@ -122,7 +122,9 @@ public final class Comparison {
       }
     } else {
       var inner = new Comparison();
-      inner.inside(old.size() > 1 ? NOTHING : first(old), now.size() > 1 ? NOTHING : first(now), type);
+      if (!type.atomic()) {
+        inner.inside(old.size() > 1 ? NOTHING : first(old), now.size() > 1 ? NOTHING : first(now), type);
+      }
       add(written, element, !now.isEmpty(), FieldSet.of(inner.written));
       add(removed, element, !old.isEmpty(), FieldSet.of(inner.removed));
     }

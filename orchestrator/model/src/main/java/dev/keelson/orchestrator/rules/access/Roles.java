@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.rules.access;
 
+import com.fasterxml.jackson.databind.node.NullNode;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.LabelSelectors;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
@@ -28,7 +29,12 @@ final class Roles {
     if (selectors.blank()) {
       selectors.required("at least one clusterRoleSelector required if aggregationRule is non-nil");
     }
-    selectors.items().forEach(LabelSelectors::check);
+    for (var selector : selectors.items()) {
+      LabelSelectors.check(selector);
+      if (selector.exact() && !selector.passes(LabelSelectors::check)) {
+        selector.invalid(NullNode.getInstance(), "invalid label selector.");
+      }
+    }
   }
 
   private static void rule(FieldValue rule, boolean namespaced) {

@@ -57,7 +57,8 @@ final class Quotas {
       case "VolumeAttributesClass" -> OF_CLAIMS::contains;
       default -> _ -> true;
     };
-    hard.keys().stream().filter(name -> Amounts.isStandardOfQuotas(name) && !fits.test(name))
+    Predicate<String> hugePages = name -> hard.exact() && Amounts.isHugePages(name.replaceFirst("^requests\\.", ""));
+    hard.keys().stream().filter(hugePages.or(Amounts::isStandardOfQuotas)).filter(fits.negate())
         .forEach(name -> scopeField.invalid("unsupported scope applied to resource"));
   }
 

@@ -37,7 +37,12 @@ final class StorageClasses {
       storageClass.at("parameters").tooLong(PARAMETERS_MAX);
     }
     Values.supported(storageClass.at("reclaimPolicy"), Set.of("Delete", "Retain"));
-    Values.oneOf(storageClass.at("volumeBindingMode"), Set.of("Immediate", "WaitForFirstConsumer"));
+    var mode = storageClass.at("volumeBindingMode");
+    if (mode.present()) {
+      Values.supported(mode, Set.of("Immediate", "WaitForFirstConsumer"));
+    } else {
+      mode.required("");
+    }
     if (storageClass.exact()) {
       if (storageClass.at("parameters").key("").present()) {
         storageClass.at("parameters").invalid("", "field can not be empty.");
