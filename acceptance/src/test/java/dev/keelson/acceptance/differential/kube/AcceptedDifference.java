@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The only ways in which Keelson's answer may differ from the real one. Each has a row in docs/kubernetes.md. They are
@@ -294,6 +295,187 @@ enum AcceptedDifference {
       }
       return new Pair(pair.real(), pair.ours().with(body));
     }
+  },
+
+  /** The same conversion can list a manager twice, once with only {@code spec.replicas} and without a time. */
+  MANAGER_SPLIT_BY_SCALE {
+    @Override
+    boolean follows(List<Request> earlier) {
+      return MANAGER_AFTER_SCALE.follows(earlier);
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      JsonNode body = pair.real().body().deepCopy();
+      if (body.at("/metadata/managedFields") instanceof ArrayNode entries) {
+        for (int i = entries.size() - 2; i >= 0; i--) {
+          var split = entries.get(i);
+          var rest = entries.get(i + 1);
+          if (split.path("fieldsV1").toString().equals("{\"f:spec\":{\"f:replicas\":{}}}") && !split.has("time")
+              && Stream.of("manager", "operation", "subresource").allMatch(id -> split.path(id).equals(rest.path(id)))
+              && rest.at("/fieldsV1/f:spec") instanceof ObjectNode spec) {
+            spec.putObject("f:replicas");
+            entries.remove(i);
+          }
+        }
+      }
+      return new Pair(pair.real().with(body), pair.ours());
+    }
+  },
+
+  /** Kubernetes refuses the empty list in JSON, and applies the default to it in protobuf. */
+  EMPTY_SCALING_POLICIES {
+    @Override
+    boolean concerns(Request request) {
+      return request.path().contains("/horizontalpodautoscalers");
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      return pair.withoutReal(cause ->
+          FieldErrors.text(cause).endsWith(".policies: Required value: must specify at least one Policy"));
+    }
+  },
+
+  /** Kubernetes allows an empty policy, which is neither of the two that exist. */
+  EMPTY_RECLAIM_POLICY {
+    @Override
+    boolean concerns(Request request) {
+      return request.body().path("reclaimPolicy").asText("absent").isEmpty();
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      return pair.withoutReal(cause -> FieldErrors.text(cause).startsWith("reclaimPolicy: Forbidden: updates"));
+    }
+  },
+
+  /** Kubernetes compares the Go structs, where an empty value differs from a stored nil. */
+  EMPTY_CA_BUNDLE {
+    @Override
+    boolean concerns(Request request) {
+      return request.path().contains("webhookconfigurations/")
+          && request.body().findValuesAsText("caBundle").contains("");
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      JsonNode body = pair.real().body().deepCopy();
+      if (body.at("/metadata/generation").asInt() == pair.ours().body().at("/metadata/generation").asInt() + 1) {
+        ((ObjectNode) body.path("metadata")).set("generation", pair.ours().body().at("/metadata/generation"));
+      }
+      return new Pair(pair.real().with(body), pair.ours());
+    }
+  },
+
+  /** The annotation is for what autoscaling/v1 has no field for. */
+  REPEATED_CPU_METRIC {
+    @Override
+    Pair remove(Pair pair) {
+      var key = "autoscaling.alpha.kubernetes.io/current-metrics";
+      JsonNode body = pair.real().body().deepCopy();
+      var repeated = "[{\"type\":\"Resource\",\"resource\":{\"name\":\"cpu\",\"currentAverageUtilization\":"
+          + body.at("/status/currentCPUUtilizationPercentage") + ",\"currentAverageValue\":\"0\"}}]";
+      if (body.at("/metadata/annotations") instanceof ObjectNode annotations
+          && annotations.path(key).asText().equals(repeated)) {
+        if (annotations.without(key).isEmpty()) {
+          ((ObjectNode) body.path("metadata")).remove("annotations");
+        }
+        for (var entry : body.at("/metadata/managedFields")) {
+          if (entry.at("/fieldsV1/f:metadata/f:annotations") instanceof ObjectNode owned && owned.has("f:" + key)) {
+            owned.remove(".");
+            removeOwned(entry.path("fieldsV1"), "f:" + key);
+          }
+        }
+      }
+      return new Pair(pair.real().with(body), pair.ours());
+    }
+  },
+
+  /** That annotation restores the field after a patch has removed it. */
+  RESTORED_CPU_METRIC {
+    @Override
+    boolean follows(List<Request> earlier) {
+      return earlier.stream().anyMatch(request -> request.path().matches("/apis/autoscaling/v1/.*/status")
+          && request.body().isArray() && request.body().path(0).path("path").asText().equals("/status")
+          && !request.body().toString().contains("currentCPU"));
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      JsonNode body = pair.real().body().deepCopy();
+      if (body.path("status") instanceof ObjectNode status
+          && pair.ours().body().at("/status/currentCPUUtilizationPercentage").isMissingNode()) {
+        status.remove("currentCPUUtilizationPercentage");
+        if (body.at("/metadata/managedFields") instanceof ArrayNode entries) {
+          entries.removeIf(entry -> removeOwned(entry.path("fieldsV1"), "f:currentCPUUtilizationPercentage"));
+        }
+      }
+      return new Pair(pair.real().with(body), pair.ours());
+    }
+  },
+
+  /** Kubernetes makes volumes of a StatefulSet's claim templates in the order of a Go map. */
+  CLAIM_VOLUME_INDEX {
+    @Override
+    boolean concerns(Request request) {
+      return request.body().toString().contains("volumeClaimTemplates");
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      return pair.map(answer -> FieldErrors.rewrite(answer, cause -> cause.put("field", cause.path("field").asText()
+          .replaceFirst("(?<=spec\\.volumes\\[)\\d+(?=]\\.(name|persistentVolumeClaim\\.claimName)$)", ""))));
+    }
+  },
+
+  /** Both round a pod's overhead, which must equal that of its class. */
+  ROUNDED_OVERHEAD {
+    @Override
+    Pair remove(Pair pair) {
+      JsonNode body = pair.real().body().deepCopy();
+      if (body.at("/overhead/podFixed") instanceof ObjectNode amounts) {
+        amounts.properties().stream().filter(amount -> amount.getValue().asText().matches("[1-9]\\d{0,2}[un]"))
+            .forEach(amount -> amount.setValue(amounts.textNode("1m")));
+      }
+      return new Pair(pair.real().with(body), pair.ours());
+    }
+  },
+
+  /** Kubernetes confuses the old and the new template of a ReplicationController. */
+  WARNING_OF_THE_OLD_TEMPLATE {
+    @Override
+    boolean concerns(Request request) {
+      return request.path().matches(".*/replicationcontrollers/[^/]+") && request.body().at("/spec").has("template");
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      return pair.real().code() != 200 ? pair : pair.map(answer -> answer.withoutWarnings("spec.template."));
+    }
+  },
+
+  /** A strategic patch replaces this selector, and Kubernetes takes the patch's instructions for data. */
+  PATCHED_BUDGET_SELECTOR {
+    @Override
+    boolean concerns(Request request) {
+      var selector = request.body().at("/spec/selector");
+      return request.path().contains("/poddisruptionbudgets/") && request.contentType().contains("strategic")
+          && (selector.has("$patch") || selector.path("matchLabels").valueStream().anyMatch(JsonNode::isNull));
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      return pair.map(answer -> {
+        JsonNode body = answer.body().deepCopy();
+        if (body.path("spec") instanceof ObjectNode spec
+            && body.at("/metadata/managedFields") instanceof ArrayNode entries) {
+          spec.remove("selector");
+          entries.removeIf(entry -> removeOwned(entry.path("fieldsV1"), "f:selector"));
+        }
+        return answer.with(body).withoutWarnings("unknown field \\\"spec.selector.$patch");
+      });
+    }
   };
 
   private static final Pattern PADDED_ADDRESS =
@@ -333,7 +515,7 @@ enum AcceptedDifference {
     return true;
   }
 
-  /** Whether the earlier requests of the episode can cause the difference. */
+  /** Whether the requests of the episode, up to the current one, can cause the difference. */
   boolean follows(List<Request> earlier) {
     return true;
   }

@@ -18,6 +18,10 @@ record Answer(int code, List<String> warnings, JsonNode body) {
     return new Answer(code, warnings, other);
   }
 
+  Answer withoutWarnings(String prefix) {
+    return new Answer(code, warnings.stream().filter(text -> !text.startsWith("299 - \"" + prefix)).toList(), body);
+  }
+
   /** The field errors of a 422. */
   JsonNode causes() {
     return body.at("/details/causes");

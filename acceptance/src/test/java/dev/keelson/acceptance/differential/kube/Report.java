@@ -33,7 +33,7 @@ final class Report {
     for (int i = 0; i < real.size(); i++) {
       var request = episode.requests().get(i);
       var pair = explained(new Pair(Masks.apply(real.get(i), request), ours.get(i)), request,
-          episode.requests().subList(0, i));
+          episode.requests().subList(0, i + 1));
       compared++;
       succeeded += pair.real().isSuccess() ? 1 : 0;
       if (!pair.agrees()) {
