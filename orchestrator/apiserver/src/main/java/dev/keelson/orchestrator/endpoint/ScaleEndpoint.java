@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.endpoint.write.CodecBodies;
 import dev.keelson.orchestrator.endpoint.write.PatchType;
 import dev.keelson.orchestrator.endpoint.write.Writer;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.request.Acceptance;
 import dev.keelson.orchestrator.request.Acceptance.Form;
 import dev.keelson.orchestrator.schema.StructShape;
@@ -115,6 +116,9 @@ final class ScaleEndpoint {
     var write = Writer.write(call, served, options);
     Change change = old -> {
       var scale = scaling.apply(shown(served, old.orElseThrow().deepCopy()));
+      if (call.release().atLeast(Release.V1_33)) {
+        Scale.checkPrefix(scale);
+      }
       admission.update(call, served, scale, shown(served, old.get().deepCopy()), options);
       return new Desired(applied(served, old.get(), scale), false);
     };

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.value.NameRule;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
 
@@ -45,6 +46,16 @@ public final class Scale {
       status.put("selector", selector);
     }
     return scale;
+  }
+
+  /** Refuses an invalid {@code generateName}, as Kubernetes does, although the field has no effect here. */
+  public static void checkPrefix(ObjectNode scale) {
+    var prefix = scale.path("metadata").path("generateName").asText("");
+    var problems = prefix.isEmpty() ? List.<String>of() : NameRule.SUBDOMAIN.prefixProblems(prefix);
+    if (!problems.isEmpty()) {
+      throw Refusals.invalid("autoscaling", "Scale", scale.path("metadata").path("name").asText(""),
+          problems.stream().map(problem -> FieldError.invalid("metadata.generateName", prefix, problem)).toList());
+    }
   }
 
   /** Replication controllers have plain labels where the others have a selector. */
