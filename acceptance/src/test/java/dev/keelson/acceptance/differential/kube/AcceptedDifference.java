@@ -323,6 +323,44 @@ enum AcceptedDifference {
     }
   },
 
+  /** Where nobody manages {@code spec.replicas}, Kubernetes takes the Scale for an object without tracked fields. */
+  INVENTED_SCALE_MANAGER {
+    @Override
+    boolean follows(List<Request> earlier) {
+      return earlier.stream().anyMatch(AcceptedDifference::appliesScale);
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      var real = pair.real();
+      if (real.body().path("message").asText().contains("1 conflict: conflict with \"before-first-apply\" with"
+          + " subresource \"scale\"") && (pair.ours().code() == 200 || pair.ours().code() == 422)) {
+        return new Pair(real, real);
+      }
+      JsonNode body = real.body().deepCopy();
+      if (body.at("/metadata/managedFields") instanceof ArrayNode entries) {
+        entries.removeIf(entry -> entry.path("manager").asText().equals("before-first-apply")
+            && entry.path("subresource").asText().equals("scale"));
+      }
+      return new Pair(real.with(body), pair.ours());
+    }
+  },
+
+  /** Keelson checks which object a Scale names before it passes the Scale to admission. */
+  MISPLACED_SCALE {
+    @Override
+    boolean concerns(Request request) {
+      return appliesScale(request) && request.body().path("metadata").has("namespace");
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      return pair.real().code() == 409
+          && pair.ours().body().path("message").asText().startsWith("the namespace of the provided object does not")
+          ? new Pair(pair.real(), pair.real()) : pair;
+    }
+  },
+
   /** Kubernetes refuses the empty list in JSON, and applies the default to it in protobuf. */
   EMPTY_SCALING_POLICIES {
     @Override
@@ -518,6 +556,10 @@ enum AcceptedDifference {
   /** Whether the requests of the episode, up to the current one, can cause the difference. */
   boolean follows(List<Request> earlier) {
     return true;
+  }
+
+  private static boolean appliesScale(Request request) {
+    return request.path().endsWith("/scale") && request.contentType().contains("apply-patch");
   }
 
   private static boolean showsPaddedAddress(JsonNode cause) {
