@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.resource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.Schema;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,14 +30,17 @@ final class RuntimeConfigTest {
     assertEquals(older, registry.find(GroupVersion.of("batch/v1beta1"), "cronjobs").isPresent());
   }
 
-  /** As in Kubernetes 1.32. */
   @ParameterizedTest
   @CsvSource({"'', false", "api/beta=true, true", "networking.k8s.io/v1beta1=true, true",
     "networking.k8s.io/v1beta1/ipaddresses=true, true", "api/ga=true, false"})
   void some_are_served_only_when_they_are_asked_for(String choice, boolean served) {
-    var registry = Registry.builtIn(SCHEMA, RuntimeConfig.of(choice.isEmpty() ? List.of() : List.of(choice)));
-    assertEquals(served, registry.find(GroupVersion.of("networking.k8s.io/v1beta1"), "ipaddresses").isPresent());
-    assertFalse(registry.find(GroupVersion.of("networking.k8s.io/v1"), "ipaddresses").isPresent());
+    var config = RuntimeConfig.of(choice.isEmpty() ? List.of() : List.of(choice));
+    for (var release : Release.values()) {
+      var registry = Registry.builtIn(SCHEMA, config.emulating(release));
+      assertEquals(served, registry.find(GroupVersion.of("networking.k8s.io/v1beta1"), "ipaddresses").isPresent());
+      assertEquals(release != Release.V1_32,
+          registry.find(GroupVersion.of("networking.k8s.io/v1"), "ipaddresses").isPresent());
+    }
   }
 
   @Test
