@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.volume.AttributesClasses;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -74,7 +73,7 @@ final class LocalVolume {
     if (spec.hasNonNull("dataSource") || spec.hasNonNull("dataSourceRef")) {
       return Optional.of("storage class \"" + name + "\" creates only empty volumes; remove the dataSource");
     }
-    if (!AttributesClasses.wanted(claim).isEmpty()) {
+    if (!spec.path("volumeAttributesClassName").asText("").isEmpty()) {
       return Optional.of("volumes of the class " + name + " are directories without attributes such as IOPS; create the"
           + " claim without volumeAttributesClassName");
     }
