@@ -1,6 +1,7 @@
 package dev.keelson.acceptance.agents;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
@@ -89,7 +90,11 @@ abstract class NetworkCases {
       pod("claims", "tenant", "nodeName: node2", WEB + 80, "");
       apply("claims", """
           {apiVersion: v1, kind: Service, metadata: {name: owner}, spec: {type: LoadBalancer, selector: {app: owner},
-            ports: [{port: 80}], loadBalancerSourceRanges: [172.0.0.0/08, " 10.1.2.3/08"]}}""");
+            ports: [{port: 80}], loadBalancerSourceRanges: [172.0.0.0/8, " 10.0.0.0/8 "]}}""");
+      // The agent's IsolationTest has the rules for such a range that an earlier release has stored.
+      var refused = nodes.run("kubectl -n claims patch service owner"
+          + " -p '{\"spec\": {\"loadBalancerSourceRanges\": [\"172.0.0.0/08\"]}}'");
+      assertTrue(refused.err().contains("must not have leading 0s"), refused::err);
       awaitPods("claims");
       var ingress = "kubectl -n claims get service owner -o jsonpath='{.status.loadBalancer.ingress[0].ip}'";
       nodes.until("owner", "curl -sSf -m 5 http://$(" + ingress + ")");
