@@ -21,14 +21,14 @@ final class DeviceKinds {
   static final List<BuiltInKind> ALL = List.of(
       kind(GROUP, "DeviceClass",
           DeviceDefaults::deviceClass, DeviceRules.DEVICE_CLASS, NAMES, DeviceColumns.NAME_AND_AGE,
-          Strategy.PLAIN.without(OffDeviceFeatures::ofClass).checkByRelease(DeviceSelectors::ofClass)),
+          Strategy.PLAIN.without(OffDeviceFeatures::ofClass).check(DeviceSelectors::ofClass)),
       kind(GROUP, "ResourceClaim",
           DeviceDefaults::claim, DeviceRules.RESOURCE_CLAIM, NAMES, DeviceColumns.RESOURCE_CLAIM,
           Strategy.create(FirstStatus::empty).without(OffDeviceFeatures::ofClaim)
-              .checkByRelease(DeviceSelectors::ofClaim)),
+              .check(DeviceSelectors::ofClaim)),
       kind(GROUP, "ResourceClaimTemplate",
           DeviceDefaults::template, DeviceRules.RESOURCE_CLAIM_TEMPLATE, NAMES, DeviceColumns.NAME_AND_AGE,
-          Strategy.PLAIN.without(OffDeviceFeatures::ofTemplate).checkByRelease(DeviceSelectors::ofTemplate)),
+          Strategy.PLAIN.without(OffDeviceFeatures::ofTemplate).check(DeviceSelectors::ofTemplate)),
       kind(GROUP, "ResourceSlice",
           Defaults.NONE, DeviceRules.RESOURCE_SLICE, SelectableFields.of("spec.nodeName", "spec.driver"),
           DeviceColumns.RESOURCE_SLICE, Strategy.PLAIN.without(OffDeviceFeatures::ofSlice)));

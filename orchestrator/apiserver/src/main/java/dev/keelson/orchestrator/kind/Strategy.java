@@ -8,7 +8,6 @@ import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.user.User;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
@@ -59,11 +58,7 @@ record Strategy(
     return new Strategy(off, creation, restoring, languages);
   }
 
-  Strategy check(BiFunction<ObjectNode, JsonNode, List<FieldError>> errors) {
-    return checkByRelease((object, old, _) -> errors.apply(object, old));
-  }
-
-  Strategy checkByRelease(Languages errors) {
+  Strategy check(Languages errors) {
     return new Strategy(off, creation, change, errors);
   }
 
