@@ -151,8 +151,7 @@ public final class EndpointWiring {
     endpoints.put("eviction", Map.of("create", new EvictionEndpoint(
         bodies, shape("policy/v1", "Eviction"), settledDeletion, subresources, lookup, clock)));
     endpoints.put("token", Map.of("create", new TokenEndpoint(
-        bodies, shape("authentication/v1", "TokenRequest"), credentials.issuer(), subresources, lookup, clock,
-        catalog.registry().release())));
+        bodies, shape("authentication/v1", "TokenRequest"), credentials.issuer(), subresources, lookup, clock)));
     passOn(endpoints);
     var pods = catalog.stored("", "pods").orElseThrow();
     Map<String, Endpoint> unstored = Map.of(

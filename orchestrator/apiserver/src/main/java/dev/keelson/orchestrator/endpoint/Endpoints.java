@@ -3,7 +3,6 @@ package dev.keelson.orchestrator.endpoint;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.request.RequestInfo.Target;
-import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.resource.Verb;
 import dev.keelson.orchestrator.status.Refusals;
@@ -30,8 +29,6 @@ public final class Endpoints {
 
     /** The row in whose version a built-in resource is stored. */
     Optional<Served> stored(String group, String plural);
-
-    Registry registry();
   }
 
   /**

@@ -39,7 +39,6 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
     this.shelf = new AtomicReference<>(new ResourceStores(store, log, clock, Optional.empty()).of(registry, Map.of()));
   }
 
-  @Override
   public Registry registry() {
     return shelf.get().registry();
   }

@@ -14,7 +14,6 @@ import dev.keelson.orchestrator.endpoint.write.BodyReader;
 import dev.keelson.orchestrator.endpoint.write.Writer;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.release.Feature;
-import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
@@ -42,18 +41,16 @@ final class TokenEndpoint implements Endpoint {
   private final SubresourceAdmission admission;
   private final Lookup lookup;
   private final InstantSource clock;
-  private final Release release;
 
   TokenEndpoint(
       BodyReader bodies, StructShape shape, TokenIssuer issuer, SubresourceAdmission admission, Lookup lookup,
-      InstantSource clock, Release release) {
+      InstantSource clock) {
     this.bodies = bodies;
     this.target = new Target("authentication.k8s.io/v1", "TokenRequest", shape);
     this.issuer = issuer;
     this.admission = admission;
     this.lookup = lookup;
     this.clock = clock;
-    this.release = release;
   }
 
   @Override
@@ -64,7 +61,7 @@ final class TokenEndpoint implements Endpoint {
     sameAs(account, request, "name");
     sameAs(account, request, "namespace");
     var uid = Metadata.uid(request);
-    if (release.has(Feature.TOKEN_REQUEST_SERVICE_ACCOUNT_UID_VALIDATION) && !uid.isEmpty()
+    if (call.release().has(Feature.TOKEN_REQUEST_SERVICE_ACCOUNT_UID_VALIDATION) && !uid.isEmpty()
         && !uid.equals(Metadata.uid(account))) {
       throw Refusals.conflict(GROUP, "TokenRequest", Metadata.name(account), ("the UID in the token request (%s) does"
           + " not match the UID of the service account (%s)").formatted(uid, Metadata.uid(account)));
