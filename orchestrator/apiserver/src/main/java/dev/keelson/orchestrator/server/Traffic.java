@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -86,11 +87,9 @@ final class Traffic implements AutoCloseable {
   }
 
   void ended(ApiCall call, Duration took, Duration waited) {
-    boolean applies = call.contentType().equals(APPLY);
-    metrics.ended(call.info(), applies, call.status(), took);
-    if (!isStream(call) && !call.info().verb().equals("watch")) {
-      metrics.served(call.info(), applies, took.minus(waited));
-    }
+    boolean lasts = isStream(call) || call.info().verb().equals("watch");
+    metrics.ended(call.info(), call.contentType().equals(APPLY), call.status(), took,
+        lasts ? Optional.empty() : Optional.of(took.minus(waited)));
   }
 
   List<Family> families() {

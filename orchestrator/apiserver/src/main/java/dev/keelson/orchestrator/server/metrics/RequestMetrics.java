@@ -37,21 +37,19 @@ public final class RequestMetrics {
     this.known = known;
   }
 
-  /** A request has been answered to its end. */
-  public void ended(RequestInfo info, boolean applies, int code, Duration took) {
+  /**
+   * A request has been answered to its end.
+   *
+   * @param own its duration without the waits in queues and for webhooks; empty for watches and streams
+   */
+  public void ended(RequestInfo info, boolean applies, int code, Duration took, Optional<Duration> own) {
     if (!known.test(info)) {
       return;
     }
     var series = Series.of(info, applies);
     answered.computeIfAbsent(new Answered(series, code), _ -> new LongAdder()).increment();
     durations.computeIfAbsent(series, _ -> new Durations(BOUNDS_SECONDS)).add(took);
-  }
-
-  /** A request that is no watch or stream has taken so long, without its waits in queues and for webhooks. */
-  public void served(RequestInfo info, boolean applies, Duration took) {
-    if (known.test(info)) {
-      ownDurations.computeIfAbsent(Series.of(info, applies), _ -> new Durations(BOUNDS_SECONDS)).add(took);
-    }
+    own.ifPresent(time -> ownDurations.computeIfAbsent(series, _ -> new Durations(BOUNDS_SECONDS)).add(time));
   }
 
   /** The server has ended a request to protect itself. */

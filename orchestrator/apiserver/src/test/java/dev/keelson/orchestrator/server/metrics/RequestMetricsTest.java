@@ -10,6 +10,7 @@ import dev.keelson.serving.metrics.Registry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class RequestMetricsTest {
@@ -29,10 +30,13 @@ final class RequestMetricsTest {
 
   @Test
   void requests_are_counted_under_upstreams_labels() {
-    metrics.ended(request("GET", "/api/v1/namespaces/default/pods"), false, 200, Duration.ofMillis(30));
-    metrics.ended(request("GET", "/api/v1/namespaces/default/pods"), false, 200, Duration.ofMillis(1));
-    metrics.ended(request("POST", "/apis/apps/v1/namespaces/default/deployments"), false, 409, Duration.ofMillis(1));
-    metrics.ended(request("PATCH", "/api/v1/nodes/n/status"), true, 200, Duration.ofMillis(1));
+    metrics.ended(request("GET", "/api/v1/namespaces/default/pods"), false, 200, Duration.ofMillis(30),
+        Optional.empty());
+    metrics.ended(request("GET", "/api/v1/namespaces/default/pods"), false, 200, Duration.ofMillis(1),
+        Optional.empty());
+    metrics.ended(request("POST", "/apis/apps/v1/namespaces/default/deployments"), false, 409, Duration.ofMillis(1),
+        Optional.empty());
+    metrics.ended(request("PATCH", "/api/v1/nodes/n/status"), true, 200, Duration.ofMillis(1), Optional.empty());
     assertLine("apiserver_request_total{code=\"200\",component=\"apiserver\",group=\"\",resource=\"pods\","
         + "scope=\"namespace\",subresource=\"\",verb=\"LIST\",version=\"v1\"} 2");
     assertLine("apiserver_request_total{code=\"409\",component=\"apiserver\",group=\"apps\",resource=\"deployments\","
@@ -55,7 +59,7 @@ final class RequestMetricsTest {
 
   @Test
   void clients_cannot_make_up_series() {
-    metrics.ended(request("GET", "/api/v1/made-up"), false, 404, Duration.ZERO);
+    metrics.ended(request("GET", "/api/v1/made-up"), false, 404, Duration.ZERO, Optional.empty());
     metrics.lasts(request("GET", "/api/v1/made-up?watch=1")).run();
     assertEquals("", page());
   }
