@@ -218,7 +218,7 @@ final class Cycle implements AutoCloseable {
     asyncRequests.send(() -> {
       var bound = binder.bind(object, node);
       inbox.put(new Inbox.Item.Returned(() -> {
-        ended(queued.map(QueuedPod::tried), object, bound ? Result.SCHEDULED : Result.ERROR);
+        ended(queued, object, bound ? Result.SCHEDULED : Result.ERROR);
         queued.filter(_ -> bound).ifPresent(done -> dependencies.metrics()
             .bound(done.attempts(), Duration.between(done.added(), dependencies.clock().instant())));
         settle(pod, node, bound);
@@ -227,7 +227,7 @@ final class Cycle implements AutoCloseable {
   }
 
   private void failed(PodInfo pod, ObjectNode object, String node) {
-    ended(queue.tried(pod.uid()), object, Result.ERROR);
+    ended(queue.handedOut(pod.uid()), object, Result.ERROR);
     settle(pod, node, false);
   }
 
@@ -247,7 +247,7 @@ final class Cycle implements AutoCloseable {
 
   private void refuse(PodInfo pod, ObjectNode object, Snapshot snapshot, Profile profile, Diagnosis diagnosis,
       RandomChoice randomChoice) throws InterruptedException {
-    ended(queue.tried(pod.uid()), object, Result.UNSCHEDULABLE);
+    ended(queue.handedOut(pod.uid()), object, Result.UNSCHEDULABLE);
     queue.refuse(pod.uid(), diagnosis.filters(), dependencies.clock().instant());
     if (snapshot.size() == 0 || !profile.preempts()) {
       report(object, diagnosis.text(), Optional.empty());
@@ -271,8 +271,8 @@ final class Cycle implements AutoCloseable {
   }
 
   /** An attempt starts when the queue returns the pod, and is counted before the pod is added again or removed. */
-  private void ended(Optional<Instant> began, ObjectNode object, Result result) {
-    began.ifPresent(since -> dependencies.metrics().attempted(
+  private void ended(Optional<QueuedPod> queued, ObjectNode object, Result result) {
+    queued.map(QueuedPod::tried).ifPresent(since -> dependencies.metrics().attempted(
         Observation.schedulerName(object), result, Duration.between(since, dependencies.clock().instant())));
   }
 

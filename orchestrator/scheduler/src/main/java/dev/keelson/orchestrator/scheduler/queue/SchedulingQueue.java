@@ -135,11 +135,6 @@ public final class SchedulingQueue {
     return waiting.containsKey(uid) || handedOut.containsKey(uid);
   }
 
-  /** Since when it is handed out; empty when it is not. */
-  public Optional<Instant> tried(String uid) {
-    return Optional.ofNullable(handedOut.get(uid)).map(QueuedPod::tried);
-  }
-
   /** Empty when it is not handed out. */
   public Optional<QueuedPod> handedOut(String uid) {
     return Optional.ofNullable(handedOut.get(uid));
