@@ -14,6 +14,7 @@ import dev.keelson.api.proto.etcd.MemberListResponse;
 import dev.keelson.api.proto.etcd.PutRequest;
 import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.api.proto.mvcc.KeyValue;
+import dev.keelson.gotext.HostName;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Metadata;
@@ -22,8 +23,6 @@ import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -108,10 +107,9 @@ record ProxyRegistry(Channel members, String prefix, String address, int ttlSeco
     } while (renewed != null && renewed.getTTL() > 0);
   }
 
-  /** From the kernel, because Java's own method resolves the name. */
   private static String hostName() {
     try {
-      return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+      return HostName.read();
     } catch (IOException _) {
       return "localhost";
     }
