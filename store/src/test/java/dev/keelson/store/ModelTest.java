@@ -32,7 +32,7 @@ class ModelTest {
   @TempDir Path directory;
 
   @Seeds(24)
-  void the_store_does_what_the_model_does(long seed) throws IOException {
+  void the_store_does_what_the_model_does(long seed) throws Exception {
     try (var run = new Run(seed, directory)) {
       for (int i = 0; i < ENTRIES; i++) {
         run.step();
@@ -43,7 +43,7 @@ class ModelTest {
   /** Whatever an entry does, it does the same when it is written row by row, and a kill leaves all or nothing of it. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
-  void entries_that_are_written_in_parts_do_the_same(long seed) throws IOException {
+  void entries_that_are_written_in_parts_do_the_same(long seed) throws Exception {
     var settings = new StoreSettings(8L << 20, 4L << 20, 16L << 10, 100);
     try (var run = new Run(seed, directory, settings)) {
       for (int i = 0; i < ENTRIES / 2; i++) {
@@ -73,7 +73,7 @@ class ModelTest {
       this.store = Store.open(here(), settings, received);
     }
 
-    void step() throws IOException {
+    void step() throws IOException, InterruptedException {
       applyEntry();
       for (int i = 0; i < 3; i++) {
         checkRange();
@@ -191,7 +191,7 @@ class ModelTest {
       }
     }
 
-    private void disturb() throws IOException {
+    private void disturb() throws IOException, InterruptedException {
       switch (chance.below(30)) {
         case 0 -> {
           store.close();
@@ -200,6 +200,7 @@ class ModelTest {
         case 1 -> crash();
         case 2 -> install();
         case 3, 4 -> assertEquals(store.applied(), store.flush());
+        case 5 -> Rowset.dropSizesFromEvents(store);
         default -> { }
       }
     }

@@ -45,6 +45,9 @@ final class UsageTest {
           case 5 -> driver.entry(new Command.Compact(driver.store().revision() - random.nextInt(5)));
           default -> driver.entry(putting(key, value, 0));
         };
+        if (step % 40 == 0) {
+          Rowset.dropSizesFromEvents(driver.store());
+        }
         if (step % 150 == 0) {
           driver.reopen();
         }

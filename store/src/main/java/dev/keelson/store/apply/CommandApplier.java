@@ -26,11 +26,15 @@ public final class CommandApplier implements AutoCloseable {
    */
   private static final int LATER_PARTS_DIVISOR = 16;
 
+  /** How many times smaller than the cache of recent versions the filter of keys is. */
+  private static final int FILTER_DIVISOR = 16;
+
   private final Engine engine;
   private final AlarmApplier alarms;
   private final AuthApplier auth;
   private final TreeApplier tree;
   private final RecentVersions recent;
+  private final KeyFilter filter;
   private final Parts parts;
   private final long writeBytes;
   private final Batch batch = new Batch(this::writePartIfFull);
@@ -55,6 +59,7 @@ public final class CommandApplier implements AutoCloseable {
     this.alarms = new AlarmApplier(engine.newest());
     this.auth = new AuthApplier(engine.newest());
     this.recent = new RecentVersions(recentBytes);
+    this.filter = new KeyFilter(recentBytes / FILTER_DIVISOR);
   }
 
   public StateRow state() {
@@ -78,7 +83,8 @@ public final class CommandApplier implements AutoCloseable {
   /** When it throws, nothing is written and this applier must not be used again. */
   public Outcome apply(LogPosition at, List<Submission> submissions) {
     requireNext(at);
-    var draft = new Draft(state, engine.applying(), batch, recent);
+    filter.maintain(engine.applying(), state.keyCount());
+    var draft = new Draft(state, engine.applying(), batch, recent, filter);
     tree.begin(engine.applying(), batch);
     var replies = new ArrayList<Reply>(submissions.size());
     for (Submission submission : submissions) {

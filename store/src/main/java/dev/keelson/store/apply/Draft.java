@@ -3,6 +3,7 @@ package dev.keelson.store.apply;
 import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.engine.Batch;
 import dev.keelson.store.engine.Reading;
+import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.Commit;
 import dev.keelson.store.mvcc.KeySpace;
 import dev.keelson.store.mvcc.NewestKeys;
@@ -19,6 +20,7 @@ final class Draft {
   private final StateRow before;
   private final Reading reading;
   private final Batch batch;
+  private final KeyFilter filter;
   private final KeySpace base;
   private final PendingKeys pendingKeys = new PendingKeys();
   private final SmallRows smallRows;
@@ -29,11 +31,12 @@ final class Draft {
   private long keyCount;
   private long bytesAdded;
 
-  Draft(StateRow before, Reading reading, Batch batch, RecentVersions recent) {
+  Draft(StateRow before, Reading reading, Batch batch, RecentVersions recent, KeyFilter filter) {
     this.before = before;
     this.reading = reading;
     this.batch = batch;
-    this.base = new RecentKeys(recent, new NewestKeys(reading, before.keyCount()));
+    this.filter = filter;
+    this.base = new RecentKeys(recent, filter, new NewestKeys(reading, before.keyCount()));
     this.smallRows = new SmallRows(reading, batch);
     this.revision = before.revision();
     this.compactedTo = before.compactedTo();
@@ -73,8 +76,13 @@ final class Draft {
     return asked < before.revision() ? new OlderKeys(reading, asked) : new DraftKeys(base, pendingKeys, asked);
   }
 
-  void keysAdded(int difference) {
-    keyCount += difference;
+  void keyCreated(Bytes key) {
+    keyCount++;
+    filter.add(key);
+  }
+
+  void keyDeleted() {
+    keyCount--;
   }
 
   /** See {@link dev.keelson.store.row.Usage}; negative for what goes without leaving history. */

@@ -45,12 +45,12 @@ final class NextRevision {
     draft.addBytes(Usage.ofVersion(key, version.row()));
     if (old == null) {
       batch.put(RowKey.presence(key), RowKey.NOTHING);
-      draft.keysAdded(1);
+      batch.put(RowKey.event(revision, sub), EventRow.encode(EventRow.Kind.CREATED, key));
+      draft.keyCreated(key);
     } else {
-      supersede(old);
+      supersede(old, EventRow.Kind.UPDATED);
     }
     attach(key, before == null ? 0 : before.lease(), lease);
-    event(old == null ? EventRow.Kind.CREATED : EventRow.Kind.UPDATED, key);
     recorder.put(version.kv(), old);
     draft.pendingKeys().put(version, revision, sub);
     sub++;
@@ -61,10 +61,9 @@ final class NextRevision {
     Bytes key = old.key();
     batch.delete(RowKey.current(key));
     batch.delete(RowKey.presence(key));
-    draft.keysAdded(-1);
-    supersede(old);
+    draft.keyDeleted();
+    supersede(old, EventRow.Kind.DELETED);
     attach(key, old.kv().lease(), 0);
-    event(EventRow.Kind.DELETED, key);
     recorder.delete(key, old);
     sub++;
   }
@@ -85,12 +84,9 @@ final class NextRevision {
     }
   }
 
-  private void supersede(Version old) {
+  private void supersede(Version old, EventRow.Kind kind) {
     batch.put(RowKey.history(old.key(), revision, sub), old.row());
-  }
-
-  private void event(EventRow.Kind kind, Bytes key) {
-    batch.put(RowKey.event(revision, sub), EventRow.encode(kind, key));
+    batch.put(RowKey.event(revision, sub, old.row().length), EventRow.encode(kind, old.key()));
   }
 
   private void attach(Bytes key, long from, long to) {

@@ -5,7 +5,9 @@ import dev.keelson.store.model.KeyRange;
 import dev.keelson.store.mvcc.Version;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * of keys.
  */
 final class PendingKeys {
-  private final TreeMap<Bytes, Change> changes = new TreeMap<>();
+  /** Hashed until a command of the entry asks for a range, which few do; sorted from then on. */
+  private Map<Bytes, Change> changes = new HashMap<>();
   private final List<Erasure> erasures = new ArrayList<>();
 
   /** {@code version} null = deleted. {@code earlier} is what this entry did to the key before. */
@@ -72,9 +75,11 @@ final class PendingKeys {
     if (range.isEmpty()) {
       return Collections.emptyNavigableMap();
     }
+    TreeMap<Bytes, Change> sorted = changes instanceof TreeMap<Bytes, Change> tree ? tree : new TreeMap<>(changes);
+    changes = sorted;
     return range.to().isPresent()
-        ? changes.subMap(range.from(), true, range.to().get(), false)
-        : changes.tailMap(range.from(), true);
+        ? sorted.subMap(range.from(), true, range.to().get(), false)
+        : sorted.tailMap(range.from(), true);
   }
 
   /** Called when the entry is written: its changes are the newest versions now. */

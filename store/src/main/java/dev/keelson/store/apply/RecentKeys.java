@@ -10,18 +10,20 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys as of the beginning of the current log entry. Recently written versions come from memory, others from the
- * engine.
+ * The keys as of the beginning of the current log entry. The engine is only asked for keys that were not written
+ * recently and that may exist.
  */
 final class RecentKeys implements KeySpace {
   private final RecentVersions recent;
+  private final KeyFilter filter;
   private final KeySpace all;
 
   /** A transaction compares a key and then puts it. Searching all files for a new key twice was half of its cost. */
   private @Nullable Bytes lastAbsent;
 
-  RecentKeys(RecentVersions recent, KeySpace all) {
+  RecentKeys(RecentVersions recent, KeyFilter filter, KeySpace all) {
     this.recent = recent;
+    this.filter = filter;
     this.all = all;
   }
 
@@ -36,8 +38,13 @@ final class RecentKeys implements KeySpace {
     if (lastAbsent != null && lastAbsent.equals(key)) {
       return null;
     }
+    if (filter.excludes(key)) {
+      assert all.get(key) == null : "the filter excludes " + key + ", which exists";
+      return null;
+    }
     Version version = all.get(key);
     if (version == null) {
+      filter.missed();
       lastAbsent = key;
     }
     return version;

@@ -4,6 +4,7 @@ import dev.keelson.store.model.Bytes;
 import dev.keelson.store.mvcc.Version;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,17 +14,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Versions lie outside the Java heap in segments that are filled in turn. When all are full, the oldest segment is
  * dropped as a whole. A version as long as the previous one overwrites it, so that frequently written keys do not evict
- * others. {@code places} is an open hash table with linear probing; {@code hashes} beside it saves reads of the
- * segments.
+ * others. {@code table} is an open hash table with linear probing, which grows with its content. Each entry has a
+ * version's place and its hash, which saves reads of the segments.
  */
 final class RecentVersions {
-  private static final int SEGMENTS = 8;
+  private static final int SEGMENTS = 32;
 
   /** In front of each version: its hash, the size of its key, the size of its row. */
   private static final int HEAD_BYTES = 3 * Integer.BYTES;
 
   /** One segment holds several versions of any size that is kept. */
-  private static final int VERSIONS_IN_SEGMENT_MIN = 16;
+  private static final int VERSIONS_IN_SEGMENT_MIN = 4;
 
   /** Smaller versions than this fill the table before they fill the segments. */
   private static final int VERSION_BYTES_USUAL = 128;
@@ -31,41 +32,44 @@ final class RecentVersions {
   /** So that keys whose hashes were made to collide cannot slow down what is applied; they are not kept. */
   private static final int PROBES_MAX = 32;
 
-  private static final int NONE = 0;
-  private static final int HASH_FACTOR = 0x9e3779b9;
+  private static final int SLOTS_AT_FIRST = 64;
+  private static final long NONE = 0;
 
+  private final ToIntFunction<Bytes> hasher;
   private final int segmentBytes;
   private final @Nullable ByteBuffer[] segments = new ByteBuffer[SEGMENTS];
   private final int[] filledBytes = new int[SEGMENTS];
-  private final int[] places;
-  private final int[] hashes;
-  private final int mask;
+  private final int slotsMax;
+  private long[] table = new long[SLOTS_AT_FIRST];
   private byte[] scratch = new byte[0];
   private int segment;
   private int count;
 
   /** @param bytesMax what the segments may take together; memory is taken as it is needed */
   RecentVersions(long bytesMax) {
+    this(bytesMax, KeyHash::of);
+  }
+
+  RecentVersions(long bytesMax, ToIntFunction<Bytes> hasher) {
+    this.hasher = hasher;
     this.segmentBytes = Math.toIntExact(bytesMax / SEGMENTS);
-    int slots = Integer.highestOneBit(Math.max(2, Math.toIntExact(bytesMax / VERSION_BYTES_USUAL)));
-    this.places = new int[slots];
-    this.hashes = new int[slots];
-    this.mask = slots - 1;
+    this.slotsMax = Integer.highestOneBit(Math.toIntExact(bytesMax / VERSION_BYTES_USUAL));
   }
 
   /** Null if it is not cached, whether the key exists or not. */
   @Nullable Version get(Bytes key) {
-    int slot = slot(key, hash(key));
-    return slot < 0 || places[slot] == NONE ? null : new Version(key, row(places[slot]));
+    int slot = slot(key, hasher.applyAsInt(key));
+    return slot < 0 || table[slot] == NONE ? null : new Version(key, row(place(table[slot])));
   }
 
   /** {@code version} is the newest of its key. */
   void put(Version version) {
-    int hash = hash(version.key());
+    int hash = hasher.applyAsInt(version.key());
     int slot = slot(version.key(), hash);
-    if (slot >= 0 && places[slot] != NONE) {
-      if (rowBytes(places[slot]) == version.row().length) {
-        buffer(places[slot]).put(rowStart(places[slot]), version.row());
+    if (slot >= 0 && table[slot] != NONE) {
+      int place = place(table[slot]);
+      if (rowBytes(place) == version.row().length) {
+        buffer(place).put(rowStart(place), version.row());
         return;
       }
       free(slot);
@@ -75,14 +79,14 @@ final class RecentVersions {
 
   /** The key is gone. */
   void remove(Bytes key) {
-    int slot = slot(key, hash(key));
-    if (slot >= 0 && places[slot] != NONE) {
+    int slot = slot(key, hasher.applyAsInt(key));
+    if (slot >= 0 && table[slot] != NONE) {
       free(slot);
     }
   }
 
   void clear() {
-    Arrays.fill(places, NONE);
+    table = new long[SLOTS_AT_FIRST];
     Arrays.fill(filledBytes, 0);
     segment = 0;
     count = 0;
@@ -93,20 +97,40 @@ final class RecentVersions {
     if (size > segmentBytes / VERSIONS_IN_SEGMENT_MIN) {
       return;
     }
-    if (filledBytes[segment] + size > segmentBytes || count > mask / 2) {
+    if (filledBytes[segment] + size > segmentBytes) {
       beginSegment();
+    }
+    while (count >= table.length / 2) {
+      if (table.length < slotsMax) {
+        grow();
+      } else {
+        beginSegment();
+      }
     }
     int slot = slot(version.key(), hash);
     if (slot < 0) {
       return;
     }
-    places[slot] = write(version, hash);
-    hashes[slot] = hash;
+    table[slot] = entry(hash, write(version, hash));
     count++;
     filledBytes[segment] += size;
   }
 
-  /** Returns the place of what was written. */
+  /** An entry that finds no slot near its hash is forgotten. */
+  private void grow() {
+    long[] old = table;
+    table = new long[2 * old.length];
+    count = 0;
+    for (long entry : old) {
+      int slot = entry == NONE ? -1 : find(hash(entry), NONE);
+      if (slot >= 0) {
+        table[slot] = entry;
+        count++;
+      }
+    }
+  }
+
+  /** Returns the place of what was written, which is never 0. */
   private int write(Version version, int hash) {
     ByteBuffer buffer = segments[segment];
     if (buffer == null) {
@@ -137,20 +161,29 @@ final class RecentVersions {
 
   /** Unless the key has got another place since. */
   private void forget(int hash, int place) {
+    int slot = find(hash, entry(hash, place));
+    if (slot >= 0) {
+      free(slot);
+    }
+  }
+
+  /** The first slot near {@code hash} that holds {@code entry}; -1 if there is none. */
+  private int find(int hash, long entry) {
     for (int probe = 0; probe < PROBES_MAX; probe++) {
-      int slot = (hash + probe) & mask;
-      if (places[slot] == place) {
-        free(slot);
-        return;
+      int slot = (hash + probe) & (table.length - 1);
+      if (table[slot] == entry) {
+        return slot;
       }
     }
+    return -1;
   }
 
   /** The slot of the key, or a free one for it; -1 if there is none near its hash. */
   private int slot(Bytes key, int hash) {
     for (int probe = 0; probe < PROBES_MAX; probe++) {
-      int slot = (hash + probe) & mask;
-      if (places[slot] == NONE || (hashes[slot] == hash && isOf(places[slot], key))) {
+      int slot = (hash + probe) & (table.length - 1);
+      long entry = table[slot];
+      if (entry == NONE || (hash(entry) == hash && isOf(place(entry), key))) {
         return slot;
       }
     }
@@ -159,16 +192,16 @@ final class RecentVersions {
 
   /** Closes the gap, so that no search ends before what it looks for. */
   private void free(int slot) {
+    int mask = table.length - 1;
     int gap = slot;
-    for (int next = (gap + 1) & mask; places[next] != NONE; next = (next + 1) & mask) {
-      int distance = (next - hashes[next]) & mask;
+    for (int next = (gap + 1) & mask; table[next] != NONE; next = (next + 1) & mask) {
+      int distance = (next - hash(table[next])) & mask;
       if (distance >= ((next - gap) & mask)) {
-        places[gap] = places[next];
-        hashes[gap] = hashes[next];
+        table[gap] = table[next];
         gap = next;
       }
     }
-    places[gap] = NONE;
+    table[gap] = NONE;
     count--;
   }
 
@@ -214,8 +247,15 @@ final class RecentVersions {
     return buffer;
   }
 
-  private static int hash(Bytes key) {
-    int mixed = key.hashCode() * HASH_FACTOR;
-    return mixed ^ (mixed >>> 16);
+  private static long entry(int hash, int place) {
+    return (long) hash << Integer.SIZE | Integer.toUnsignedLong(place);
+  }
+
+  private static int hash(long entry) {
+    return (int) (entry >>> Integer.SIZE);
+  }
+
+  private static int place(long entry) {
+    return (int) entry;
   }
 }

@@ -79,13 +79,13 @@ final class RestoreApplier {
     }
     if (old.isEmpty()) {
       rows.put(RowKey.presence(key), RowKey.NOTHING);
-      draft.keysAdded(1);
+      draft.keyCreated(key);
     }
   }
 
   private static void remove(Draft draft, Bytes key) {
     draft.smallRows().delete(RowKey.current(key));
     draft.smallRows().delete(RowKey.presence(key));
-    draft.keysAdded(-1);
+    draft.keyDeleted();
   }
 }

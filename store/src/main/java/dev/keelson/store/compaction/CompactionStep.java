@@ -8,6 +8,7 @@ import dev.keelson.store.row.EventRow;
 import dev.keelson.store.row.Numbers;
 import dev.keelson.store.row.RowKey;
 import dev.keelson.store.row.Usage;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -55,24 +56,30 @@ final class CompactionStep {
     int walked = 0;
     try (Rows rows = engine.newest().rows(RowKey.event(from.revision, from.sub), RowKey.event(goal + 1, 0))) {
       for (; rows.valid(); rows.next()) {
-        var event = EventRow.decode(rows.key(0), rows.value());
+        byte[] eventKey = rows.key(0);
+        var event = EventRow.decode(eventKey, rows.value());
         if (walked == Limits.COMPACTION_EVENTS_PER_STEP) {
           return new Progress(from.done, event.revision(), event.sub());
         }
         walked++;
         if (event.kind() != EventRow.Kind.CREATED) {
-          remove(event, batch);
+          remove(event, RowKey.eventSupersededBytes(eventKey), batch);
         }
       }
     }
     return new Progress(goal, goal + 1, 0);
   }
 
-  private void remove(EventRow event, Batch batch) {
+  /** The history row is only read if an earlier release wrote the event, without the size that the quota needs. */
+  private void remove(EventRow event, OptionalInt rowBytes, Batch batch) {
     byte[] rowKey = RowKey.history(event.key(), event.revision(), event.sub());
-    byte[] row = engine.newest().get(rowKey);
-    if (row != null) {
-      removedBytes.addAndGet(Usage.ofVersion(event.key(), row));
+    if (rowBytes.isPresent()) {
+      removedBytes.addAndGet(Usage.ofVersion(event.key(), rowBytes.getAsInt()));
+    } else {
+      byte[] row = engine.newest().get(rowKey);
+      if (row != null) {
+        removedBytes.addAndGet(Usage.ofVersion(event.key(), row));
+      }
     }
     batch.deleteOnlyVersion(rowKey);
   }

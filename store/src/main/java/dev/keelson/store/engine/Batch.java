@@ -1,17 +1,47 @@
 package dev.keelson.store.engine;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.function.LongConsumer;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
-/** Rows to be written together, collected outside the Java heap. Used by one thread. */
+/**
+ * Rows to be written together. Used by one thread, which must not change an array that it has passed in.
+ *
+ * <p>The latest rows wait on the heap and go to RocksDB in key order, so that each insert into the memtable starts its
+ * search where the previous one ended. Changes of the same row keep their order, and a put that the next change of its
+ * row replaces is left out. All earlier rows are outside the heap.
+ */
 public final class Batch implements AutoCloseable {
   /** What a batch may keep of its memory when it is cleared. */
   private static final long BYTES_KEPT_MAX = 4 << 20;
 
+  static final int WAITING_ROWS_MAX = 4_096;
+  private static final long WAITING_BYTES_MAX = 2 << 20;
+  private static final byte[] NO_VALUE = new byte[0];
+
   private final LongConsumer grown;
+  private final List<Change> waiting = new ArrayList<>();
   private WriteBatch rows = new WriteBatch();
+  private long waitingBytes;
   private long bytes;
+
+  private enum Kind { PUT, DELETE, SINGLE_DELETE }
+
+  /** @param head the first eight bytes of the key, which decide most comparisons */
+  @SuppressWarnings("ArrayRecordComponent") // never compared for equality
+  private record Change(Kind kind, long head, byte[] key, byte[] value) implements Comparable<Change> {
+    @Override
+    public int compareTo(Change other) {
+      return head == other.head ? Arrays.compareUnsigned(key, other.key) : Long.compareUnsigned(head, other.head);
+    }
+
+    boolean isReplacedBy(Change next) {
+      return kind == Kind.PUT && next.kind != Kind.SINGLE_DELETE && compareTo(next) == 0;
+    }
+  }
 
   public Batch() {
     this(_ -> { });
@@ -23,37 +53,22 @@ public final class Batch implements AutoCloseable {
   }
 
   public void put(byte[] key, byte[] value) {
-    try {
-      rows.put(key, value);
-      added(key.length + value.length);
-    } catch (RocksDBException e) {
-      throw misuse(e);
-    }
+    add(Kind.PUT, key, value);
   }
 
   public void delete(byte[] key) {
-    try {
-      rows.delete(key);
-      added(key.length);
-    } catch (RocksDBException e) {
-      throw misuse(e);
-    }
+    add(Kind.DELETE, key, NO_VALUE);
   }
 
   /** For a row that was put exactly once: the two annihilate each other as soon as they meet. */
   public void deleteOnlyVersion(byte[] key) {
-    try {
-      rows.singleDelete(key);
-      added(key.length);
-    } catch (RocksDBException e) {
-      throw misuse(e);
-    }
+    add(Kind.SINGLE_DELETE, key, NO_VALUE);
   }
 
   /** {@code from} included, {@code to} excluded. */
   public void deleteRange(byte[] from, byte[] to) {
     try {
-      rows.deleteRange(from, to);
+      rows().deleteRange(from, to);
     } catch (RocksDBException e) {
       throw misuse(e);
     }
@@ -66,6 +81,8 @@ public final class Batch implements AutoCloseable {
     } else {
       rows.clear();
     }
+    waiting.clear();
+    waitingBytes = 0;
     bytes = 0;
   }
 
@@ -74,13 +91,53 @@ public final class Batch implements AutoCloseable {
     rows.close();
   }
 
-  private void added(int more) {
-    bytes += more;
+  /** All rows so far. */
+  WriteBatch rows() {
+    passWaiting();
+    return rows;
+  }
+
+  private void add(Kind kind, byte[] key, byte[] value) {
+    waiting.add(new Change(kind, head(key), key, value));
+    waitingBytes += key.length + value.length;
+    bytes += key.length + value.length;
+    if (waiting.size() >= WAITING_ROWS_MAX || waitingBytes >= WAITING_BYTES_MAX) {
+      passWaiting();
+    }
     grown.accept(bytes);
   }
 
-  WriteBatch rows() {
-    return rows;
+  private void passWaiting() {
+    waiting.sort(null); // stable
+    int count = waiting.size();
+    for (int i = 0; i < count; i++) {
+      Change change = waiting.get(i);
+      if (i + 1 == count || !change.isReplacedBy(waiting.get(i + 1))) {
+        pass(change);
+      }
+    }
+    waiting.clear();
+    waitingBytes = 0;
+  }
+
+  private void pass(Change change) {
+    try {
+      switch (change.kind) {
+        case PUT -> rows.put(change.key, change.value);
+        case DELETE -> rows.delete(change.key);
+        case SINGLE_DELETE -> rows.singleDelete(change.key);
+      }
+    } catch (RocksDBException e) {
+      throw misuse(e);
+    }
+  }
+
+  private static long head(byte[] key) {
+    long head = 0;
+    for (int i = 0; i < Long.BYTES; i++) {
+      head = head << Byte.SIZE | (i < key.length ? key[i] & 0xff : 0);
+    }
+    return head;
   }
 
   /** A batch touches no disk: only its own limits, or a wrong use, make it fail. */

@@ -1,9 +1,14 @@
 package dev.keelson.store.engine;
 
+import static java.util.Objects.requireNonNull;
+
+import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
 import org.rocksdb.Filter;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
@@ -40,8 +45,11 @@ final class Tuning implements AutoCloseable {
   /** One false positive in a hundred absent keys. */
   private static final int BLOOM_BITS_PER_KEY = 10;
 
-  /** Part of a memory table for a filter of its own: a put of a key that is not in it saves a fifth of its look-up. */
-  private static final double MEMTABLE_BLOOM_RATIO = 0.05;
+  /**
+   * Part of a memory table for a filter of its own: a read of a key that is not in it saves a fifth of its look-up.
+   * That is 8 bits for a row of 50 bytes. A larger filter misses the processor's cache more often.
+   */
+  private static final double MEMTABLE_BLOOM_RATIO = 0.02;
 
   /** One flush and one compaction; the machines we aim at have two cores. */
   private static final int BACKGROUND_JOBS = 2;
@@ -55,13 +63,25 @@ final class Tuning implements AutoCloseable {
   Tuning(long blockCacheBytes, long memtableBytes) {
     cache = new LRUCache(blockCacheBytes);
     filter = new BloomFilter(BLOOM_BITS_PER_KEY, false);
-    options = new Options();
+    options = withInsertHints();
     setMemory(memtableBytes);
     setHousekeeping();
   }
 
   Options options() {
     return options;
+  }
+
+  /**
+   * A memtable remembers its last insert for each prefix of two bytes, and searches from there. So events and counters
+   * need no search, and the sorted rows of a {@link Batch} a short one. The Java API has no setter for this option.
+   */
+  private static Options withInsertHints() {
+    var named = new Properties();
+    named.setProperty("memtable_insert_with_hint_prefix_extractor", "fixed:2");
+    try (var family = ColumnFamilyOptions.getColumnFamilyOptionsFromProps(named); var database = new DBOptions()) {
+      return new Options(database, requireNonNull(family, "RocksDB rejects the options " + named));
+    }
   }
 
   private void setMemory(long memtableBytes) {

@@ -3,11 +3,13 @@ package dev.keelson.store.row;
 import dev.keelson.store.model.Alarm;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;
+import dev.keelson.store.model.Varint;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The key of every kind of row. One byte names the space; all numbers are big-endian, so that rows sort by them.
@@ -15,7 +17,7 @@ import java.util.Optional;
  * <pre>
  * a ‖ lease(8) ‖ user key               → nothing                     keys attached to a lease
  * c ‖ user key                          → {@code Version} row                current state
- * e ‖ revision(8) ‖ sub(4)              → kind ‖ user key             what each revision changed
+ * e ‖ revision(8) ‖ sub(4) [‖ size]     → kind ‖ user key             what each revision changed
  * h ‖ escaped user key ‖ revision(8) ‖ sub(4) → {@code Version} row          the version that this revision superseded
  * k ‖ user key                          → nothing                     which keys there are, for counting
  * l ‖ lease(8)                          → ttl ‖ remaining             leases
@@ -85,6 +87,25 @@ public final class RowKey {
     row[0] = 'e';
     putStamp(row, 1, revision, sub);
     return row;
+  }
+
+  /**
+   * The row of an event that superseded a version, with the size of that version's row as a varint. It is in the key
+   * because earlier releases ignore what follows the stamp there, but take all of the value for the user key.
+   */
+  public static byte[] event(long revision, int sub, int supersededBytes) {
+    byte[] row = new byte[1 + STAMP_BYTES + Varint.size(supersededBytes)];
+    row[0] = 'e';
+    putStamp(row, 1, revision, sub);
+    Varint.write(row, 1 + STAMP_BYTES, supersededBytes);
+    return row;
+  }
+
+  /** Empty for an event that superseded nothing, or that an earlier release wrote. */
+  public static OptionalInt eventSupersededBytes(byte[] row) {
+    return row.length == 1 + STAMP_BYTES
+        ? OptionalInt.empty()
+        : OptionalInt.of(Math.toIntExact(Varint.read(row, 1 + STAMP_BYTES)));
   }
 
   /** Lease ids are signed: with the sign bit turned over they sort as such. */

@@ -25,7 +25,11 @@ public final class Usage {
 
   /** What a version counts for, from its put until it is compacted. */
   public static long ofVersion(Bytes key, byte[] row) {
-    return (long) KEY_COPIES * key.size() + row.length + VERSION_OVERHEAD_BYTES;
+    return ofVersion(key, row.length);
+  }
+
+  public static long ofVersion(Bytes key, int rowBytes) {
+    return (long) KEY_COPIES * key.size() + rowBytes + VERSION_OVERHEAD_BYTES;
   }
 
   /**

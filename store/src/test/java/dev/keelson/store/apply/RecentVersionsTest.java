@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.mvcc.Version;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -66,8 +69,29 @@ class RecentVersionsTest {
   }
 
   @Test
-  void keys_whose_hashes_collide_are_right_or_unknown() {
+  void keys_that_are_binary_numbers_are_all_kept() {
+    var recent = new RecentVersions(32 << 20);
+    List<Bytes> keys = IntStream.range(0, 50_000)
+        .mapToObj(i -> Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(i).array())).toList();
+    keys.forEach(key -> recent.put(new Version(key, key.array())));
+    assertEquals(List.of(), keys.stream().filter(key -> recent.get(key) == null).limit(3).toList());
+  }
+
+  @Test
+  void small_versions_that_fill_the_table_replace_the_oldest() {
     var recent = new RecentVersions(1 << 20);
+    for (int i = 0; i < 20_000; i++) {
+      recent.put(version("key" + i, "v"));
+    }
+    assertNull(recent.get(Bytes.utf8("key0")));
+    for (int i = 19_000; i < 20_000; i++) {
+      assertRow("v", recent.get(Bytes.utf8("key" + i)));
+    }
+  }
+
+  @Test
+  void keys_whose_hashes_collide_are_right_or_unknown() {
+    var recent = new RecentVersions(1 << 20, Bytes::hashCode);
     for (int i = 0; i < 1 << 10; i++) {
       recent.put(version(colliding(i), "row" + i));
     }

@@ -12,9 +12,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EngineTest {
   @TempDir Path directory;
@@ -59,6 +64,37 @@ class EngineTest {
       engine.write(batch);
     }
     assertEquals(List.of("a", "d"), keys(engine.newest(), "a", "z"));
+    engine.release();
+  }
+
+  /** The longer batch is passed to RocksDB in several sorted runs. */
+  @ParameterizedTest
+  @ValueSource(ints = {40, 3 * Batch.WAITING_ROWS_MAX})
+  void a_batch_has_the_effect_of_its_changes_in_their_order(int changes) throws IOException {
+    Engine engine = open();
+    var random = new SplittableRandom(changes);
+    var model = new TreeMap<String, String>();
+    try (var batch = new Batch()) {
+      for (int round = 0; round < 5; round++) {
+        for (int i = 0; i < changes; i++) {
+          String key = (random.nextBoolean() ? "k" : "k-long-prefix") + "\0".repeat(random.nextInt(3))
+              + random.nextInt(changes / 10);
+          if (i == changes / 4) {
+            batch.deleteRange(bytes("k-"), bytes("k1"));
+            model.subMap("k-", "k1").clear();
+          } else if (random.nextInt(4) == 0) {
+            batch.delete(bytes(key));
+            model.remove(key);
+          } else {
+            batch.put(bytes(key), bytes(round + "/" + i));
+            model.put(key, round + "/" + i);
+          }
+        }
+        engine.write(batch);
+        batch.clear();
+        assertEquals(model, content(engine.newest()));
+      }
+    }
     engine.release();
   }
 
@@ -117,6 +153,16 @@ class EngineTest {
       }
     }
     return keys;
+  }
+
+  private static Map<String, String> content(Reading reading) {
+    var content = new TreeMap<String, String>();
+    try (Rows rows = reading.rows(bytes("a"), bytes("z"))) {
+      for (; rows.valid(); rows.next()) {
+        content.put(new String(rows.key(0), StandardCharsets.UTF_8), new String(rows.value(), StandardCharsets.UTF_8));
+      }
+    }
+    return content;
   }
 
   private static byte[] bytes(String text) {

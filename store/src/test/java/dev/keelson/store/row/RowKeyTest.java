@@ -1,16 +1,21 @@
 package dev.keelson.store.row;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.store.model.Bytes;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.OptionalInt;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
+import net.jqwik.api.constraints.Positive;
 
 class RowKeyTest {
   @Property
@@ -36,6 +41,17 @@ class RowKeyTest {
     boolean inside = Arrays.compareUnsigned(row, RowKey.historyStart(key)) >= 0
         && Arrays.compareUnsigned(row, RowKey.historyEnd(key)) < 0;
     assertEquals(key.equals(other), inside);
+  }
+
+  /** Earlier releases read the first 13 bytes of an event's key, and use keys of that length as bounds. */
+  @Property
+  void the_size_in_an_event_follows_the_key_that_earlier_releases_wrote(
+      @ForAll @LongRange(min = 0) long revision, @ForAll @IntRange(max = 1_000) int sub, @ForAll @Positive int size) {
+    byte[] released = ByteBuffer.allocate(13).put((byte) 'e').putLong(revision).putInt(sub).array();
+    byte[] row = RowKey.event(revision, sub, size);
+    assertArrayEquals(released, Arrays.copyOf(row, released.length));
+    assertEquals(OptionalInt.of(size), RowKey.eventSupersededBytes(row));
+    assertEquals(OptionalInt.empty(), RowKey.eventSupersededBytes(released));
   }
 
   @Property

@@ -5,6 +5,8 @@ import dev.keelson.store.engine.Reading;
 import dev.keelson.store.v2.TreeCommand;
 import dev.keelson.store.v2.TreePath;
 import dev.keelson.store.v2.TreeReply;
+import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +15,13 @@ import org.jspecify.annotations.Nullable;
  * <p>For each log entry: {@link #begin}, any number of commands, then {@link #finish} before the batch is written.
  */
 public final class TreeApplier {
+  private static final TreeOutcome UNCHANGED = new TreeOutcome(List.of(), OptionalLong.empty());
+
   private final ExpiryFloor floor = new ExpiryFloor();
   private final RecentNodes recent = new RecentNodes();
   private TreeState state;
+  private @Nullable TreeRows rows;
+  /** Created at the first use in an entry: most entries do not touch the tree. */
   private @Nullable TreeDraft draft;
 
   public TreeApplier(TreeState state) {
@@ -33,7 +39,8 @@ public final class TreeApplier {
   }
 
   public void begin(Reading reading, Batch batch) {
-    draft = new TreeDraft(state, new TreeRows(reading, batch), recent, floor);
+    rows = new TreeRows(reading, batch);
+    draft = null;
   }
 
   public TreeReply apply(TreeCommand command) {
@@ -63,14 +70,19 @@ public final class TreeApplier {
   }
 
   public TreeOutcome finish() {
-    TreeDraft current = current();
-    state = current.finish();
-    return new TreeOutcome(current.changes(), current.firstExpiration());
+    if (draft == null) {
+      return UNCHANGED;
+    }
+    state = draft.finish();
+    return new TreeOutcome(draft.changes(), draft.firstExpiration());
   }
 
   private TreeDraft current() {
-    if (draft == null) {
+    if (rows == null) {
       throw new IllegalStateException("no entry has begun");
+    }
+    if (draft == null) {
+      draft = new TreeDraft(state, rows, recent, floor);
     }
     return draft;
   }
