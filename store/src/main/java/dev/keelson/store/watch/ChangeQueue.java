@@ -14,11 +14,16 @@ final class ChangeQueue {
   private List<Change> waiting = new ArrayList<>();
   private long waitingBytes;
   private long waitingEvents;
+  private boolean watched = true;
 
-  /** Returns whether the queue was empty, which means that the loop must be woken. */
+  /** Returns whether the loop must be woken: the queue was empty, and there are watchers. */
   synchronized boolean offer(Change change) {
     boolean first = waiting.isEmpty();
     waiting.add(change);
+    if (!watched) {
+      collapse();
+      return false;
+    }
     if (change instanceof Change.Committed(var commit, var bytes)) {
       waitingBytes += bytes;
       waitingEvents += commit.events().size();
@@ -27,6 +32,14 @@ final class ChangeQueue {
       }
     }
     return first;
+  }
+
+  /**
+   * Without watchers, only the latest revisions are kept, and the loop takes them with its next task. After a change to
+   * true, the caller must {@link #take} what waits.
+   */
+  synchronized void watched(boolean any) {
+    watched = any;
   }
 
   /** Everything that waits, in order. */

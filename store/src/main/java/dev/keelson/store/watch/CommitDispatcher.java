@@ -57,6 +57,7 @@ final class CommitDispatcher {
   private void keep(Change.Committed committed) {
     if (watcherRegistry.index.isEmpty()) {
       ring.restart(committed.commit().revision() + 1);
+      queue.watched(false);
     } else {
       ring.add(committed);
     }

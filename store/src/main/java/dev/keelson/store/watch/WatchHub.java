@@ -67,10 +67,14 @@ public final class WatchHub implements CommitListener, AutoCloseable {
   /** Adds a watcher. {@code watchId} is unique within the sink; the caller chose it. */
   public void watch(WatchSink sink, long watchId, WatchRequest request) {
     post(() -> {
+      queue.watched(true); // first: a watcher that starts now must not begin with a gap, which may be compacted
+      commitDispatcher.take();
       Watcher watcher = watcherRegistry.add(sink, watchId, request);
       sink.created(watchId, position.revision);
       place(watcher, request.startRevision());
       watchProgress(watcher.stream);
+      queue.watched(true);
+      commitDispatcher.take();
     });
   }
 

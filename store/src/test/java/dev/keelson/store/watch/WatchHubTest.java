@@ -55,6 +55,24 @@ class WatchHubTest {
   }
 
   @Test
+  void only_the_first_commit_without_watchers_wakes_the_loop() {
+    watch(1, ALL, 0);
+    hub.cancel(sink, 1);
+    settle();
+    put("a");
+    settle();
+    put("b");
+    assertTrue(loop.idle());
+
+    sink.lines.clear();
+    watch(2, ALL, 3);
+    settle();
+    put("c");
+    settle();
+    assertEquals(List.of("created 2 at 3", "events 2 at 3: put b@3", "events 2 at 4: put c@4"), sink.lines);
+  }
+
+  @Test
   void watchers_that_want_the_same_share_one_batch() {
     watch(1, ALL, 0);
     watch(2, ALL, 0);
