@@ -2,6 +2,7 @@ package dev.keelson.raft.traffic;
 
 import dev.keelson.meter.Timings;
 import dev.keelson.raft.PeerFigures;
+import dev.keelson.store.loop.Time;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,13 +11,27 @@ import java.util.concurrent.atomic.LongAdder;
 /** Counts the traffic with each other member. Any thread. */
 public final class PeerTraffic {
   private final Map<Long, Line> lines = new ConcurrentHashMap<>();
+  private final Time time;
+
+  public PeerTraffic(Time time) {
+    this.time = time;
+  }
 
   public void sent(long member, long bytes) {
     line(member).sentBytes.add(bytes);
   }
 
   public void received(long member, long bytes) {
-    line(member).receivedBytes.add(bytes);
+    Line line = line(member);
+    line.receivedBytes.add(bytes);
+    line.heardNanos = time.monotonicNanos();
+  }
+
+  /** When the last message from that member arrived, or {@code otherwise} if that is later. */
+  public long heardNanos(long member, long otherwise) {
+    Line line = lines.get(member);
+    long heard = line == null ? Line.NEVER : line.heardNanos;
+    return heard == Line.NEVER || heard - otherwise < 0 ? otherwise : heard;
   }
 
   /** A request had no answer. */
@@ -39,6 +54,9 @@ public final class PeerTraffic {
   }
 
   private static final class Line {
+    private static final long NEVER = Long.MIN_VALUE;
+
+    private volatile long heardNanos = NEVER;
     private final LongAdder sentBytes = new LongAdder();
     private final LongAdder receivedBytes = new LongAdder();
     private final LongAdder failures = new LongAdder();

@@ -52,6 +52,15 @@ public final class Dialer {
     return connect(url, pipeline -> pipeline.addLast(Frame.decoder(payloadBytesMax), handler.get()));
   }
 
+  /** Opens a connection and closes it again. Without TLS, so that only the other side's kernel is needed. */
+  CompletableFuture<Boolean> accepts(PeerUrl url) {
+    var accepted = new CompletableFuture<Boolean>();
+    var plain = new PeerUrl(url.text(), false, url.host(), url.port(), url.socketFile());
+    ChannelFuture _ = connect(plain, _ -> {}).addListener(connecting -> accepted.complete(connecting.isSuccess()))
+        .addListener(ChannelFutureListener.CLOSE);
+    return accepted;
+  }
+
   /** @param handlers adds those behind TLS */
   ChannelFuture connect(PeerUrl url, Consumer<ChannelPipeline> handlers) {
     Bootstrap bootstrap = new Bootstrap()

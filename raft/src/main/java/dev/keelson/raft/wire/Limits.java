@@ -40,8 +40,8 @@ final class Limits {
 
   static final int ARENA_PAGE_BYTES = 8 << 10;
 
-  /** Chunks of four megabytes: 2^9 pages. */
-  static final int ARENA_ORDER = 9;
+  /** Chunks of two megabytes, which hold a full entry: 2^8 pages. */
+  static final int ARENA_ORDER = 8;
 
   private Limits() {}
 }

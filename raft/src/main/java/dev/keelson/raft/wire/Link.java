@@ -117,6 +117,11 @@ public final class Link {
     return PartStream.open(hello, method, request, url, dialer, Limits.PART_MAX);
   }
 
+  /** Whether a further connection is accepted, at the URL that was used last. */
+  CompletableFuture<Boolean> accepts() {
+    return dialed.or(address::next).map(dialer::accepts).orElseGet(() -> CompletableFuture.completedFuture(false));
+  }
+
   /** The next attempt uses these URLs. */
   void move(List<String> peerUrls) {
     address.move(peerUrls);

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * else may be called by any thread.
  */
 public final class Links {
-  private final PeerTraffic traffic = new PeerTraffic();
+  private final PeerTraffic traffic;
   private final Map<Long, Link> links = new ConcurrentHashMap<>();
   private final AtomicReference<Runnable> expelled = new AtomicReference<>(() -> {});
   private final NettyLoop loop;
@@ -33,6 +33,7 @@ public final class Links {
       Duration callTimeout) {
     this.loop = loop;
     this.time = time;
+    this.traffic = new PeerTraffic(time);
     this.clusterId = clusterId;
     this.selfId = selfId;
     this.dialer = dialer;
@@ -97,6 +98,11 @@ public final class Links {
   /** Tries at once to reach a member that was out of reach. The loop. */
   public void reconnect(long memberId) {
     find(memberId).ifPresent(Link::retryNow);
+  }
+
+  /** Whether that member's peer port accepts a new connection. The loop. */
+  public CompletableFuture<Boolean> accepts(long memberId) {
+    return find(memberId).map(Link::accepts).orElseGet(() -> CompletableFuture.completedFuture(false));
   }
 
   /** The traffic of all links. */

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.keelson.raft.MemberLoss;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.raft.ReplicationException.Kind;
 import dev.keelson.store.command.Command;
@@ -16,7 +17,9 @@ import dev.keelson.store.model.Bytes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +90,25 @@ final class LeadershipTest {
       put(cluster.follower(), "k", "w");
       cluster.awaitSame(2);
       assertEquals(Kind.STOPPED, kindOf(old.replica().readBarrier(PATIENCE)));
+    }
+  }
+
+  /** Its reflection fails silently, for example after an upgrade of Ratis. */
+  @Test
+  void ratis_has_the_method_that_starts_an_election_early() throws Exception {
+    assertEquals(void.class, Campaign.changeToCandidate().getReturnType());
+  }
+
+  @Test
+  void the_leader_reports_a_member_that_has_stopped_until_it_is_back() throws Exception {
+    try (TestCluster cluster = TestCluster.hasty(3, directory)) {
+      long away = cluster.follower().id();
+      cluster.stop(away);
+      Map<Long, Map<Long, MemberLoss>> reports = new ConcurrentHashMap<>();
+      cluster.all().forEach(member -> member.replica().onLostMembers(lost -> reports.put(member.id(), lost)));
+      Await.until("it is reported", () -> reports.containsValue(Map.of(away, MemberLoss.DOWN)));
+      cluster.start(away);
+      Await.until("nobody is reported", () -> reports.values().stream().allMatch(Map::isEmpty));
     }
   }
 

@@ -396,7 +396,8 @@ class LinkTest {
   }
 
   private PeerListener server(long cluster) {
-    return new PeerListener(loop, cluster, CALLED, PAYLOAD_BYTES_MAX, PeerListener.Admission.ALL, new PeerTraffic());
+    return new PeerListener(
+        loop, cluster, CALLED, PAYLOAD_BYTES_MAX, PeerListener.Admission.ALL, new PeerTraffic(() -> 0));
   }
 
   private Links links(Duration callTimeout) {

@@ -1,0 +1,208 @@
+package dev.keelson.raft.leadership;
+
+import dev.keelson.raft.MemberLoss;
+import dev.keelson.store.loop.Loop;
+import dev.keelson.store.loop.Time;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * Tells a dead member from a slow one. A follower watches its leader and starts the election; the leader watches all
+ * others and reports those that it has lost. Loop-owned, except for {@link #addListener}.
+ *
+ * <p>When a heartbeat is overdue, it opens a connection to the member. The kernel accepts that for a process that is
+ * merely stalled, so a busy machine gets more time than a dead one, and still more if there have been stalls lately.
+ * Without silence it sends nothing.
+ */
+public final class FailureDetector {
+  // All times are in percent of the election timeout. Heartbeats are 50 apart.
+  private static final int OVERDUE = 65;
+  private static final int CONNECT_MAX = 35;
+  private static final int DOWN = 100;
+  private static final Patience CALM = new Patience(120, 200);
+  /** For a leader, this is the upper end of etcd's random election timeout. */
+  private static final Patience STALLING = new Patience(200, 400);
+  /** A silence that ends after this was a stall. */
+  private static final int STALL = 80;
+  /** How long a stall of any member, this one included, makes further ones likely. */
+  private static final int STALL_MEMORY = 3_000;
+  /** Followers start elections one after the other, because a split vote costs another timeout. */
+  private static final int STAGGER = 15;
+  private static final int STEP = 4;
+  /** A timer that is later than this shows that this member was stalled itself, and may have unread messages. */
+  private static final int LATE_MAX = 25;
+
+  private final Loop loop;
+  private final Time time;
+  private final Group group;
+  private final long selfId;
+  private final long percentNanos;
+  private final Map<Long, Watch> watches = new HashMap<>();
+  private final List<Consumer<Map<Long, MemberLoss>>> listeners = new ArrayList<>();
+  private Map<Long, MemberLoss> reported = Map.of();
+  private Loop.Timer timer = Loop.Timer.NONE;
+  private long dueNanos;
+  private long calmFromNanos;
+
+  /** This member's view of the others. */
+  public interface Group {
+    MemberRole memberRole();
+
+    Set<Long> voters();
+
+    /** When the last message from that member arrived, or {@code otherwise} if that is later. */
+    long heardNanos(long memberId, long otherwise);
+
+    /** Whether a new connection to that member's peer port is accepted. */
+    CompletableFuture<Boolean> accepts(long memberId);
+
+    /** Starts an election with a pre-vote, unless this member has heard from a leader or candidate meanwhile. */
+    void campaign();
+  }
+
+  /** The silence after which a member whose port is open counts as hung: as the leader, and for its other roles. */
+  private record Patience(int leader, int member) {}
+
+  private enum Port { UNTRIED, TRYING, OPEN, CLOSED }
+
+  /** One period of silence of one member. */
+  private static final class Watch {
+    final long sinceNanos;
+    Port port = Port.UNTRIED;
+    long triedNanos;
+
+    Watch(long sinceNanos) {
+      this.sinceNanos = sinceNanos;
+    }
+  }
+
+  public FailureDetector(Loop loop, Time time, Group group, long selfId, Duration electionTimeout) {
+    this.loop = loop;
+    this.time = time;
+    this.group = group;
+    this.selfId = selfId;
+    this.percentNanos = Math.max(1, electionTimeout.toNanos() / 100);
+    this.dueNanos = time.monotonicNanos();
+    this.calmFromNanos = dueNanos;
+  }
+
+  /** Calls {@code listener} on the loop with the lost voters, now and after each change. Any thread. */
+  public void addListener(Consumer<Map<Long, MemberLoss>> listener) {
+    loop.post(() -> {
+      listeners.add(listener);
+      listener.accept(reported);
+    });
+  }
+
+  /** Must be called when the role has changed. It then runs by its own timer. */
+  public void turn() {
+    loop.assertOwned();
+    long now = time.monotonicNanos();
+    MemberRole role = group.memberRole();
+    select(role, now);
+    boolean stalled = now - dueNanos > LATE_MAX * percentNanos;
+    if (stalled || watches.entrySet().stream().anyMatch(each -> hasRecovered(each.getKey(), each.getValue()))) {
+      calmFromNanos = now + STALL_MEMORY * percentNanos;
+    }
+    watches.replaceAll((id, watch) -> renewed(id, watch, now, stalled));
+    watches.forEach((id, watch) -> tryPort(id, watch, now));
+    if (role instanceof MemberRole.Following(long _, long leader)) {
+      campaignIfDue(leader, now);
+    }
+    report(role instanceof MemberRole.Leading ? lost(now) : Map.of());
+    long pause = watches.values().stream().mapToLong(watch -> pause(silence(watch, now))).min().orElse(DOWN);
+    timer.cancel();
+    dueNanos = now + pause * percentNanos;
+    timer = loop.after(Duration.ofNanos(pause * percentNanos), this::turn);
+  }
+
+  /** During an election the former leader stays watched, so that its successor knows at once that it is down. */
+  private void select(MemberRole role, long now) {
+    Set<Long> watched = switch (role) {
+      case MemberRole.Leading _ -> group.voters();
+      case MemberRole.Following(long _, long leader) -> Set.of(leader);
+      case MemberRole.Leaderless _ -> Set.copyOf(watches.keySet());
+    };
+    watches.keySet().retainAll(watched);
+    watched.stream().filter(id -> id != selfId).forEach(id -> watches.putIfAbsent(id, new Watch(now)));
+  }
+
+  /** A member that was down or hung has failed rather than stalled. */
+  private boolean hasRecovered(long id, Watch watch) {
+    long silence = silence(watch, group.heardNanos(id, watch.sinceNanos));
+    return watch.port == Port.OPEN && silence >= STALL && silence < STALLING.member();
+  }
+
+  private Patience patience(long now) {
+    return now - calmFromNanos < 0 ? STALLING : CALM;
+  }
+
+  private Watch renewed(long id, Watch watch, long now, boolean stalled) {
+    long heard = group.heardNanos(id, watch.sinceNanos);
+    if (stalled && (watch.port != Port.CLOSED || heard != watch.sinceNanos)) {
+      return new Watch(now - Math.min(now - heard, OVERDUE * percentNanos)); // the evidence is collected again
+    }
+    return heard == watch.sinceNanos ? watch : new Watch(heard);
+  }
+
+  private void tryPort(long id, Watch watch, long now) {
+    long sinceTried = (now - watch.triedNanos) / percentNanos;
+    if (watch.port == Port.TRYING && sinceTried >= CONNECT_MAX) {
+      watch.port = Port.CLOSED;
+    }
+    // A stalled member can still die. One that was down sends something as soon as it is back.
+    if (watch.port == Port.UNTRIED ? silence(watch, now) >= OVERDUE : watch.port == Port.OPEN && sinceTried >= DOWN) {
+      watch.port = Port.TRYING;
+      watch.triedNanos = now;
+      loop.deliver(group.accepts(id),
+          (accepted, _) -> watch.port = Boolean.TRUE.equals(accepted) ? Port.OPEN : Port.CLOSED);
+    }
+  }
+
+  private void campaignIfDue(long leader, long now) {
+    Watch watch = watches.get(leader);
+    if (watch == null || silence(watch, now) < DOWN) {
+      return;
+    }
+    Set<Long> voters = group.voters();
+    long earlier = voters.stream().filter(id -> id != leader && id < selfId).count();
+    long due = (watch.port == Port.CLOSED ? DOWN : patience(now).leader()) + STEP + earlier * STAGGER;
+    if (voters.contains(selfId) && silence(watch, now) >= due) {
+      group.campaign();
+    }
+  }
+
+  private Map<Long, MemberLoss> lost(long now) {
+    var lost = new HashMap<Long, MemberLoss>();
+    watches.forEach((id, watch) -> {
+      if (silence(watch, now) >= (watch.port == Port.CLOSED ? DOWN : patience(now).member())) {
+        lost.put(id, watch.port == Port.CLOSED ? MemberLoss.DOWN : MemberLoss.HUNG);
+      }
+    });
+    return Map.copyOf(lost);
+  }
+
+  private void report(Map<Long, MemberLoss> lost) {
+    if (!lost.equals(reported)) {
+      reported = lost;
+      listeners.forEach(listener -> listener.accept(lost));
+    }
+  }
+
+  private static long pause(long silence) {
+    if (silence < OVERDUE) {
+      return OVERDUE - silence;
+    }
+    return silence < STALLING.member() ? STEP : CONNECT_MAX;
+  }
+
+  private long silence(Watch watch, long now) {
+    return (now - watch.sinceNanos) / percentNanos;
+  }
+}

@@ -1,0 +1,36 @@
+package dev.keelson.raft.ratis;
+
+import dev.keelson.raft.leadership.FailureDetector;
+import dev.keelson.raft.leadership.Leadership;
+import dev.keelson.raft.leadership.MemberRole;
+import dev.keelson.raft.wire.Links;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Connects the failure detector to Ratis and the links. */
+record WatchedGroup(Leadership leadership, RatisNode node, Links links) implements FailureDetector.Group {
+  @Override
+  public MemberRole memberRole() {
+    return leadership.memberRole();
+  }
+
+  @Override
+  public Set<Long> voters() {
+    return node.configuration().voters();
+  }
+
+  @Override
+  public long heardNanos(long memberId, long otherwise) {
+    return links.traffic().heardNanos(memberId, otherwise);
+  }
+
+  @Override
+  public CompletableFuture<Boolean> accepts(long memberId) {
+    return links.accepts(memberId);
+  }
+
+  @Override
+  public void campaign() {
+    node.campaign();
+  }
+}
