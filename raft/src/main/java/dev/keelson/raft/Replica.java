@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * This member's participation in the replicated log.
@@ -24,7 +25,12 @@ public interface Replica extends AutoCloseable {
    * <p>Retries by itself as long as it is certain that the command was not and will not be applied; after
    * {@code timeout} the outcome is unknown.
    */
-  CompletableFuture<Reply> propose(Command command, Duration timeout);
+  default CompletableFuture<Reply> propose(Command command, Duration timeout) {
+    return propose(command, timeout, Duration.ZERO);
+  }
+
+  /** The same, but after {@code timeout} it keeps waiting for up to {@code grace}, as long as a leader is known. */
+  CompletableFuture<Reply> propose(Command command, Duration timeout, Duration grace);
 
   /**
    * As {@link #propose}, for commands that only the leader of one term may decide: in any other term the command is not
@@ -38,7 +44,12 @@ public interface Replica extends AutoCloseable {
    * Completes when this member has applied everything that any member had acknowledged before the call, as confirmed by
    * a majority after the call (Raft, section 6.4). Many callers share one round.
    */
-  CompletableFuture<Void> readBarrier(Duration timeout);
+  default CompletableFuture<Void> readBarrier(Duration timeout) {
+    return readBarrier(timeout, Duration.ZERO);
+  }
+
+  /** The same, but after {@code timeout} it keeps waiting for up to {@code grace}, as long as a leader is known. */
+  CompletableFuture<Void> readBarrier(Duration timeout, Duration grace);
 
   /**
    * Brings a question to the leader's {@link LeaderQueries}, also when this member leads. The leader has proved its
@@ -80,6 +91,12 @@ public interface Replica extends AutoCloseable {
 
   /** How long the connection to another member has existed; empty if there is none. Cheap. */
   Optional<Duration> connectedFor(long memberId);
+
+  /**
+   * Calls {@code listener} with the voters from which this member, as the leader, receives nothing: soon, and after
+   * each change. While another member leads, there are none. The listener must not block.
+   */
+  void onLostMembers(Consumer<Map<Long, MemberLoss>> listener);
 
   /**
    * Completes when Raft's configuration, which follows the list of members, gives that member a vote; or after the

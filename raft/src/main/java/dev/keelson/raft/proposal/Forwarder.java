@@ -24,7 +24,9 @@ final class Forwarder {
   private final Proposer proposer;
   /** No new proposals are sent to the leader before the result of these is known. */
   private final Deque<Sending> uncertain = new ArrayDeque<>();
+  /** Chunks in flight in {@link #term}. Those for a dead leader must not hold back the first for its successor. */
   private int inFlight;
+  private long term;
   private int lastCommands;
   private boolean pausing;
 
@@ -37,6 +39,10 @@ final class Forwarder {
   }
 
   void turn(MemberRole.Following to) {
+    if (to.term() != term) {
+      term = to.term();
+      inFlight = 0;
+    }
     uncertain.removeIf(sending -> sending.to.term() < to.term() || !sending.isAwaited());
     if (pausing) {
       return;
@@ -47,7 +53,7 @@ final class Forwarder {
     while (isDue() && uncertain.isEmpty()) {
       List<Proposal> proposals = proposer.take(to.term(), Limits.ENTRY_BYTES_MAX, Limits.ENTRY_COMMANDS_MAX);
       if (!proposals.isEmpty()) {
-        send(new Sending(to, chunk(to.term(), proposals), proposals, false));
+        send(new Sending(to, chunk(proposals), proposals, false));
       }
     }
   }
@@ -59,7 +65,7 @@ final class Forwarder {
   }
 
   /** The first proposal's id also numbers the chunk: it is unique over restarts. */
-  private Chunk chunk(long term, List<Proposal> proposals) {
+  private Chunk chunk(List<Proposal> proposals) {
     long number = proposals.getFirst().id();
     return new Chunk(term, selfId, number, proposals.size(), Bytes.wrap(EntryCodec.chunk(selfId, proposals)));
   }
@@ -71,7 +77,9 @@ final class Forwarder {
   }
 
   private void answered(Sending sending, Chunk.@Nullable Answer answer) {
-    inFlight--;
+    if (sending.to.term() == term) {
+      inFlight--;
+    }
     if (answer == null || (answer == Chunk.Answer.REFUSED && sending.repeated)) {
       // After a lost answer a refusal is not the last word: the first copy may still arrive.
       uncertain.add(sending.repeat());

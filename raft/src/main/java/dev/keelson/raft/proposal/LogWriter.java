@@ -23,7 +23,8 @@ public final class LogWriter {
   private final long selfId;
   private final Deque<Waiting> chunks = new ArrayDeque<>();
   private final AppendedChunks appended = new AppendedChunks();
-  private int inFlight;
+  private final Deque<CompletableFuture<Void>> inFlight = new ArrayDeque<>();
+  private boolean awaitsSettling;
   private int lastCommands;
   private boolean pausing;
   private boolean ownFirst;
@@ -56,8 +57,15 @@ public final class LogWriter {
       return;
     }
     appended.enter(term);
+    while (!inFlight.isEmpty() && inFlight.getFirst().isDone()) {
+      inFlight.removeFirst();
+    }
     while (!pausing && isDue()) {
       write(new Draft(term));
+    }
+    if (!awaitsSettling && !inFlight.isEmpty() && (own.hasUnsent() || !chunks.isEmpty())) {
+      awaitsSettling = true; // only now: otherwise every entry would wake the loop once more
+      loop.deliver(inFlight.getFirst(), (_, _) -> settled());
     }
   }
 
@@ -67,8 +75,12 @@ public final class LogWriter {
    * second.
    */
   private boolean isDue() {
-    int commands = own.unsent() + chunks.stream().mapToInt(waiting -> waiting.chunk.count()).sum();
-    return commands > 0 && (inFlight == 0 || (inFlight < Limits.ENTRIES_IN_FLIGHT_MAX && commands >= lastCommands));
+    int commands = own.unsent();
+    for (Waiting waiting : chunks) {
+      commands += waiting.chunk.count();
+    }
+    return commands > 0
+        && (inFlight.isEmpty() || (inFlight.size() < Limits.ENTRIES_IN_FLIGHT_MAX && commands >= lastCommands));
   }
 
   private void write(Draft draft) {
@@ -94,14 +106,13 @@ public final class LogWriter {
       pause();
       return;
     }
-    inFlight++;
+    inFlight.add(appending.settled());
     lastCommands = draft.commands;
     draft.answer(Chunk.Answer.APPENDED);
-    loop.deliver(appending.settled(), (_, _) -> settled());
   }
 
   private void settled() {
-    inFlight--;
+    awaitsSettling = false;
     turn();
   }
 

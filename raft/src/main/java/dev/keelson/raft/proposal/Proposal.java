@@ -1,5 +1,6 @@
 package dev.keelson.raft.proposal;
 
+import dev.keelson.raft.leadership.Deadline;
 import dev.keelson.store.command.Reply;
 import java.util.concurrent.CompletableFuture;
 
@@ -13,18 +14,16 @@ public final class Proposal {
   private final long id;
   private final byte[] command;
   private final long onlyTerm;
-  private final long startedNanos;
-  private final long deadlineNanos;
+  private final Deadline deadline;
   private final CompletableFuture<Reply> reply = new CompletableFuture<>();
   private long handedTerm = UNSENT; // loop-owned
   private long handedNanos; // the loop's until the log has it, then the applying thread's
 
-  Proposal(long id, byte[] command, long onlyTerm, long startedNanos, long deadlineNanos) {
+  Proposal(long id, byte[] command, long onlyTerm, Deadline deadline) {
     this.id = id;
     this.command = command;
     this.onlyTerm = onlyTerm;
-    this.startedNanos = startedNanos;
-    this.deadlineNanos = deadlineNanos;
+    this.deadline = deadline;
   }
 
   public long id() {
@@ -40,15 +39,15 @@ public final class Proposal {
   }
 
   long startedNanos() {
-    return startedNanos;
+    return deadline.startedNanos();
   }
 
   long handedNanos() {
     return handedNanos;
   }
 
-  boolean isDue(long nowNanos) {
-    return deadlineNanos - nowNanos <= 0;
+  Deadline deadline() {
+    return deadline;
   }
 
   /** Whether a leader of that term may write it. */

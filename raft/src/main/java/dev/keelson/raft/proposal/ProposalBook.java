@@ -3,9 +3,9 @@ package dev.keelson.raft.proposal;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.raft.ReplicationException.Kind;
 import dev.keelson.raft.WriteFigures;
+import dev.keelson.raft.leadership.Deadline;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.loop.Time;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ public final class ProposalBook {
   }
 
   /** Registers a proposal, unless the limit of pending proposals is reached. */
-  Optional<Proposal> open(byte[] command, long onlyTerm, Duration timeout) {
+  Optional<Proposal> open(byte[] command, long onlyTerm, Deadline deadline) {
     if (count.incrementAndGet() > Limits.PROPOSALS_MAX) {
       count.decrementAndGet();
       return Optional.empty();
@@ -45,9 +45,7 @@ public final class ProposalBook {
       release(command);
       return Optional.empty();
     }
-    long now = time.monotonicNanos();
-    Proposal proposal = new Proposal(
-        nextId.getAndIncrement(), command, onlyTerm, now, now + timeout.toNanos());
+    Proposal proposal = new Proposal(nextId.getAndIncrement(), command, onlyTerm, deadline);
     open.put(proposal.id(), proposal);
     return Optional.of(proposal);
   }

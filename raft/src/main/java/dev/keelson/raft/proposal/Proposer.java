@@ -2,6 +2,7 @@ package dev.keelson.raft.proposal;
 
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.raft.ReplicationException.Kind;
+import dev.keelson.raft.leadership.Deadline;
 import dev.keelson.raft.leadership.Leadership;
 import dev.keelson.raft.leadership.MemberRole;
 import dev.keelson.store.command.Reply;
@@ -47,13 +48,17 @@ public final class Proposer {
   }
 
   /** Any thread. */
-  public CompletableFuture<Reply> propose(byte[] command, Duration timeout) {
-    return propose(command, Proposal.ANY_TERM, timeout);
+  public CompletableFuture<Reply> propose(byte[] command, Duration timeout, Duration grace) {
+    return open(command, Proposal.ANY_TERM, Deadline.after(time.monotonicNanos(), timeout, grace));
   }
 
   /** Proposes for that term only; fails if a later term has begun. Any thread. */
   public CompletableFuture<Reply> propose(byte[] command, long onlyTerm, Duration timeout) {
-    return book.open(command, onlyTerm, timeout)
+    return open(command, onlyTerm, Deadline.after(time.monotonicNanos(), timeout, Duration.ZERO));
+  }
+
+  private CompletableFuture<Reply> open(byte[] command, long onlyTerm, Deadline deadline) {
+    return book.open(command, onlyTerm, deadline)
         .map(this::enqueue)
         .orElseGet(() -> CompletableFuture.failedFuture(
             new ReplicationException(Kind.TOO_MANY_REQUESTS, "too many pending proposals")));
@@ -87,7 +92,8 @@ public final class Proposer {
   public void sweep() {
     loop.assertOwned();
     long now = time.monotonicNanos();
-    book.all().stream().filter(proposal -> proposal.isDue(now)).forEach(this::expire);
+    MemberRole role = leadership.memberRole();
+    book.all().stream().filter(proposal -> proposal.deadline().hasPassed(now, role)).forEach(this::expire);
     unsent.removeIf(proposal -> proposal.reply().isDone());
   }
 

@@ -2,6 +2,7 @@ package dev.keelson.raft.read;
 
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.raft.ReplicationException.Kind;
+import dev.keelson.raft.leadership.Deadline;
 import dev.keelson.raft.leadership.Leadership;
 import dev.keelson.raft.leadership.MemberRole;
 import dev.keelson.store.loop.Inbox;
@@ -15,7 +16,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Holds linearizable reads until this member has applied the index that they need. Loop-owned except for {@link
@@ -24,10 +28,13 @@ import org.jspecify.annotations.Nullable;
  * <p>One request for an index is in flight at a time; reads that arrive meanwhile share the next one.
  */
 public final class ReadIndexQueue {
+  private static final Logger LOG = LoggerFactory.getLogger(ReadIndexQueue.class);
+  private static final Duration WARNING_PERIOD = Duration.ofSeconds(10);
+
   private final Loop loop;
   private final Time time;
   private final Leadership leadership;
-  private final ConfirmationRounds confirmationRounds;
+  private final Supplier<CompletableFuture<Long>> ownIndex;
   private final LongFunction<CompletableFuture<Long>> leaderIndex;
   private final AppliedIndex applied;
   private final Inbox<Read> inbox;
@@ -37,33 +44,37 @@ public final class ReadIndexQueue {
   private List<Read> asking = List.of();
   private long question;
   private boolean pausing;
+  private long quietUntilNanos;
 
-  /** @param leaderIndex asks the leader with that id; the member that leads asks {@code rounds} itself */
+  /**
+   * @param ownIndex confirms the commit index while this member leads
+   * @param leaderIndex asks the leader with that id
+   */
   public ReadIndexQueue(
       Loop loop,
       Time time,
       Leadership leadership,
-      ConfirmationRounds confirmationRounds,
+      Supplier<CompletableFuture<Long>> ownIndex,
       LongFunction<CompletableFuture<Long>> leaderIndex,
       AppliedIndex applied) {
     this.loop = loop;
     this.time = time;
     this.leadership = leadership;
-    this.confirmationRounds = confirmationRounds;
+    this.ownIndex = ownIndex;
     this.leaderIndex = leaderIndex;
     this.applied = applied;
+    this.quietUntilNanos = time.monotonicNanos();
     this.inbox = new Inbox<>(loop, read -> arrived.add(read), this::turn);
   }
 
   /** Any thread. */
-  public CompletableFuture<Void> barrier(Duration timeout) {
+  public CompletableFuture<Void> barrier(Duration timeout, Duration grace) {
     if (count.incrementAndGet() > Limits.READS_MAX) {
       count.decrementAndGet();
       return CompletableFuture.failedFuture(
           new ReplicationException(Kind.TOO_MANY_REQUESTS, "too many pending linearizable reads"));
     }
-    long now = time.monotonicNanos();
-    Read read = new Read(new CompletableFuture<>(), now, now + timeout.toNanos());
+    Read read = new Read(new CompletableFuture<>(), Deadline.after(time.monotonicNanos(), timeout, grace));
     inbox.put(read);
     return read.done;
   }
@@ -90,10 +101,11 @@ public final class ReadIndexQueue {
   public void sweep() {
     loop.assertOwned();
     long now = time.monotonicNanos();
-    Predicate<Read> isDue = read -> read.deadlineNanos - now <= 0;
+    Predicate<Read> isDue = read -> read.deadline.hasPassed(now, leadership.memberRole());
     List<Read> due = new ArrayList<>();
     all().forEach(reads -> reads.stream().filter(isDue).forEach(due::add));
     if (!due.isEmpty()) {
+      explain(now);
       arrived.removeIf(isDue);
       asking = asking.stream().filter(isDue.negate()).toList();
       behind.values().forEach(reads -> reads.removeIf(isDue));
@@ -109,6 +121,20 @@ public final class ReadIndexQueue {
     behind.clear();
   }
 
+  /** The client's error does not say which step was slow. */
+  private void explain(long now) {
+    if (now - quietUntilNanos < 0 || leadership.memberRole() instanceof MemberRole.Leaderless) {
+      return;
+    }
+    quietUntilNanos = now + WARNING_PERIOD.toNanos();
+    if (behind.isEmpty()) {
+      LOG.warn("timed out waiting for read index response: the leader or its majority is slow");
+    } else {
+      LOG.warn("timed out waiting to apply entry {} for a read, with {} applied: this member's disk or CPU is slow",
+          behind.firstKey(), applied.index());
+    }
+  }
+
   private List<List<Read>> all() {
     List<List<Read>> all = new ArrayList<>(behind.values());
     all.add(arrived);
@@ -122,7 +148,7 @@ public final class ReadIndexQueue {
       return;
     }
     switch (leadership.memberRole()) {
-      case MemberRole.Leading _ -> ask(confirmationRounds.confirm());
+      case MemberRole.Leading _ -> ask(ownIndex.get());
       case MemberRole.Following(long _, long leader) -> ask(leaderIndex.apply(leader));
       case MemberRole.Leaderless _ -> { } // they wait for a leader until their deadlines
     }
@@ -177,7 +203,7 @@ public final class ReadIndexQueue {
     if (leadership.memberRole() instanceof MemberRole.Leaderless) {
       fail(read, Kind.NO_LEADER, "timed out waiting for a leader");
     } else {
-      fail(read, leadership.timeoutKind(read.startedNanos), "timed out waiting for the read index");
+      fail(read, leadership.timeoutKind(read.deadline.startedNanos()), "timed out waiting for the read index");
     }
   }
 
@@ -186,5 +212,5 @@ public final class ReadIndexQueue {
     read.done.completeExceptionally(new ReplicationException(kind, message));
   }
 
-  private record Read(CompletableFuture<Void> done, long startedNanos, long deadlineNanos) {}
+  private record Read(CompletableFuture<Void> done, Deadline deadline) {}
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.keelson.raft.LeadershipListener;
 import dev.keelson.raft.TestLoop;
+import dev.keelson.raft.leadership.Deadline;
 import dev.keelson.raft.leadership.Leadership;
 import dev.keelson.raft.leadership.MemberRole;
 import dev.keelson.store.command.Reply;
@@ -74,7 +75,7 @@ final class LogWriterTest {
 
   private void propose(int commands) throws InterruptedException {
     for (int i = 0; i < commands; i++) {
-      CompletableFuture<Reply> _ = own.propose(new byte[] {1}, LONG);
+      CompletableFuture<Reply> _ = own.propose(new byte[] {1}, LONG, Duration.ZERO);
     }
     still.run(() -> { });
   }
@@ -115,7 +116,7 @@ final class LogWriterTest {
     settle(0);
     settle(1);
     assertEquals(List.of(1, 1, 2), sizes());
-    var proposal = new Proposal(7, new byte[] {1}, Proposal.ANY_TERM, 0, 0);
+    var proposal = new Proposal(7, new byte[] {1}, Proposal.ANY_TERM, new Deadline(0, 0, 0));
     var chunk = new Chunk(TERM, 2, 7, 1, Bytes.wrap(EntryCodec.chunk(2, List.of(proposal))));
     var answers = new ArrayList<CompletableFuture<Chunk.Answer>>();
     still.run(() -> answers.add(writer.offer(chunk)));

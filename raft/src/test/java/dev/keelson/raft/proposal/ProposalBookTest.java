@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.raft.leadership.Deadline;
 import dev.keelson.store.loop.SystemTime;
-import java.time.Duration;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +16,7 @@ final class ProposalBookTest {
   @Test
   void a_command_that_comes_back_from_the_log_as_another_one_is_noticed() {
     var book = new ProposalBook(new SplittableRandom(1), new SystemTime());
-    long id = book.open(COMMAND, Proposal.ANY_TERM, Duration.ofMinutes(1)).orElseThrow().id();
+    long id = book.open(COMMAND, Proposal.ANY_TERM, new Deadline(0, 0, 0)).orElseThrow().id();
     assertTrue(book.holds(id, new byte[] {9, 1, 2, 3, 9}, 1, 4));
     assertThrows(IllegalStateException.class, () -> book.holds(id, new byte[] {9, 1, 2, 4, 9}, 1, 4));
     assertThrows(IllegalStateException.class, () -> book.holds(id, new byte[] {9, 1, 2, 3, 9}, 1, 3));

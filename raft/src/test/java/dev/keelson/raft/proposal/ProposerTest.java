@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.raft.LeadershipListener;
 import dev.keelson.raft.TestLoop;
+import dev.keelson.raft.leadership.Deadline;
 import dev.keelson.raft.leadership.Leadership;
 import dev.keelson.raft.leadership.MemberRole;
 import dev.keelson.store.command.Reply;
@@ -154,15 +155,28 @@ final class ProposerTest {
   }
 
   @Test
+  void a_proposal_has_its_grace_only_while_there_is_a_leader() throws Exception {
+    CompletableFuture<Reply> plain = proposer.propose(new byte[1], Duration.ZERO, Duration.ZERO);
+    CompletableFuture<Reply> patient = proposer.propose(new byte[1], Duration.ZERO, Duration.ofHours(1));
+    still.run(proposer::sweep);
+    assertTrue(plain.isCompletedExceptionally());
+    assertFalse(patient.isDone());
+    truth.set(new MemberRole.Leaderless(5));
+    still.run(() -> leadership.review(1));
+    still.run(proposer::sweep);
+    assertTrue(patient.isCompletedExceptionally());
+  }
+
+  @Test
   void more_than_may_wait_is_refused_at_once() {
     for (int i = 0; i < Limits.PROPOSALS_MAX; i++) {
-      assertTrue(book.open(new byte[1], Proposal.ANY_TERM, LONG).isPresent());
+      assertTrue(book.open(new byte[1], Proposal.ANY_TERM, new Deadline(0, 0, 0)).isPresent());
     }
-    assertTrue(proposer.propose(new byte[1], LONG).isCompletedExceptionally());
+    assertTrue(proposer.propose(new byte[1], LONG, Duration.ZERO).isCompletedExceptionally());
   }
 
   private CompletableFuture<Reply> propose() throws InterruptedException {
-    CompletableFuture<Reply> reply = proposer.propose(new byte[] {1, 2, 3}, LONG);
+    CompletableFuture<Reply> reply = proposer.propose(new byte[] {1, 2, 3}, LONG, Duration.ZERO);
     still.run(() -> { });
     return reply;
   }
