@@ -3,6 +3,7 @@ package dev.keelson.raft.ratis;
 import dev.keelson.raft.membership.BlankMemberCheck;
 import dev.keelson.raft.proposal.Chunk;
 import dev.keelson.raft.proposal.LogWriter;
+import dev.keelson.raft.ratis.rpc.Appenders;
 import dev.keelson.raft.read.ConfirmationRounds;
 import dev.keelson.raft.read.LeaderQuestions;
 import dev.keelson.raft.wire.Links;
@@ -16,9 +17,13 @@ import java.util.function.Function;
 /** What members ask of their leader, besides Raft itself: both ends of each call, with the same encoding. */
 record LeaderCalls(Links links, BlankMemberCheck blankMember) {
   /** On the leader. */
-  static void serve(
-      PeerListener peerListener, LogWriter writer, ConfirmationRounds rounds, LeaderQuestions questions) {
-    peerListener.on(Method.FORWARD, request -> encoded(writer.offer(Chunk.of(request)), Chunk.Answer::toBytes));
+  static void serve(PeerListener peerListener, Appenders appenders, LogWriter writer, ConfirmationRounds rounds,
+      LeaderQuestions questions) {
+    peerListener.on(Method.FORWARD, request -> {
+      Chunk chunk = Chunk.of(request);
+      appenders.forwardedBy(chunk.origin());
+      return encoded(writer.offer(chunk), Chunk.Answer::toBytes);
+    });
     peerListener.on(Method.READ_INDEX,
         _ -> encoded(rounds.confirm(), index -> ByteBuffer.allocate(Long.BYTES).putLong(index).array()));
     peerListener.on(Method.ASK, question -> encoded(questions.answer(question), Function.identity()));

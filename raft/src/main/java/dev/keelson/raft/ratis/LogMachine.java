@@ -3,20 +3,18 @@ package dev.keelson.raft.ratis;
 import dev.keelson.raft.FaultHandler;
 import dev.keelson.raft.apply.EntryApplier;
 import dev.keelson.raft.disk.LogFiles;
+import dev.keelson.raft.ratis.internal.RatisInternals;
 import dev.keelson.raft.ratis.rpc.MemberIds;
 import dev.keelson.store.command.LogPosition;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -36,7 +34,7 @@ final class LogMachine extends BaseStateMachine {
   private final FaultHandler faults;
   private final Events events;
   private final LogFiles files;
-  private final Map<Long, TermBoundEntry> handoffs = new ConcurrentHashMap<>();
+  private final AtomicReference<@Nullable RatisInternals> internals = new AtomicReference<>();
   /** Up to here the state is on disk, and the log need not be replayed. */
   private final AtomicReference<LogPosition> durable;
   private final AtomicReference<@Nullable TermIndex> unfinished = new AtomicReference<>();
@@ -65,13 +63,8 @@ final class LogMachine extends BaseStateMachine {
     this.durable = new AtomicReference<>(applied);
   }
 
-  /** The next request with this call id carries this entry. */
-  void expect(long callId, TermBoundEntry boundEntry) {
-    handoffs.put(callId, boundEntry);
-  }
-
-  void forget(long callId) {
-    handoffs.remove(callId);
+  void start(RatisInternals started) {
+    internals.set(started);
   }
 
   void durableTo(LogPosition position) {
@@ -81,6 +74,8 @@ final class LogMachine extends BaseStateMachine {
   @Override
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
     super.initialize(server, group, storage);
+    RatisInternals.replaceVoteFile(
+        storage, storage.getStorageDir().getCurrentDir().toPath().resolve(LogFiles.VOTE), faults);
     LogPosition applied = durable.get();
     if (applied.index() >= 0) {
       setLastAppliedTermIndex(termIndex(applied));
@@ -89,35 +84,18 @@ final class LogMachine extends BaseStateMachine {
   }
 
   @Override
-  public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
-    TermBoundEntry boundEntry = handoffs.remove(request.getCallId());
-    if (boundEntry == null) {
-      throw new IOException("the Raft log accepts entries only from cluster members");
-    }
-    return TransactionContext.newBuilder()
-        .setStateMachine(this)
-        .setClientRequest(request)
-        .setStateMachineContext(boundEntry)
-        .build();
-  }
-
-  @Override
-  public TransactionContext preAppendTransaction(TransactionContext transaction) throws IOException {
-    if (transaction.getStateMachineContext() instanceof TermBoundEntry boundEntry) {
-      boundEntry.admit();
-    }
-    return transaction;
-  }
-
-  @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
-    LogEntryProto entry = transaction.getLogEntry();
+    apply(transaction.getLogEntry());
+    return CompletableFuture.completedFuture(Message.EMPTY);
+  }
+
+  /** Applies an entry with commands. */
+  void apply(LogEntryProto entry) {
     LogPosition at = new LogPosition(entry.getTerm(), entry.getIndex());
     guarded(at, () -> {
       events.committed(at.index());
       applier.apply(at, entry.getStateMachineLogEntry().getLogData().toByteArray());
     });
-    return CompletableFuture.completedFuture(Message.EMPTY);
   }
 
   @Override
@@ -145,7 +123,10 @@ final class LogMachine extends BaseStateMachine {
   @Override
   public CompletableFuture<Void> flush(long index) {
     try {
-      files.forceNewSegment();
+      RatisInternals ratis = internals.get();
+      if (ratis == null || ratis.adoptSegment()) {
+        files.forceNewSegment();
+      }
       return CompletableFuture.completedFuture(null);
     } catch (IOException failed) {
       return CompletableFuture.failedFuture(failed);

@@ -4,6 +4,7 @@ import dev.keelson.meter.Histogram;
 import dev.keelson.meter.Timings;
 import dev.keelson.store.loop.SystemTime;
 import dev.keelson.store.loop.Time;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +19,17 @@ import org.apache.ratis.metrics.MetricRegistryInfo;
 import org.apache.ratis.metrics.RatisMetricRegistry;
 import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.util.TimeDuration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Receives Ratis' metrics. It keeps only the duration of log syncs and drops the rest, which saves some dozen updates
  * for each request. Ratis finds this class through the service loader.
  */
 public final class LogMetrics extends MetricRegistries {
+  private static final Logger LOG = LoggerFactory.getLogger(LogMetrics.class);
   private static final String SYNC_TIMER = "syncTime";
+  private static final Duration SYNC_MAX = Duration.ofSeconds(1);
   private static final Timekeeper.Context DROPPED = () -> 0;
 
   private final Map<MetricRegistryInfo, Registry> registries = new ConcurrentHashMap<>();
@@ -99,6 +104,9 @@ public final class LogMetrics extends MetricRegistries {
         return () -> {
           long taken = time.monotonicNanos() - started;
           times.add(taken);
+          if (taken > SYNC_MAX.toNanos()) { // operators search for etcd's words
+            LOG.warn("slow fdatasync of the Raft log: {} ms", Duration.ofNanos(taken).toMillis());
+          }
           return taken;
         };
       };

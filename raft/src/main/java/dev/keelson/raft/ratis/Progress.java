@@ -18,6 +18,7 @@ final class Progress implements EntryApplier.Advance {
   @Override
   public void advanced(LogPosition at, int entryBytes) {
     reached(at);
+    parts.node.appends().applied(at.index());
     if (at.term() > term) {
       term = at.term();
       parts.transport.loop.post(() -> parts.proposer.termApplied(at.term()));

@@ -7,7 +7,9 @@ import dev.keelson.raft.ReplicaSettings.Start;
 import dev.keelson.raft.disk.LogFiles;
 import dev.keelson.raft.leadership.MemberRole;
 import dev.keelson.raft.membership.Configuration;
-import dev.keelson.raft.proposal.LeaderLog;
+import dev.keelson.raft.ratis.internal.RatisInternals;
+import dev.keelson.raft.ratis.internal.WriteBuffer;
+import dev.keelson.raft.ratis.rpc.LeaderAppends;
 import dev.keelson.raft.ratis.rpc.MemberIds;
 import dev.keelson.raft.ratis.rpc.PeerRpc;
 import dev.keelson.store.command.LogPosition;
@@ -28,10 +30,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.Notificatio
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -43,12 +42,11 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.ProtoUtils;
 
 /** A Ratis server with its one group. */
-final class RatisNode implements LeaderLog, AutoCloseable {
+final class RatisNode implements AutoCloseable {
   /** The first half of the group's UUID, the second is the cluster id. */
   private static final long GROUP_MARK = 0x6b65_656c_736f_6e00L;
 
@@ -59,6 +57,7 @@ final class RatisNode implements LeaderLog, AutoCloseable {
   private final Path directory;
   private final ClientId client = ClientId.randomId();
   private final ElectionPause electionPause;
+  private final LeaderAppends appends;
   private final AtomicLong nextCall = new AtomicLong(1);
 
   private RatisNode(
@@ -69,6 +68,7 @@ final class RatisNode implements LeaderLog, AutoCloseable {
     this.parts = parts;
     this.directory = directory;
     this.electionPause = new ElectionPause(division);
+    this.appends = new LeaderAppends(parts.appenders());
   }
 
   /** It neither opens its log nor calls the machine before {@link #start}. */
@@ -76,6 +76,7 @@ final class RatisNode implements LeaderLog, AutoCloseable {
       ReplicaSettings settings, LogMachine machine, PeerRpc.Parts parts, LogFiles.Contents contents)
       throws IOException {
     ExitUtils.disableSystemExit(); // or a port taken in the last millisecond ends the process without a word
+    WriteBuffer.prepare();
     Parameters parameters = new Parameters();
     parameters.put(PeerRpc.Parts.KEY, parts, PeerRpc.Parts.class);
     RaftGroupId group = RaftGroupId.valueOf(group(settings.clusterId()));
@@ -108,7 +109,11 @@ final class RatisNode implements LeaderLog, AutoCloseable {
     }
     try {
       server.start();
-    } catch (IOException | RuntimeException refused) {
+      RatisInternals internals = new RatisInternals(division, machine::apply);
+      machine.start(internals);
+      parts.direct().start(internals);
+      appends.start(internals);
+    } catch (IOException | ReflectiveOperationException | RuntimeException refused) {
       server.close();
       parts.peerListener().close();
       throw doesNotStart(directory, refused);
@@ -175,6 +180,10 @@ final class RatisNode implements LeaderLog, AutoCloseable {
     electionPause.turn(division.getRaftConf().getPeer(division.getId(), RaftPeerRole.FOLLOWER) != null);
   }
 
+  void campaign() {
+    Campaign.start(division);
+  }
+
   Configuration configuration() {
     RaftConfiguration now = division.getRaftConf();
     return new Configuration(
@@ -195,21 +204,8 @@ final class RatisNode implements LeaderLog, AutoCloseable {
     }
   }
 
-  @Override
-  public Appending append(long term, byte[] entry) {
-    long call = nextCall.getAndIncrement();
-    TermBoundEntry boundEntry = new TermBoundEntry(term, () -> division.getInfo().getCurrentTerm());
-    machine.expect(call, boundEntry);
-    CompletableFuture<Void> settled = submit(RaftClientRequest.newBuilder()
-        .setClientId(client)
-        .setServerId(division.getId())
-        .setGroupId(groupId())
-        .setCallId(call)
-        .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
-        .setType(RaftClientRequest.writeRequestType())
-        .build());
-    machine.forget(call);
-    return new Appending(boundEntry.isAppended(), settled);
+  LeaderAppends appends() {
+    return appends;
   }
 
   /** Not by {@code getGroup}, which throws while a learner is promoted: the joint configuration names it twice. */
@@ -221,11 +217,13 @@ final class RatisNode implements LeaderLog, AutoCloseable {
   CompletableFuture<Void> transferLeadership(long memberId, Duration timeout) {
     TransferLeadershipRequest request = new TransferLeadershipRequest(client, division.getId(),
         groupId(), nextCall.getAndIncrement(), MemberIds.of(memberId), timeout.toMillis());
-    try {
-      return server.transferLeadershipAsync(request).thenAccept(RatisNode::requireSuccess);
-    } catch (IOException refused) {
-      return CompletableFuture.failedFuture(refused);
-    }
+    return appends.during(() -> {
+      try {
+        return server.transferLeadershipAsync(request).thenAccept(RatisNode::requireSuccess);
+      } catch (IOException refused) {
+        return CompletableFuture.failedFuture(refused);
+      }
+    });
   }
 
   void durableTo(LogPosition position) {
@@ -264,17 +262,6 @@ final class RatisNode implements LeaderLog, AutoCloseable {
   public void close() throws IOException {
     CacheEviction.end(division.getRaftLog());
     server.close();
-  }
-
-  /** Straight to the division when it lets us: through the server it would take two more threads. */
-  private CompletableFuture<Void> submit(RaftClientRequest request) {
-    RaftClientAsynchronousProtocol log =
-        division instanceof RaftClientAsynchronousProtocol direct ? direct : server;
-    try {
-      return log.submitClientRequestAsync(request).thenAccept(RatisNode::requireSuccess);
-    } catch (IOException | RuntimeException refused) {
-      return CompletableFuture.failedFuture(refused);
-    }
   }
 
   private static void requireSuccess(RaftClientReply reply) {

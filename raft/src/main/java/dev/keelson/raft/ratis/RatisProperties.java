@@ -64,6 +64,8 @@ final class RatisProperties {
 
   private static void log(RaftProperties properties, ReplicaSettings settings, int entryBytes) {
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(SEGMENT_BYTES_MAX));
+    // SegmentChannel preallocates, from the first write of entries on.
+    RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(1));
     RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, SEGMENTS_CACHED_MAX);
     RaftServerConfigKeys.Log.setSegmentCacheSizeMax(
         properties, SizeInBytes.valueOf((long) SEGMENTS_CACHED_MAX * SEGMENT_BYTES_MAX));
@@ -83,7 +85,6 @@ final class RatisProperties {
   }
 
   private static void memory(RaftProperties properties) {
-    RaftServerConfigKeys.Write.setElementLimit(properties, 4 * Limits.ENTRIES_IN_FLIGHT_MAX);
     RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.valueOf(2, TimeUnit.SECONDS));
     properties.set(RaftServerConfigKeys.Log.QUEUE_BYTE_LIMIT_KEY, "32MB");
   }

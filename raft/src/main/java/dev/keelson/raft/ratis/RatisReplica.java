@@ -1,6 +1,7 @@
 package dev.keelson.raft.ratis;
 
 import dev.keelson.raft.AppendFigures;
+import dev.keelson.raft.MemberLoss;
 import dev.keelson.raft.PeerFigures;
 import dev.keelson.raft.RaftStatus;
 import dev.keelson.raft.Replica;
@@ -32,6 +33,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -134,6 +137,11 @@ public final class RatisReplica implements Replica {
     }
   }
 
+  /** While {@code any} is true, the leader reports each commit to this member at once. It must not block. */
+  public void reportWatchers(BooleanSupplier any) {
+    parts.direct.reportWatchers(any);
+  }
+
   /** Frees the space of the log now instead of after further writes. Only after {@link #start}. Never blocks. */
   public void trimLog() {
     keeper.trim(parts);
@@ -145,8 +153,8 @@ public final class RatisReplica implements Replica {
   }
 
   @Override
-  public CompletableFuture<Reply> propose(Command command, Duration timeout) {
-    return propose(command, bytes -> parts.proposer.propose(bytes, timeout));
+  public CompletableFuture<Reply> propose(Command command, Duration timeout, Duration grace) {
+    return propose(command, bytes -> parts.proposer.propose(bytes, timeout, grace));
   }
 
   @Override
@@ -164,8 +172,8 @@ public final class RatisReplica implements Replica {
   }
 
   @Override
-  public CompletableFuture<Void> readBarrier(Duration timeout) {
-    return closed.get() ? stopped() : parts.reads.barrier(timeout);
+  public CompletableFuture<Void> readBarrier(Duration timeout, Duration grace) {
+    return closed.get() ? stopped() : parts.reads.barrier(timeout, grace);
   }
 
   @Override
@@ -225,6 +233,11 @@ public final class RatisReplica implements Replica {
   @Override
   public Optional<Duration> connectedFor(long memberId) {
     return transport.links.connectedFor(memberId);
+  }
+
+  @Override
+  public void onLostMembers(Consumer<Map<Long, MemberLoss>> listener) {
+    parts.failures.addListener(listener);
   }
 
   @Override

@@ -6,12 +6,14 @@ import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.apply.EntryApplier;
 import dev.keelson.raft.checkpoint.LogKeeper;
 import dev.keelson.raft.disk.LogFiles;
+import dev.keelson.raft.leadership.FailureDetector;
 import dev.keelson.raft.leadership.Leadership;
 import dev.keelson.raft.leadership.MemberRole;
 import dev.keelson.raft.proposal.LogWriter;
 import dev.keelson.raft.proposal.ProposalBook;
 import dev.keelson.raft.proposal.Proposer;
 import dev.keelson.raft.ratis.rpc.ApplyBacklog;
+import dev.keelson.raft.ratis.rpc.FollowerAppends;
 import dev.keelson.raft.ratis.rpc.FollowerSteps;
 import dev.keelson.raft.ratis.rpc.OldCopyCheck;
 import dev.keelson.raft.ratis.rpc.PeerRpc;
@@ -35,9 +37,11 @@ final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
   final Transport transport;
   final AppliedIndex applied = new AppliedIndex();
   final ApplyBacklog backlog;
+  final FollowerAppends direct;
   final ProposalBook book;
   final RatisNode node;
   final Leadership leadership;
+  final FailureDetector failures;
   final ConfirmationRounds rounds;
   final Proposer proposer;
   final ReadIndexQueue reads;
@@ -57,22 +61,25 @@ final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
     LogPosition position = state.gate().applied();
     applied.advance(position.index());
     backlog = new ApplyBacklog(loop, applied);
+    direct = new FollowerAppends(loop);
     book = new ProposalBook(random, time);
     progress = new Progress(this, keeper);
 
     FaultHandler faults = dependencies.faults();
     var machine = new LogMachine(new EntryApplier(state.gate(), book, selfId, progress), position, faults, this, files);
     node = RatisNode.create(settings, machine, new PeerRpc.Parts(transport.links, transport.listener, settings.listen(),
-        transport.appenders, new FollowerSteps(loop), backlog, transport.blankMember, new OldCopyCheck(selfId, faults),
-        files), state.contents());
+        transport.appenders, new FollowerSteps(loop), direct, backlog, transport.blankMember,
+        new OldCopyCheck(selfId, faults), files), state.contents());
 
     var calls = new LeaderCalls(transport.links, transport.blankMember);
     leadership = new Leadership(loop, time, node::memberRole, transport.links::isConnected, dependencies.listener(),
         settings.electionTimeout());
+    failures = new FailureDetector(loop, time, new WatchedGroup(leadership, node, transport.links), selfId,
+        settings.electionTimeout());
     rounds = new ConfirmationRounds(loop, leadership, transport.appenders);
     proposer = new Proposer(loop, time, book, leadership, calls::forward, selfId);
-    writer = new LogWriter(loop, leadership, proposer, node, selfId);
-    reads = new ReadIndexQueue(loop, time, leadership, rounds, calls::readIndex, applied);
+    writer = new LogWriter(loop, leadership, proposer, node.appends(), selfId);
+    reads = new ReadIndexQueue(loop, time, leadership, rounds::confirm, calls::readIndex, applied);
     questions = new LeaderQuestions(loop, time, leadership, rounds, dependencies.queries(), calls::ask);
     connect();
   }
@@ -131,13 +138,15 @@ final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
     transport.appenders.report((member, way, number, term) ->
         transport.loop.post(() -> rounds.answered(member, way, number, term)));
     proposer.whileLeading(writer::turn);
+    leadership.addListener(_ -> node.appends().roleChanged());
     leadership.addListener(_ -> rounds.roleChanged());
     leadership.addListener(this::reconnect);
     leadership.addListener(_ -> writer.turn());
     leadership.addListener(_ -> proposer.turn());
     leadership.addListener(_ -> reads.roleChanged());
     leadership.addListener(_ -> questions.roleChanged());
-    LeaderCalls.serve(transport.listener, writer, rounds, questions);
+    leadership.addListener(_ -> failures.turn());
+    LeaderCalls.serve(transport.listener, transport.appenders, writer, rounds, questions);
   }
 
   private void reconnect(MemberRole memberRole) {

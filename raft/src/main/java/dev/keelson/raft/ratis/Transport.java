@@ -44,7 +44,7 @@ final class Transport {
     dependencies.tls().ifPresent(listener::secure);
     listener.on(Method.PROBE, nothing -> CompletableFuture.completedFuture(Payload.of(nothing)));
     traffic = new AppendTraffic(time);
-    appenders = new Appenders(traffic, loop, dependencies.faults());
+    appenders = new Appenders(traffic, loop, time, dependencies.faults());
     blankMember = new BlankMemberCheck(loop, links, selfId, dependencies.faults(), blank);
   }
 

@@ -36,7 +36,7 @@ final class BlankMemberCheckTest {
 
   private final NettyLoop loop = NettyLoop.start("newcomer-test", _ -> {});
   private final PeerListener peerListener = new PeerListener(loop, 1, 2, 1 << 20, PeerListener.Admission.ALL,
-      new PeerTraffic());
+      new PeerTraffic(() -> 0));
   private final Queue<String> faults = new ConcurrentLinkedQueue<>();
   private final ReservedPorts ports = new ReservedPorts();
   private InetSocketAddress address = new InetSocketAddress(0);

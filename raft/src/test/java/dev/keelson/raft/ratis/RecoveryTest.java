@@ -319,7 +319,7 @@ final class RecoveryTest {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         NettyLoop loop = NettyLoop.start("listener", _ -> {})) {
       InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), taken.getLocalPort());
-      PeerListener peerListener = new PeerListener(loop, 1, 1, 1, PeerListener.Admission.ALL, new PeerTraffic());
+      PeerListener peerListener = new PeerListener(loop, 1, 1, 1, PeerListener.Admission.ALL, new PeerTraffic(() -> 0));
       IOException refused = assertThrows(IOException.class, () -> peerListener.open(List.of(address)));
       String message = String.valueOf(refused.getMessage());
       assertTrue(message.contains(":" + taken.getLocalPort() + ": "), message);

@@ -5,6 +5,7 @@ import dev.keelson.raft.read.Heartbeats;
 import dev.keelson.raft.traffic.AppendTraffic;
 import dev.keelson.raft.wire.Link;
 import dev.keelson.store.loop.Loop;
+import dev.keelson.store.loop.Time;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,12 +15,14 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.ChecksumException;
@@ -28,6 +31,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.jspecify.annotations.Nullable;
 
@@ -40,15 +45,20 @@ import org.jspecify.annotations.Nullable;
 public final class Appenders implements Heartbeats {
   private final AppendTraffic traffic;
   private final Loop loop;
+  private final Time time;
   private final FaultHandler faults;
   private final Map<RaftPeerId, PeerAppender> current = new ConcurrentHashMap<>();
+  private final LeaderCommits commits = new LeaderCommits(this::matchIndex);
+  /** The commit index that the followers' {@link CommitNotices} have seen. */
+  private final AtomicLong reviewed = new AtomicLong(-1);
   private final AtomicBoolean listening = new AtomicBoolean();
   private final AtomicReference<RaftServer.@Nullable Division> division = new AtomicReference<>();
   private final AtomicReference<Answers> answers = new AtomicReference<>((_, _, _, _) -> {});
 
-  public Appenders(AppendTraffic traffic, Loop loop, FaultHandler faults) {
+  public Appenders(AppendTraffic traffic, Loop loop, Time time, FaultHandler faults) {
     this.traffic = traffic;
     this.loop = loop;
+    this.time = time;
     this.faults = faults;
   }
 
@@ -83,14 +93,15 @@ public final class Appenders implements Heartbeats {
 
   @Override
   public boolean isMajority(Set<Long> others) {
-    RaftConfiguration configuration = leading().getRaftConf();
+    RaftConfiguration configuration = division().getRaftConf();
     Collection<RaftPeer> before = configuration.getPreviousPeers();
     return isMajority(configuration.getCurrentPeers(), others) && (before.isEmpty() || isMajority(before, others));
   }
 
   @Override
   public long commitIndex() {
-    return leading().getRaftLog().getLastCommittedIndex();
+    current.values().forEach(appender -> appender.commitNotices().expedite()); // a follower may wait for this index
+    return division().getRaftLog().getLastCommittedIndex();
   }
 
   @Override
@@ -102,11 +113,34 @@ public final class Appenders implements Heartbeats {
     division.set(of);
   }
 
-  /**
-   * Entries up to {@code index} are committed: sends heartbeats to followers that have them and do not know that yet.
-   */
+  /** Entries up to {@code index} are committed. The loop knows that already if it has committed them itself. */
   public void committed(long index) {
-    current.values().forEach(appender -> sendCommit(appender, index));
+    if (index > reviewed.get() && division().getInfo().isLeader()) {
+      loop.post(this::reviewCommit);
+    }
+  }
+
+  /** A follower has forwarded proposals, and waits for their commit. The loop only. */
+  public void forwardedBy(long memberId) {
+    PeerAppender appender = current.get(MemberIds.of(memberId));
+    if (appender != null) {
+      appender.commitNotices().expedite();
+    }
+  }
+
+  /** The leader has appended an entry. The loop only. */
+  void appended(LogEntryProto entry, TermIndex previous) {
+    for (PeerAppender appender : current.values()) {
+      appender.appended(entry, previous);
+    }
+  }
+
+  LeaderCommits commits() {
+    return commits;
+  }
+
+  CommitNotices commitNotices(Runnable send) {
+    return new CommitNotices(loop, time, send);
   }
 
   /** Those of these followers that have answered lately. */
@@ -181,27 +215,32 @@ public final class Appenders implements Heartbeats {
           MemberIds.of(appender.getFollowerId()), appender, reply.getServerReply().getCallId(), reply.getTerm());
     }
     if (result == AppendResult.SUCCESS) {
-      sendCommit(appender, appender.getRaftLog().getLastCommittedIndex());
+      reviewCommit();
     }
   }
 
-  /** For a follower that lacks the entries, this runs again when it acknowledges them. */
-  private static void sendCommit(PeerAppender appender, long committed) {
-    FollowerInfo follower = appender.getFollower();
-    if (follower.getCommitIndex() < committed && follower.getMatchIndex() >= committed) {
-      appender.commitNotices().send(committed);
+  private void reviewCommit() {
+    long committed = division().getRaftLog().getLastCommittedIndex();
+    reviewed.set(committed);
+    for (PeerAppender appender : current.values()) {
+      appender.commitNotices().review(committed, appender.getFollower().getMatchIndex());
     }
+  }
+
+  private long matchIndex(RaftPeerId follower, long term) {
+    PeerAppender appender = current.get(follower);
+    return appender == null ? RaftLog.INVALID_LOG_INDEX : appender.matchIndex(term);
   }
 
   private boolean isMajority(Collection<RaftPeer> voters, Set<Long> others) {
-    RaftPeerId self = leading().getId();
+    RaftPeerId self = division().getId();
     long confirmed = voters.stream()
         .filter(voter -> voter.getId().equals(self) || others.contains(MemberIds.of(voter.getId())))
         .count();
     return confirmed > voters.size() / 2;
   }
 
-  private RaftServer.Division leading() {
+  RaftServer.Division division() {
     RaftServer.Division known = division.get();
     if (known == null) {
       throw new IllegalStateException("the Raft server has not started yet");

@@ -26,6 +26,11 @@ final class OpenRequests {
     return appends < (answered ? APPENDS_MAX : 1);
   }
 
+  /** Whether the follower has answered since the connection last broke. */
+  boolean isAnswering() {
+    return answered;
+  }
+
   boolean takesHeartbeat() {
     return open.size() - appends < BEATS_MAX;
   }

@@ -12,13 +12,18 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,21 +47,32 @@ final class PeerAppender extends LogAppenderBase {
 
   /** Before asking again a follower that cannot be reached, or that is fetching a checkpoint. */
   private static final long PAUSE_MILLIS = 100;
+  /** How old the follower's knowledge of the other members' commit indexes may be, for {@link OldCopyCheck}. */
+  private static final long COMPLETE_EVERY_MILLIS = 1_000;
 
+  private final long term;
   private final Link link;
   private final Appenders appenders;
   private final CheckpointOffer offer;
   private final EntryReader entryReader;
   private final OpenRequests open = new OpenRequests();
   private final CommitNotices commitNotices;
+  private final RaftRpcRequestProto head;
+  private Timestamp lastComplete = Timestamp.currentTime();
   private long nextCall = 1;
 
   PeerAppender(RaftServer.Division division, LeaderState state, FollowerInfo follower, Link link, Appenders appenders) {
     super(division, state, follower);
+    term = division.getInfo().getCurrentTerm();
+    head = RaftRpcRequestProto.newBuilder()
+        .setRequestorId(division.getId().toByteString())
+        .setReplyId(follower.getId().toByteString())
+        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(division.getMemberId().getGroupId()))
+        .build();
     this.link = link;
     this.appenders = appenders;
     offer = new CheckpointOffer(this, link);
-    commitNotices = new CommitNotices(this, link);
+    commitNotices = appenders.commitNotices(this::sendCommit);
     entryReader = new EntryReader(getRaftLog(), appenders::unreadable);
   }
 
@@ -109,6 +125,33 @@ final class PeerAppender extends LogAppenderBase {
     } // otherwise it was a commit, which {@link Appenders#committed} handles
   }
 
+  /** The leader has appended an entry. A follower that has been sent all earlier ones gets it now. The loop only. */
+  void appended(LogEntryProto entry, TermIndex previous) {
+    if (entry.getTerm() != term || !isRunning()) {
+      return;
+    }
+    if (!sendNext(entry, previous)) {
+      notifyLogAppender();
+    }
+    commitNotices.appended();
+  }
+
+  private synchronized boolean sendNext(LogEntryProto entry, TermIndex previous) {
+    if (getFollower().getNextIndex() != entry.getIndex() || !open.takesEntries() || !link.isUsable() || !mayBeBrief()) {
+      return false;
+    }
+    AppendEntriesRequestProto request = brief(List.of(entry), previous, nextCall++);
+    if (request != null) {
+      send(request);
+    }
+    return request != null;
+  }
+
+  /** What this follower has confirmed to the leader of {@code of}; -1 if this appender is from another term. */
+  long matchIndex(long of) {
+    return of == term ? getFollower().getMatchIndex() : RaftLog.INVALID_LOG_INDEX;
+  }
+
   private void sendNew() {
     boolean sent = true;
     try {
@@ -143,7 +186,7 @@ final class PeerAppender extends LogAppenderBase {
       return;
     }
     try {
-      append(true);
+      confirmLeadership();
     } catch (RaftLogIOException | RuntimeException unreadable) {
       LOG.debug("{}: failed to send a heartbeat", this, unreadable); // the log is closing, or its thread reports it
     }
@@ -153,8 +196,51 @@ final class PeerAppender extends LogAppenderBase {
     return commitNotices;
   }
 
-  synchronized @Nullable AppendEntriesRequestProto nextHeartbeat() throws RaftLogIOException {
-    return newAppendEntriesRequest(nextCall++, true);
+  private synchronized void confirmLeadership() throws RaftLogIOException {
+    AppendEntriesRequestProto request = open.takesHeartbeat() ? nextHeartbeat() : null;
+    if (request != null) {
+      send(request);
+    }
+  }
+
+  private void sendCommit() {
+    if (!isRunning() || !link.isUsable()) {
+      return;
+    }
+    try {
+      AppendEntriesRequestProto request = nextHeartbeat();
+      if (request != null) {
+        link.sendOneWay(Method.APPEND, RaftMessages.payload(request));
+      }
+    } catch (RaftLogIOException | RuntimeException unreadable) {
+      LOG.debug("{}: failed to send the commit index", this, unreadable); // the log is closing
+    }
+  }
+
+  /** An additional heartbeat. Regular ones are never brief. */
+  private synchronized @Nullable AppendEntriesRequestProto nextHeartbeat() throws RaftLogIOException {
+    TermIndex confirmed = mayBeBrief() ? getRaftLog().getTermIndex(getFollower().getMatchIndex()) : null;
+    return confirmed == null ? newAppendEntriesRequest(nextCall++, true) : brief(List.of(), confirmed, nextCall++);
+  }
+
+  private synchronized boolean mayBeBrief() {
+    return open.isAnswering() && lastComplete.elapsedTimeMs() < COMPLETE_EVERY_MILLIS
+        && !getLeaderState().isFollowerBootstrapping(getFollower());
+  }
+
+  /**
+   * A request without the commit indexes of all members, which a follower can handle in {@link FollowerAppends}. Null
+   * if the term has ended: what was read from the log may then be another leader's.
+   */
+  private @Nullable AppendEntriesRequestProto brief(List<LogEntryProto> entries, TermIndex previous, long call) {
+    AppendEntriesRequestProto request = AppendEntriesRequestProto.newBuilder()
+        .setServerRequest(head.toBuilder().setCallId(call))
+        .setLeaderTerm(term)
+        .setLeaderCommit(Math.min(getRaftLog().getLastCommittedIndex(), previous.getIndex() + entries.size()))
+        .setPreviousLog(TermIndexProto.newBuilder().setTerm(previous.getTerm()).setIndex(previous.getIndex()))
+        .addAllEntries(entries)
+        .build();
+    return getServer().getInfo().getCurrentTerm() == term ? request : null;
   }
 
   /**
@@ -185,7 +271,10 @@ final class PeerAppender extends LogAppenderBase {
       return null;
     }
     List<LogEntryProto> entries = entryReader.from(first);
-    return entries.isEmpty() ? null
+    if (entries.isEmpty()) {
+      return null;
+    }
+    return previous != null && mayBeBrief() ? brief(entries, previous, call)
         : getLeaderState().newAppendEntriesRequestProto(getFollower(), entries, previous, call);
   }
 
@@ -222,6 +311,10 @@ final class PeerAppender extends LogAppenderBase {
     int count = request.getEntriesCount();
     OpenRequest sent = OpenRequest.of(request);
     open.add(sent);
+    if (request.getCommitInfosCount() > 0) {
+      lastComplete = sent.at();
+    }
+    commitNotices.carried(Math.min(request.getLeaderCommit(), getFollower().getMatchIndex()));
     if (count > 0) {
       appenders.sent(this, sent.call(), request.getSerializedSize());
       getFollower().increaseNextIndex(request.getEntries(count - 1).getIndex() + 1);
@@ -257,10 +350,16 @@ final class PeerAppender extends LogAppenderBase {
     FollowerInfo follower = getFollower();
     switch (reply.getResult()) {
       case SUCCESS -> {
-        getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
+        follower.updateCommitIndex(reply.getFollowerCommit());
+        if (!FollowerAppends.isUnwatched(reply)) {
+          commitNotices.expedite();
+        }
         if (follower.updateMatchIndex(reply.getMatchIndex())) {
           follower.updateNextIndex(reply.getMatchIndex() + 1);
-          getLeaderState().onFollowerSuccessAppendEntries(follower);
+          if (getLeaderState().isFollowerBootstrapping(follower)
+              || !appenders.commits().confirmed(term, reply.getMatchIndex())) {
+            getLeaderState().onFollowerSuccessAppendEntries(follower);
+          }
         }
       }
       case INCONSISTENCY -> goBack(getNextIndexForInconsistency(sent.firstIndex().orElse(-1), reply.getNextIndex()));
@@ -273,7 +372,6 @@ final class PeerAppender extends LogAppenderBase {
       case UNRECOGNIZED -> LOG.warn("{}: received a response of a type unknown to this release", this);
     }
     ElectionGate.settle(getServer(), getLeaderState(), follower);
-    getLeaderState().onAppendEntriesReply(this, reply);
     appenders.replyReceived(this, reply);
     if (hasAppendEntries()) {
       notifyLogAppender();

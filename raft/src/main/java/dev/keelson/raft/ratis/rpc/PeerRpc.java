@@ -44,7 +44,6 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
-import org.apache.ratis.util.ProtoUtils;
 
 /** Ratis' messages on our links. Ratis makes {@link Type} by its class name. */
 public final class PeerRpc implements RaftServerRpc {
@@ -59,7 +58,8 @@ public final class PeerRpc implements RaftServerRpc {
   /** The dependencies that a replica provides. */
   public record Parts(
       Links links, PeerListener peerListener, List<SocketAddress> listen, Appenders appenders, FollowerSteps steps,
-      ApplyBacklog backlog, BlankMemberCheck blankMember, OldCopyCheck oldCopy, LogFiles files) {
+      FollowerAppends direct, ApplyBacklog backlog, BlankMemberCheck blankMember, OldCopyCheck oldCopy,
+      LogFiles files) {
     public static final String KEY = "keelson.parts";
   }
 
@@ -200,14 +200,20 @@ public final class PeerRpc implements RaftServerRpc {
   /** On the loop: entries are put into the log's queue, and the log's thread answers once they are on disk. */
   private CompletableFuture<Payload> append(RaftServer server, AppendEntriesRequestProto request, int bytes) {
     try {
-      RaftServer.Division self =
-          server.getDivision(ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()));
+      RaftServer.Division self = parts.appenders.division();
       boolean beat = request.getEntriesCount() == 0;
-      if (beat && !parts.oldCopy.isWhole(request, last(self))) {
-        throw new IOException("this member has lost some of its data");
+      CompletableFuture<AppendEntriesReplyProto> answer = parts.direct.append(request);
+      if (answer == null) {
+        if (beat && !parts.oldCopy.isWhole(request, last(self))) {
+          throw new IOException("this member has lost some of its data");
+        }
+        AppendEntriesRequestProto judged = ElectionGate.judge(server, request);
+        boolean replaces = !beat && request.getEntries(0).getIndex() < self.getRaftLog().getNextIndex();
+        answer = parts.steps.take(() -> server.appendEntriesAsync(judged));
+        if (replaces) {
+          parts.direct.pauseUntil(answer);
+        }
       }
-      AppendEntriesRequestProto judged = ElectionGate.judge(server, request);
-      CompletableFuture<AppendEntriesReplyProto> answer = parts.steps.take(() -> server.appendEntriesAsync(judged));
       return (beat ? answer : confirmed(self, request, bytes, answer)).thenApply(reply ->
           RaftMessages.payload(AppendConfirmations.withCommit(reply, self.getRaftLog().getLastCommittedIndex())));
     } catch (IOException refused) {
@@ -224,7 +230,8 @@ public final class PeerRpc implements RaftServerRpc {
       return answer; // no entry was taken in, and earlier ones are still to come
     }
     CompletableFuture<Void> space = parts.backlog.received(last, bytes, self.getRaftLog()::getLastCommittedIndex);
-    return confirmations.onDisk(answer).thenCompose(reply -> reply.getResult() == AppendResult.SUCCESS
+    CompletableFuture<AppendEntriesReplyProto> written = confirmations.onDisk(answer);
+    return space.isDone() ? written : written.thenCompose(reply -> reply.getResult() == AppendResult.SUCCESS
         ? space.thenApply(_ -> reply)
         : CompletableFuture.completedFuture(reply));
   }

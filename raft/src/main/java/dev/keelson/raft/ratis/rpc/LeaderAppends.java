@@ -1,0 +1,132 @@
+package dev.keelson.raft.ratis.rpc;
+
+import dev.keelson.raft.proposal.LeaderLog;
+import dev.keelson.raft.ratis.internal.RatisInternals;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The direct path on the leader: appends entries to Ratis' log and sends them, without the bookkeeping that Ratis does
+ * for its clients. {@link #append} runs on the replica's loop, all else on any thread.
+ */
+public final class LeaderAppends implements LeaderLog {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderAppends.class);
+  private static final Appending REFUSED = new Appending(false, CompletableFuture.completedFuture(null));
+  /** Its proposals are not sent again in this term. */
+  private static final Appending GIVEN_UP = new Appending(true, CompletableFuture.completedFuture(null));
+
+  private final Appenders appenders;
+  /** Ratis identifies an entry by client and call number when it applies it. */
+  private final ByteString client = ClientId.randomId().toByteString();
+  private final AtomicReference<@Nullable Started> started = new AtomicReference<>();
+  private final AtomicInteger transfers = new AtomicInteger();
+  private final Queue<Unapplied> unapplied = new ConcurrentLinkedQueue<>();
+  private long nextCall = 1;
+
+  private record Started(RatisInternals ratis, int entryBytesMax) {}
+
+  private record Unapplied(long index, CompletableFuture<Void> settled) {}
+
+  public LeaderAppends(Appenders appenders) {
+    this.appenders = appenders;
+  }
+
+  public void start(RatisInternals ratis) throws ReflectiveOperationException {
+    ratis.afterFlush(appenders.commits()::flushed);
+    var properties = ratis.division().getRaftServer().getProperties();
+    started.set(new Started(ratis, RaftServerConfigKeys.Log.Appender.bufferByteLimit(properties).getSizeInt()));
+  }
+
+  @Override
+  public Appending append(long term, byte[] commands) {
+    Started now = started.get();
+    try {
+      return now == null ? REFUSED : append(now, term, commands);
+    } catch (IllegalStateException closing) {
+      LOG.debug("failed to append an entry", closing); // Ratis closes its log without taking its lock
+      return GIVEN_UP;
+    }
+  }
+
+  private Appending append(Started now, long term, byte[] commands) {
+    RatisInternals ratis = now.ratis;
+    CompletableFuture<Void> settled = new CompletableFuture<>();
+    TermIndex previous;
+    LogEntryProto entry;
+    synchronized (ratis.division()) { // Ratis changes term, role and configuration under this lock
+      previous = leads(ratis, term) ? ratis.log().getLastEntryTermIndex() : null;
+      if (previous == null) {
+        return REFUSED;
+      }
+      entry = entry(term, previous.getIndex() + 1, commands);
+      if (entry.getSerializedSize() > now.entryBytesMax) { // only members of the first release forward so much
+        LOG.warn("dropped an entry of {} bytes; the limit is {}", entry.getSerializedSize(), now.entryBytesMax);
+        return GIVEN_UP;
+      }
+      unapplied.add(new Unapplied(entry.getIndex(), settled));
+      CompletableFuture<Long> _ = ratis.log().appendEntry(entry); // the state machine is notified of a failure
+      appenders.commits().appended(ratis, term, entry.getIndex());
+    }
+    appenders.appended(entry, previous); // while the log worker writes it
+    return new Appending(true, settled);
+  }
+
+  /** The applying thread has come to {@code index}. */
+  public void applied(long index) {
+    for (Unapplied first = unapplied.peek(); first != null && first.index <= index; first = unapplied.peek()) {
+      unapplied.remove(first);
+      first.settled.complete(null);
+    }
+  }
+
+  /** This member's role or term has changed, so its entries may never be applied. */
+  public void roleChanged() {
+    applied(Long.MAX_VALUE);
+  }
+
+  /** Refuses entries until a transfer of leadership has ended, so that the successor can catch up. */
+  public <T> CompletableFuture<T> during(Supplier<CompletableFuture<T>> transfer) {
+    transfers.incrementAndGet();
+    Started now = started.get();
+    if (now != null) {
+      synchronized (now.ratis.division()) {
+        appenders.commits().leaveToRatis(); // which waits for the successor's response
+      }
+    }
+    return CompletableFuture.completedFuture(transfer).thenCompose(Supplier::get)
+        .whenComplete((_, _) -> transfers.decrementAndGet());
+  }
+
+  private boolean leads(RatisInternals ratis, long term) {
+    DivisionInfo self = ratis.division().getInfo();
+    return self.getLifeCycleState() == LifeCycle.State.RUNNING && self.isLeaderReady()
+        && self.getCurrentTerm() == term && transfers.get() == 0 && ratis.log().isOpened();
+  }
+
+  private LogEntryProto entry(long term, long index, byte[] commands) {
+    return LogEntryProto.newBuilder()
+        .setTerm(term)
+        .setIndex(index)
+        .setStateMachineLogEntry(StateMachineLogEntryProto.newBuilder()
+            .setClientId(client)
+            .setCallId(nextCall++)
+            .setLogData(UnsafeByteOperations.unsafeWrap(commands)))
+        .build();
+  }
+}
