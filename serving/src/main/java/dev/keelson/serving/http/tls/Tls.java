@@ -4,6 +4,7 @@ import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.KeyManager;
@@ -39,6 +40,9 @@ public final class Tls implements TlsEngines {
       "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
       "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
 
+  /** Only code from C2 uses the CPU's instructions for AES. Without them, ChaCha20 is four times as fast. */
+  private static final boolean LACKS_C2 = System.getProperty("java.vm.info", "").contains("emulated-client");
+
   private final AtomicReference<SSLContext> context;
 
   private Tls(SSLContext context) {
@@ -67,6 +71,10 @@ public final class Tls implements TlsEngines {
   public SSLEngine engine() {
     var engine = serving(context.get());
     engine.setWantClientAuth(true);
+    if (LACKS_C2) {
+      engine.setEnabledCipherSuites(Arrays.stream(engine.getEnabledCipherSuites())
+          .sorted(Comparator.comparing(cipher -> !cipher.contains("CHACHA20"))).toArray(String[]::new));
+    }
     return engine;
   }
 

@@ -3,6 +3,7 @@ package dev.keelson.serving.http.tls;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.keelson.serving.grpc.CallMetrics;
 import dev.keelson.serving.http.Header;
@@ -13,6 +14,7 @@ import dev.keelson.serving.http.server.HttpServer;
 import dev.keelson.serving.http.server.HttpServerLimits;
 import dev.keelson.serving.http.server.ListenAddress;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -97,6 +99,17 @@ class TlsTest {
       var first = exchange(listener, context, protocol);
       var second = exchange(listener, context, protocol);
       assertEquals(first.getCreationTime(), second.getCreationTime(), "resumed");
+    }
+  }
+
+  /** Tests run with C1 only, as agents do. */
+  @ParameterizedTest
+  @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+  void a_server_without_c2_prefers_chacha20(String protocol) throws Exception {
+    assumeTrue(ManagementFactory.getRuntimeMXBean().getInputArguments().contains("-XX:TieredStopAtLevel=1"));
+    try (var listener = open(server.tls())) {
+      var cipher = exchange(listener, Keys.anonymous(server), protocol).getCipherSuite();
+      assertTrue(cipher.contains("CHACHA20"), cipher);
     }
   }
 
