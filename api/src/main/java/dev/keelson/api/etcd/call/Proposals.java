@@ -13,14 +13,24 @@ import java.util.concurrent.CompletableFuture;
 public final class Proposals {
   private final Replica replica;
   private final Duration timeout;
+  private final Duration grace;
   private final int requestBytesMax;
   private final RequestMetrics metrics;
 
   public Proposals(Replica replica, Duration timeout, int requestBytesMax, RequestMetrics metrics) {
+    this(replica, timeout, Duration.ZERO, requestBytesMax, metrics);
+  }
+
+  private Proposals(Replica replica, Duration timeout, Duration grace, int requestBytesMax, RequestMetrics metrics) {
     this.replica = replica;
     this.timeout = timeout;
+    this.grace = grace;
     this.requestBytesMax = requestBytesMax;
     this.metrics = metrics;
+  }
+
+  Proposals withGrace(Duration longer) {
+    return new Proposals(replica, timeout, longer, requestBytesMax, metrics);
   }
 
   /** For what a client asked: {@code requestBytes} is its message; etcd measures its log entry, a few bytes more. */
@@ -38,7 +48,7 @@ public final class Proposals {
 
   /** With refusals as values, for callers with other error messages. */
   public CompletableFuture<Reply> reply(Command command) {
-    return metrics.timed(command, () -> replica.propose(command, timeout));
+    return metrics.timed(command, () -> replica.propose(command, timeout, grace));
   }
 
   private static Reply accepted(Reply reply) {

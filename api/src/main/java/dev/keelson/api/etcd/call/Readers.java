@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.call;
 
 import dev.keelson.api.etcd.answer.EtcdError;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -24,7 +24,7 @@ public final class Readers implements Executor, AutoCloseable {
         count,
         0,
         TimeUnit.SECONDS,
-        new ArrayBlockingQueue<>(waitingMax),
+        new LinkedBlockingQueue<>(waitingMax), // takes no memory while it is empty
         Thread.ofPlatform().name(name + "-", 0).daemon().factory(),
         (_, _) -> {
           throw EtcdError.TOO_MANY_REQUESTS.exception();

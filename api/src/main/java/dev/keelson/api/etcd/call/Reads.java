@@ -15,14 +15,28 @@ import org.jspecify.annotations.Nullable;
 public final class Reads {
   private final Replica replica;
   private final Duration timeout;
+  private final Duration grace;
   private final Executor readers;
-  private final AtomicLong failed = new AtomicLong();
-  private final AtomicLong late = new AtomicLong();
+  private final AtomicLong failed;
+  private final AtomicLong late;
 
   public Reads(Replica replica, Duration timeout, Executor readers) {
+    this(replica, timeout, Duration.ZERO, readers, new AtomicLong(), new AtomicLong());
+  }
+
+  private Reads(
+      Replica replica, Duration timeout, Duration grace, Executor readers, AtomicLong failed, AtomicLong late) {
     this.replica = replica;
     this.timeout = timeout;
+    this.grace = grace;
     this.readers = readers;
+    this.failed = failed;
+    this.late = late;
+  }
+
+  /** Shares the threads and the counters. */
+  Reads withGrace(Duration longer) {
+    return new Reads(replica, timeout, longer, readers, failed, late);
   }
 
   /** Runs {@code read} once this member has everything that any member had acknowledged before the call. */
@@ -32,7 +46,7 @@ public final class Reads {
 
   /** Completes once this member has everything that any member had acknowledged before the call. */
   public CompletableFuture<Void> confirmed() {
-    return replica.readBarrier(timeout).whenComplete(this::count);
+    return replica.readBarrier(timeout, grace).whenComplete(this::count);
   }
 
   /** Runs {@code read} on what this member has now. */

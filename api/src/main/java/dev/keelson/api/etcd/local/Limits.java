@@ -1,5 +1,7 @@
 package dev.keelson.api.etcd.local;
 
+import java.time.Duration;
+
 /** The limits of in-process access, each with its reason. */
 final class Limits {
   /**
@@ -16,6 +18,13 @@ final class Limits {
 
   /** What a small request takes in the log beside key and value. */
   static final int REQUEST_OVERHEAD_BYTES = 64;
+
+  /**
+   * How much longer than etcd's clients a caller waits for a member that has a leader. A busy disk can stall for ten or
+   * twenty seconds, and kubectl does not retry. Together with the timeout, it stays below the 34 s that Kubernetes
+   * allows a write.
+   */
+  static final Duration GRACE = Duration.ofSeconds(25);
 
   private Limits() {}
 }

@@ -3,7 +3,9 @@ package dev.keelson.api.etcd.local;
 import dev.keelson.api.etcd.answer.Errors;
 import dev.keelson.api.etcd.backup.StoreState;
 import dev.keelson.api.etcd.call.Backend;
+import dev.keelson.api.etcd.call.Reads;
 import dev.keelson.api.etcd.kv.DeletionCheck;
+import dev.keelson.api.etcd.lease.Renewal;
 import dev.keelson.api.etcd.quota.Cost;
 import dev.keelson.api.etcd.quota.SpaceGuard;
 import dev.keelson.store.RangeAnswer;
@@ -36,18 +38,41 @@ import java.util.function.LongSupplier;
  */
 public final class LocalKv {
   private final Backend backend;
+  private final Reads probes;
   private final SpaceGuard space;
   private final DeletionCheck deletions;
   private final WatchHub hub;
   private final LongSupplier chance;
+  private final Optional<Compare> fence;
 
   /** @param chance random ids of leases; any thread */
   public LocalKv(Backend backend, SpaceGuard space, WatchHub hub, LongSupplier chance) {
-    this.backend = backend;
+    this.backend = backend.withGrace(Limits.GRACE);
+    this.probes = backend.reads();
     this.space = space;
-    this.deletions = new DeletionCheck(backend, space);
+    this.deletions = new DeletionCheck(this.backend, space);
     this.hub = hub;
     this.chance = chance;
+    this.fence = Optional.empty();
+  }
+
+  private LocalKv(LocalKv plain, Compare fence) {
+    this.backend = plain.backend;
+    this.probes = plain.probes;
+    this.space = plain.space;
+    this.deletions = plain.deletions;
+    this.hub = plain.hub;
+    this.chance = plain.chance;
+    this.fence = Optional.of(fence);
+  }
+
+  /** The same store, where {@link #put} and {@link #delete} also require that {@code key} is at {@code revision}. */
+  public LocalKv fencedBy(byte[] key, long revision) {
+    return new LocalKv(this, isAt(KeyRange.single(Bytes.wrap(key)), revision));
+  }
+
+  private static Compare isAt(KeyRange key, long revision) {
+    return new Compare(key, Compare.Target.MOD, Compare.Relation.EQUAL, revision, Bytes.EMPTY);
   }
 
   /** The whole state, for a backup. Unlike the other methods, this one waits for a majority, for a limited time. */
@@ -58,6 +83,11 @@ public final class LocalKv {
   /** The store's revision, at least that of whatever any member had acknowledged before the call. */
   public CompletableFuture<Long> revision() {
     return backend.reads().confirmed().thenApply(_ -> backend.store().revision());
+  }
+
+  /** For health checks: fails unless a linearizable read is possible within the timeout of etcd's clients. */
+  public CompletableFuture<Void> probe() {
+    return probes.confirmed();
   }
 
   /**
@@ -142,6 +172,14 @@ public final class LocalKv {
     return backend.proposals().submit(new Command.GrantLease(id, ttlSeconds)).thenApply(_ -> id);
   }
 
+  /** Renews the lease of a key. Gives false if the key is absent or has no lease. */
+  public CompletableFuture<Boolean> renew(byte[] key) {
+    return range(key, new byte[0], 1, 0).thenCompose(found -> {
+      long lease = found.rows().isEmpty() ? 0 : found.rows().getFirst().lease();
+      return lease == 0 ? CompletableFuture.completedFuture(false) : Renewal.of(backend, lease);
+    });
+  }
+
   /** Gives up history below {@code revision}. */
   public CompletableFuture<Void> compact(long revision) {
     return backend.proposals().submit(new Command.Compact(revision)).thenAccept(_ -> {});
@@ -168,10 +206,11 @@ public final class LocalKv {
       bytes += put.getKey().length + put.getValue().length;
     }
     KeyRange single = KeyRange.single(Bytes.wrap(key));
-    var guard = new Compare(single, Compare.Target.MOD, Compare.Relation.EQUAL, expectedRevision, Bytes.EMPTY);
+    var guard = isAt(single, expectedRevision);
+    var guards = fence.map(also -> List.of(guard, also)).orElseGet(() -> List.of(guard));
     var look = new Operation.Range(RangeQuery.all(single));
     return backend.proposals()
-        .submit(new Command.Txn(List.of(guard), changes, List.of(look)), bytes + Limits.REQUEST_OVERHEAD_BYTES)
+        .submit(new Command.Txn(guards, changes, List.of(look)), bytes + Limits.REQUEST_OVERHEAD_BYTES)
         .thenApply(reply -> swapped((Reply.Txn) reply));
   }
 

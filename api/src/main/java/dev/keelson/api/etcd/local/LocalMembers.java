@@ -5,8 +5,12 @@ import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.cluster.ClusterService;
 import dev.keelson.api.etcd.cluster.MemberChanges;
 import dev.keelson.api.etcd.cluster.Outcome;
+import dev.keelson.raft.MemberLoss;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * In-process access to the list of members, with the checks of etcd's Cluster service. Any thread; never waits.
@@ -45,6 +49,15 @@ public final class LocalMembers {
   /** Whether that is this member, or one to which it has a connection. */
   public boolean isConnected(long id) {
     return id == selfId() || backend.replica().connectedFor(id).isPresent();
+  }
+
+  /**
+   * Calls {@code listener} with the voters that this member has lost as the leader, soon and after each change: true
+   * for one that is down, false for one that hangs. The listener must not block.
+   */
+  public void onLost(Consumer<Map<Long, Boolean>> listener) {
+    backend.replica().onLostMembers(lost -> listener.accept(lost.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue() == MemberLoss.DOWN))));
   }
 
   /** Gives the new learner's id. {@code peerUrls} are valid and sorted. */

@@ -18,6 +18,10 @@ public final class LocalRow {
     return row.value().array();
   }
 
+  long lease() {
+    return row.lease();
+  }
+
   /** Of the change that made this version. */
   public long modRevision() {
     return row.modRevision();

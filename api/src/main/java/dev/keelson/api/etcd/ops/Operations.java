@@ -21,6 +21,7 @@ import dev.keelson.store.watch.WatchCounters;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** The pages of one member for operators: health, version, metrics. */
@@ -79,6 +80,11 @@ public final class Operations {
   public HttpHandler clientPages(Map<String, HttpHandler> apis, ClientSettings.Pages web) {
     return OpsHandler.forClients(
         checks, health, registry, backend, version, apis, web);
+  }
+
+  /** The page {@code /metrics}. */
+  public CompletableFuture<byte[]> metrics() {
+    return checks.page(registry);
   }
 
   /** What the URLs of {@code --listen-metrics-urls} answer. */

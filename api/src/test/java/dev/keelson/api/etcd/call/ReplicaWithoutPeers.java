@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd.call;
 
 import dev.keelson.raft.AppendFigures;
+import dev.keelson.raft.MemberLoss;
 import dev.keelson.raft.PeerFigures;
 import dev.keelson.raft.Replica;
 import dev.keelson.store.model.Member;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** What tests' replicas have in common: no connection to any other member. */
 public abstract class ReplicaWithoutPeers implements Replica {
@@ -41,6 +43,11 @@ public abstract class ReplicaWithoutPeers implements Replica {
   @Override
   public Optional<Duration> connectedFor(long memberId) {
     return Optional.empty();
+  }
+
+  @Override
+  public void onLostMembers(Consumer<Map<Long, MemberLoss>> listener) {
+    listener.accept(Map.of());
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /** A cluster of one without a log: applies at once, and leads as long as the test says so. */
@@ -24,6 +25,7 @@ public final class SingleReplica extends ReplicaWithoutPeers {
   private final Applier applier;
   private final LeaderQueries queries;
   private final List<Command> proposed = new ArrayList<>();
+  private final AtomicReference<Duration> lastGrace = new AtomicReference<>(Duration.ZERO);
   private long index;
   private boolean leads = true;
 
@@ -41,8 +43,14 @@ public final class SingleReplica extends ReplicaWithoutPeers {
     return proposed;
   }
 
+  /** Of the last proposal or read. */
+  public Duration lastGrace() {
+    return lastGrace.get();
+  }
+
   @Override
-  public CompletableFuture<Reply> propose(Command command, Duration timeout) {
+  public CompletableFuture<Reply> propose(Command command, Duration timeout, Duration grace) {
+    lastGrace.set(grace);
     return whileLeading(() -> {
       proposed.add(command);
       var at = new LogPosition(1, index++);
@@ -56,7 +64,8 @@ public final class SingleReplica extends ReplicaWithoutPeers {
   }
 
   @Override
-  public CompletableFuture<Void> readBarrier(Duration timeout) {
+  public CompletableFuture<Void> readBarrier(Duration timeout, Duration grace) {
+    lastGrace.set(grace);
     return whileLeading(() -> CompletableFuture.runAsync(() -> {}, Runnable::run));
   }
 

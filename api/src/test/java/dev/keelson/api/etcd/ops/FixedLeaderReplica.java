@@ -21,7 +21,7 @@ final class FixedLeaderReplica extends ReplicaWithoutPeers {
   }
 
   @Override
-  public CompletableFuture<Reply> propose(Command command, Duration timeout) {
+  public CompletableFuture<Reply> propose(Command command, Duration timeout, Duration grace) {
     return noLeader();
   }
 
@@ -31,7 +31,7 @@ final class FixedLeaderReplica extends ReplicaWithoutPeers {
   }
 
   @Override
-  public CompletableFuture<Void> readBarrier(Duration timeout) {
+  public CompletableFuture<Void> readBarrier(Duration timeout, Duration grace) {
     return leaderId == 0 ? noLeader() : CompletableFuture.completedFuture(null);
   }
 
