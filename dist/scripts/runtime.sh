@@ -22,7 +22,7 @@ providers=$(grep -c '^security\.provider\.[0-9]*=' "$security")
 echo "security.provider.$((providers + 1))=dev.keelson.gotext.SystemRoots" >>"$security"
 
 # Archives of the JDK's own classes, for starts without an AOT cache. They hold no machine code. The programs in bin/ use
-# compact object headers; the agent's DNS process does not.
+# compact object headers; the hub of a local cluster does not.
 for headers in + -; do
   "$runtime/bin/java" -Xshare:dump -Xms128m -Xmx128m -XX:+UseG1GC -XX:-UsePerfData \
     -XX:${headers}UseCompactObjectHeaders >/dev/null

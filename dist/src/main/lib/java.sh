@@ -7,6 +7,11 @@
 quick_to_settle='-XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800 -XX:LoopOptsCount=5
   -XX:-PartialPeelLoop -XX:LoopUnrollLimit=0 -XX:-UseLoopPredicate -XX:-UseProfiledLoopPredicate'
 
+# By default, Java deflates idle monitors four times a second, which is a tenth of an idle agent's CPU time. It also
+# relocates the AOT cache at each start, which gives every process a private copy; without that, they share its pages.
+# shellcheck disable=SC2034 # for the programs that read this
+at_rest='-XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=5000 -XX:ArchiveRelocationMode=0'
+
 # The release file gives a JDK's version without starting it (starting costs 40 ms).
 is_java_25() {
   [ -x "$1/bin/java" ] && [ -r "$1/release" ] && while IFS= read -r line; do

@@ -5,7 +5,7 @@
 #   train.sh --background  train only if a cache is missing or outdated, at the lowest priority and with less memory
 #   train.sh --stop        stop a training that runs
 #
-# A training runs an etcd member, and a control plane with a hollow node, on temporary data. Java writes each cache as its
+# A training runs three etcd members, and a control plane with a hollow node, on temporary data. Java writes each cache as its
 # process exits, and the cache is then renamed into place. So a training may be killed at any time, and a cluster may run
 # on the same machine.
 set -euo pipefail
@@ -25,29 +25,44 @@ die() {
 # has its own range, because a port that was found stays free until the program listens on it.
 free_port() {
   local port
-  while port=$(($1 + RANDOM % 2000)); do
+  while port=$(($1 + RANDOM % 500)); do
     (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null || break
   done
   echo "$port"
 }
 
-# start CACHE FIRST_PORT PROGRAM [ARGUMENT...]: starts a member and waits until it is ready. Sets pid and client.
-start() {
-  local cache=$1 log=$work/run/$1.log peer
-  client=http://127.0.0.1:$(free_port "$2")
-  peer=http://127.0.0.1:$(free_port $(($2 + 2000)))
-  shift 2
-  : >"$log"
-  KEELSON_AOT_TRAINING=$work/run/$cache.aot "$@" --name training --data-dir "$work/run/$cache" \
-    --listen-client-urls "$client" --advertise-client-urls "$client" \
-    --listen-peer-urls "$peer" --initial-advertise-peer-urls "$peer" --initial-cluster "training=$peer" >"$log" 2>&1 &
-  pid=$!
+# A member compiles in advance what was compiled in its training. So only code that requests run may reach C1, and not
+# the loops of a start. It has to reach C2 as well within a short training, however long the compiler's queue is.
+readonly profiling='-XX:Tier3InvocationThreshold=500 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3LoadFeedback=9999
+  -XX:Tier4InvocationThreshold=700 -XX:Tier4MinInvocationThreshold=700 -XX:Tier4LoadFeedback=9999
+  -XX:Tier3InvokeNotifyFreqLog=8 -XX:Tier3DelayOn=9999 -XX:TieredCompileTaskTimeout=3600000'
+
+# await_ready PID LOG TEXT
+await_ready() {
   local deadline=$((SECONDS + ready_seconds))
-  until grep -q "$ready" "$log"; do
-    kill -0 $pid 2>/dev/null || die "$1 exited before it was ready: $(tail -n 20 "$log")"
-    ((SECONDS < deadline)) || die "$1 was not ready after $ready_seconds s"
+  until grep -qs "$3" "$2"; do
+    kill -0 "$1" 2>/dev/null || die "a server exited before it was ready: $(tail -n 20 "$2")"
+    ((SECONDS < deadline)) || die "a server was not ready after $ready_seconds s: $(tail -n 20 "$2")"
     sleep 0.1
   done
+}
+
+# conclude CACHE PID: waits for a server's compiler, and lists the classes that it has initialized, for TrainedClasses.
+conclude() {
+  local deadline=$((SECONDS + ready_seconds))
+  # The cache knows only of compilations that have begun. C2's thread sleeps when its queue is empty.
+  while grep -qs '(C2 Compiler[^)]*) R' "/proc/$2"/task/*/stat && ((SECONDS < deadline)); do
+    sleep 0.5
+  done
+  # The names of generated classes contain a plus sign, and are left out.
+  sed -n "s/^[0-9]* Initializing '\([A-Za-z0-9_$/]*\)'.*/\1/p" "$1.init" | tr / . >"$1.classes"
+}
+
+# client CLASS ARGUMENT...: runs a class of dev.keelson.dist.training.
+client() {
+  "$java_home/bin/java" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
+    --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
+    -cp "$(printf %s: "$home"/lib/*.jar)" "dev.keelson.dist.training.$1" "${@:2}"
 }
 
 stop() {
@@ -59,9 +74,13 @@ stop() {
 publish() {
   local cache
   for cache; do
+    # Linux caches a file in the pieces in which it was written, up to 2 MB, and a process maps a piece as a whole.
+    dd if="$work/run/$cache.aot" of="$work/run/$cache.copy" bs=16k status=none
+    mv -f "$work/run/$cache".{copy,aot}
     chmod 644 "$work/run/$cache".aot{,.id}
     sync "$work/run/$cache.aot"
     rm -f "$home/lib/$cache.aot.id"
+    [[ ! -f $cache.classes ]] || install -m 644 "$cache.classes" "$home/lib/$cache.aot.classes"
     mv -f "$work/run/$cache".aot{,.id} "$home/lib"
   done
 }
@@ -82,15 +101,49 @@ get() (
   cat <&3 >/dev/null
 )
 
+# Starts three members, of which the first learns. It serves clients with and without TLS.
+# Sets pid, others, client (the first member's plain URL) and urls (all client URLs).
+start_members() {
+  local peers=() scheme=http number member listen tls
+  for number in 0 1 2 3; do
+    ((number != 1)) || scheme=https
+    urls+=("$scheme://127.0.0.1:$(free_port $((20000 + number * 500)))")
+    scheme=http
+    ((number == 3)) || peers+=("http://127.0.0.1:$(free_port $((22000 + number * 500)))")
+  done
+  client=${urls[0]}
+  for number in 0 1 2; do
+    listen=${urls[number + 1]}
+    tls=()
+    ((number > 0)) || listen=$client,$listen tls=(--auto-tls)
+    member=("$home/bin/etcd" --name "m$number" --data-dir "$work/run/m$number" "${tls[@]}"
+      --listen-client-urls "$listen" --advertise-client-urls "$listen"
+      --listen-peer-urls "${peers[number]}" --initial-advertise-peer-urls "${peers[number]}"
+      --initial-cluster "m0=${peers[0]},m1=${peers[1]},m2=${peers[2]}")
+    if ((number == 0)); then
+      KEELSON_JAVA_OPTS="${KEELSON_JAVA_OPTS:-} $profiling $quick_to_settle -Xlog:class+init:etcd.init:none:filecount=0" \
+        KEELSON_AOT_TRAINING=$work/run/etcd.aot "${member[@]}" >m0.log 2>&1 &
+      pid=$!
+    else
+      KEELSON_JAVA_OPTS=-XX:TieredStopAtLevel=1 "${member[@]}" >"m$number.log" 2>&1 &
+      others+=($!)
+    fi
+  done
+  await_ready "$pid" m0.log 'ready to serve client requests'
+}
+
 train_member() {
-  ready='ready to serve client requests'
-  start etcd 20000 "$home/bin/etcd"
+  local urls=() others=()
+  start_members
   export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=$client
 
+  # The server cancels the watch of an empty range. The first member also has a URL with TLS.
+  local pem=m0/fixtures/client
   learn etcdctl-keys "put a 1" "get a" "get --prefix a" "del b"
   learn etcdctl "put a 1" "put a 2 --prev-kv" "get a" "get --prefix a -w json" "get a -w fields" "del b" "get" \
     "get a --rev=99" "version" "get --help" "lease grant 60" "lease list" "member list -w table" "endpoint status" \
-    "endpoint health" "user add a:b" \
+    "endpoint health" "user add a:b" "lock l true" "watch b a" \
+    "endpoint status --cluster --cacert=$pem/cert.pem --cert=$pem/cert.pem --key=$pem/key.pem" \
     "ETCDCTL_API=2 --endpoints $client set /a 1" \
     "ETCDCTL_API=2 --endpoints $client -o json get /a" \
     "ETCDCTL_API=2 --endpoints $client ls -r /" \
@@ -107,30 +160,34 @@ train_member() {
   timeout 2 "$etcdctl" watch a --rev=1 || true
   for path in /health /metrics /version; do get "$client" $path || true; done
 
-  # Ten thousand puts, from which Java learns which code is hot and what it usually does. A later start compiles that first.
-  "$home/bin/etcdctl" check datascale --load=s &>/dev/null || true
-
-  stop $pid
+  client StoreRequests "${urls[@]}"
+  conclude etcd "$pid"
+  kill "$pid" "${others[@]}"
+  wait
   publish etcd
 }
 
 train_cluster() {
-  local secure hollow
+  local secure hollow peer
   echo 'bind-address: 127.0.0.1' >"$work/run/config.yaml"
   printf '%s,admin,1,"system:masters"\n' "$(</proc/sys/kernel/random/uuid)" >"$work/run/users"
   secure=$(free_port 28000)
-  ready='Serving securely'
-  start keelson 24000 "$home/bin/keelson" server --config "$work/run/config.yaml" --secure-port "$secure" \
-    --token-auth-file "$work/run/users" --cert-dir "$work/run/pki" --write-kubeconfig "$work/run/kubeconfig"
+  client=http://127.0.0.1:$(free_port 24000)
+  peer=http://127.0.0.1:$(free_port 26000)
+  KEELSON_AOT_TRAINING=$work/run/keelson.aot \
+    "$home/bin/keelson" server --config "$work/run/config.yaml" --secure-port "$secure" \
+    --token-auth-file "$work/run/users" --cert-dir "$work/run/pki" --write-kubeconfig "$work/run/kubeconfig" \
+    --name training --data-dir "$work/run/keelson" --listen-client-urls "$client" --advertise-client-urls "$client" \
+    --listen-peer-urls "$peer" --initial-advertise-peer-urls "$peer" --initial-cluster "training=$peer" >server.log 2>&1 &
+  pid=$!
+  await_ready $pid server.log 'Serving securely'
 
   # A node's agent does what hollow nodes do, and more, which that program loads when it is trained. An agent has to be small,
   # so it takes from its cache what it needs when it needs it, and not all at its start.
   KEELSON_JAVA_OPTS="${KEELSON_JAVA_OPTS:-} -XX:-AOTClassLinking" KEELSON_AOT_TRAINING=$work/run/agent.aot \
     "$home/bin/keelson" hollow --nodes=1 --kubeconfig "$work/run/kubeconfig" >"$work/run/hollow.log" 2>&1 &
   hollow=$!
-  "$java_home/bin/java" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
-    -cp "$(echo "$home"/lib/keelson-dist-*.jar)" dev.keelson.dist.training.ApiRequests \
-    "https://127.0.0.1:$secure" "$work/run/pki/ca.crt" "$work/run/users"
+  client ApiRequests "https://127.0.0.1:$secure" "$work/run/pki/ca.crt" "$work/run/users"
   # This cache has no profiles for the compiler, like those of etcdctl. The cluster's health does not matter.
   KEELSON_JAVA_OPTS="${KEELSON_JAVA_OPTS:-} -XX:-AOTRecordTraining" KEELSON_AOT_TRAINING=$work/run/command.aot \
     "$home/bin/keelson" status --kubeconfig "$work/run/kubeconfig" --timeout=5m >"$work/run/status.log" 2>&1 || true

@@ -8,6 +8,7 @@ import dev.keelson.api.etcd.grpcproxy.GrpcProxyCommand;
 import dev.keelson.api.etcd.proxy.GatewayCommand;
 import dev.keelson.discovery.NameCache;
 import dev.keelson.serving.log.Logs;
+import dev.keelson.serving.memory.Footprint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,9 +24,11 @@ public final class Main {
     NameCache.disable();
     try {
       if (args.length > 0 && args[0].equals("gateway")) {
+        Footprint.limit(Footprint.Profile.MEMBER);
         System.exit(gateway(List.of(args).subList(1, args.length)));
       }
       if (args.length > 0 && args[0].equals("grpc-proxy")) {
+        Footprint.limit(Footprint.Profile.MEMBER);
         System.exit(GrpcProxyCommand.run(List.of(args).subList(1, args.length), Main::announceProxy));
       }
       switch (Settings.read(List.of(args), System.getenv())) {
@@ -56,6 +59,7 @@ public final class Main {
     Logger logger = LoggerFactory.getLogger(Main.class);
     logger.atInfo().addKeyValue("args", withoutPasswords(arguments)).log("Running: ");
     settings.notices().forEach(logger::warn);
+    Footprint.limit(Footprint.Profile.MEMBER);
     new Program(settings).run();
   }
 

@@ -6,6 +6,7 @@ import dev.keelson.gotext.Causes;
 import dev.keelson.serving.http.server.ListenAddress;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.lifecycle.StopSignal;
+import dev.keelson.serving.lifecycle.TrainedClasses;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -63,6 +64,7 @@ final class Program {
       }
     }
     supervisor.ready();
+    TrainedClasses.initializeInBackground();
   }
 
   private static void announce(SocketAddress address, String what) {
@@ -98,9 +100,10 @@ final class Program {
     own(LOG.atInfo()).log("closing etcd server");
     Thread closing = Thread.ofPlatform().name("close").daemon().start(parts::close);
     try {
-      if (closing.join(STOP_MAX)) {
-        own(LOG.atInfo()).log("closed etcd server");
+      if (!closing.join(STOP_MAX)) {
+        LOG.info("exiting before all files are closed; acknowledged writes are on disk");
       }
+      own(LOG.atInfo()).log("closed etcd server"); // scripts wait for this line
       supervisor.ended();
     } catch (InterruptedException hurried) {
       Thread.currentThread().interrupt();

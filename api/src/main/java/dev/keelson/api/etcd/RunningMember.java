@@ -137,6 +137,11 @@ public final class RunningMember implements AutoCloseable {
     return server.routes();
   }
 
+  /** The page {@code /metrics}, for a program that serves it on a port of its own. Needs no quorum. */
+  public CompletableFuture<byte[]> metrics() {
+    return server.operations().metrics();
+  }
+
   /** Completes when the cluster has a leader and knows this member. */
   public CompletableFuture<Void> ready() {
     return server.ready();

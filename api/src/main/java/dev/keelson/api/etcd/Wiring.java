@@ -159,6 +159,7 @@ final class Wiring {
   }
 
   private void startReplication(Replicated all) throws IOException {
+    all.replica.reportWatchers(() -> all.hub.counters().watchers() + all.treeHub.watchers() > 0);
     all.replica.start();
     parts.add(all.replica);
     all.store.whenShrunk(all.replica::trimLog);
@@ -192,7 +193,7 @@ final class Wiring {
     parts.add(services).start();
     startCompaction(all.store, all.replica);
     CompletableFuture<Void> ready = publish(all.replica);
-    return new Server(server, services.local(), members, reports, format, routes,
+    return new Server(server, services.local(), members, reports, format, routes, operations,
         v2 instanceof V2Api api ? ready.thenRun(api::warnOfOpenKeys) : ready);
   }
 

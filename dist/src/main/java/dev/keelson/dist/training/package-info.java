@@ -1,8 +1,8 @@
 /**
- * Parts of a training run for the AOT caches (lib/train.sh): its Kubernetes requests, so that the machine needs no
- * curl, and the loading of classes that it does not run.
+ * Parts of a training run for the AOT caches (lib/train.sh): its requests to the store and the Kubernetes API, and the
+ * loading of classes that it does not run.
  *
- * <p>No shared state. Must not know: anything else of Keelson.
+ * <p>No shared state. Must not know: how the servers work.
  */
 @NullMarked
 package dev.keelson.dist.training;

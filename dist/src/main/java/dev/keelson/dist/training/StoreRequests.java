@@ -1,0 +1,127 @@
+package dev.keelson.dist.training;
+
+import com.google.protobuf.ByteString;
+import dev.keelson.api.proto.etcd.Compare;
+import dev.keelson.api.proto.etcd.KVGrpc;
+import dev.keelson.api.proto.etcd.MaintenanceGrpc;
+import dev.keelson.api.proto.etcd.MoveLeaderRequest;
+import dev.keelson.api.proto.etcd.PutRequest;
+import dev.keelson.api.proto.etcd.RangeRequest;
+import dev.keelson.api.proto.etcd.RequestOp;
+import dev.keelson.api.proto.etcd.StatusRequest;
+import dev.keelson.api.proto.etcd.TxnRequest;
+import dev.keelson.serving.http.tls.AnyCertificate;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
+import io.grpc.TlsChannelCredentials;
+import java.net.URI;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+/**
+ * Sends a cluster the frequent requests, from one client and from many, while the member in training is the leader and
+ * while it follows. Java optimizes for the branches that a profile has seen, and a profile ends when its method is
+ * compiled. So the cases alternate in short rounds.
+ */
+public final class StoreRequests {
+  private static final int ROUNDS = 12;
+  private static final int SINGLE_REQUESTS = 200;
+  private static final int CLIENTS = 60;
+  private static final int REQUESTS_PER_CLIENT = 12;
+  private static final int KEYS = 5_000;
+  private static final int VALUE_BYTES_MAX = 1_000;
+  private static final int TIMEOUT_SECONDS = 60;
+  private static final int FAILURES_MAX = 20;
+
+  private final List<ManagedChannel> channels;
+  private final SplittableRandom seeds = new SplittableRandom(1);
+  private final AtomicInteger failures = new AtomicInteger();
+
+  private StoreRequests(List<ManagedChannel> channels) {
+    this.channels = channels;
+  }
+
+  /** Arguments: the client URLs of the member in training, and then one of each other member. */
+  public static void main(String[] args) {
+    var requests = new StoreRequests(Stream.of(args).map(URI::create).map(StoreRequests::connect).toList());
+    for (int round = 0; round < ROUNDS; round++) {
+      requests.moveLeaderTo(round % 2 == 0 ? requests.channels.getFirst() : requests.channels.getLast());
+      requests.send(1, SINGLE_REQUESTS);
+      requests.send(CLIENTS, REQUESTS_PER_CLIENT);
+    }
+    requests.channels.forEach(ManagedChannel::shutdownNow);
+  }
+
+  private static ManagedChannel connect(URI url) {
+    var credentials = url.getScheme().equals("https")
+        ? TlsChannelCredentials.newBuilder().trustManager(new AnyCertificate()).build()
+        : InsecureChannelCredentials.create();
+    return Grpc.newChannelBuilderForAddress(url.getHost(), url.getPort(), credentials)
+        .directExecutor().disableRetry().proxyDetector(_ -> null).build();
+  }
+
+  private void moveLeaderTo(ManagedChannel target) {
+    attempt(() -> {
+      long id = maintenance(target).status(StatusRequest.getDefaultInstance()).getHeader().getMemberId();
+      for (var channel : channels) {
+        var status = maintenance(channel).status(StatusRequest.getDefaultInstance());
+        if (status.getLeader() != id && status.getLeader() == status.getHeader().getMemberId()) {
+          var _ = maintenance(channel).moveLeader(MoveLeaderRequest.newBuilder().setTargetID(id).build());
+        }
+      }
+    });
+  }
+
+  private static MaintenanceGrpc.MaintenanceBlockingStub maintenance(ManagedChannel channel) {
+    return MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+  }
+
+  private void send(int clients, int requestsEach) {
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int client = 0; client < clients; client++) {
+        var random = seeds.split();
+        threads.execute(() -> {
+          for (int sent = 0; sent < requestsEach; sent++) {
+            attempt(() -> sendOne(random));
+          }
+        });
+      }
+    }
+  }
+
+  private void sendOne(SplittableRandom random) {
+    var unlimited = KVGrpc.newBlockingStub(channels.get(random.nextInt(channels.size())));
+    var kv = random.nextBoolean() ? unlimited : unlimited.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    var key = ByteString.copyFromUtf8("/training/" + random.nextInt(KEYS));
+    var value = new byte[random.nextInt(VALUE_BYTES_MAX)];
+    random.nextBytes(value);
+    var put = PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(value)).build();
+    var get = RangeRequest.newBuilder().setKey(key).setSerializable(random.nextInt(4) == 0).build();
+    var _ = switch (random.nextInt(10)) {
+      case 0, 1 -> kv.range(get);
+      case 2 -> kv.txn(TxnRequest.newBuilder()
+          .addCompare(Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.MOD).setModRevision(0))
+          .addSuccess(RequestOp.newBuilder().setRequestPut(put))
+          .addFailure(RequestOp.newBuilder().setRequestRange(get)).build());
+      default -> kv.put(put);
+    };
+  }
+
+  /** On a busy machine, the cluster may lose its leader. A failed request only trains less. */
+  private void attempt(Runnable request) {
+    try {
+      if (failures.get() < FAILURES_MAX) {
+        request.run();
+      }
+    } catch (StatusRuntimeException failed) {
+      failures.incrementAndGet();
+      System.err.println("a request of the training failed: " + failed.getMessage());
+    }
+  }
+}
