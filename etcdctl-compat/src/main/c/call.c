@@ -1,6 +1,7 @@
 #include "quick.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* RFC 9113 §4.1 and §6. */
@@ -8,6 +9,12 @@ enum { DATA, HEADERS, RST_STREAM = 3, SETTINGS, PUSH_PROMISE, PING, GOAWAY, WIND
 enum { END_STREAM = 1, ACK = 1, END_HEADERS = 4, PADDED = 8, PRIORITY = 32 };
 enum { HEAD_BYTES = 9, FRAME_BYTES_MAX = 16384, WINDOW_BYTES_INITIAL = 65535, SETTING_BYTES = 6, PREFIX_BYTES = 5 };
 enum { SETTINGS_INITIAL_WINDOW_SIZE = 4 };
+/* With the other fields, it fits into one frame. */
+enum { TOKEN_BYTES_MAX = 8192 };
+/* As Java with the defaults of --keepalive-time and --keepalive-timeout. */
+enum { PING_PAUSE_MS = 10000, PING_TIMEOUT_MS = 6000 };
+/* The windows for receiving are renewed after this much. */
+enum { RENEWAL_BYTES = 1 << 20 };
 
 /* ---- sending ---- */
 
@@ -18,6 +25,9 @@ static int64_t stream_window = WINDOW_BYTES_INITIAL, connection_window = WINDOW_
 static int64_t initial_window = WINDOW_BYTES_INITIAL;
 
 static int call_stream = -1; /* 1 for the first call, 3 for the second */
+static char token[TOKEN_BYTES_MAX + 1];
+/* Gets the messages of a stream, and says whether to go on; NULL in a call with one answer. */
+static bool (*listener)(struct bytes message);
 
 /* What cannot be sent shows when the answer is read. */
 static void flush(void) {
@@ -40,23 +50,31 @@ static void add_frame(int type, int flags, int stream, const void *payload, size
   add(payload, length);
 }
 
-/* HPACK: a literal without a table, each length in one byte. */
+/* HPACK: a literal without a table. Only a token is too long for a length in one byte. */
 static size_t add_field(unsigned char *block, const char *name, const char *value) {
-  return (size_t)sprintf((char *)block, "%c%c%s%c%s", 0, (int)strlen(name), name, (int)strlen(value), value);
+  size_t at = (size_t)sprintf((char *)block, "%c%c%s", 0, (int)strlen(name), name), length = strlen(value);
+  if (length >= 0x7f) {
+    block[at++] = 0x7f;
+    for (length -= 0x7f; length >= 0x80; length >>= 7) {
+      block[at++] = (unsigned char)(length | 0x80);
+    }
+  }
+  return at + (size_t)sprintf((char *)block + at, "%c%s", (int)length, value);
 }
 
-static void add_headers(const char *path) {
-  unsigned char block[1024];
-  char timeout[24];
+static void add_headers(const char *method) {
+  unsigned char block[1024 + TOKEN_BYTES_MAX];
+  char path[64], timeout[24];
+  snprintf(path, sizeof path, "/etcdserverpb.%s", method);
   snprintf(timeout, sizeof timeout, "%lldm", (long long)line.timeout_ms);
   const char *const fields[][2] = {
       {":method", "POST"}, {":scheme", channel_scheme()}, {":path", path}, {":authority", channel_authority()},
       {"content-type", "application/grpc"}, {"user-agent", "keelson-etcdctl"}, {"te", "trailers"},
-      {"grpc-timeout", timeout},
+      {"grpc-timeout", listener == NULL ? timeout : ""}, {"hasleader", listener == NULL ? "" : "true"}, {"token", token},
   };
   size_t length = 0;
   for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
-    length += add_field(block + length, fields[i][0], fields[i][1]);
+    length += *fields[i][1] == 0 ? 0 : add_field(block + length, fields[i][0], fields[i][1]);
   }
   add_frame(HEADERS, END_HEADERS, call_stream, block, length);
 }
@@ -78,12 +96,6 @@ static size_t message_length, message_whole;
 /* How the call stands; failed means that Java has to look at the record. */
 static enum { OPEN, ENDED, FAILED } state;
 
-static void keep(const void *from, size_t length) {
-  size_t room = sizeof record.bytes - record.length;
-  memcpy(record.bytes + record.length, from, length < room ? length : room);
-  record.length += length < room ? length : room;
-}
-
 static bool read_frame(void) {
   if (!channel_read(frame.head, HEAD_BYTES)) {
     return false;
@@ -93,11 +105,11 @@ static bool read_frame(void) {
   frame.type = head[3];
   frame.flags = head[4];
   frame.stream = (head[5] & 0x7f) << 24 | head[6] << 16 | head[7] << 8 | head[8];
-  keep(head, HEAD_BYTES);
+  record(head, HEAD_BYTES);
   if (frame.length > FRAME_BYTES_MAX || !channel_read(frame.payload, frame.length)) {
     return false;
   }
-  keep(frame.payload, frame.length);
+  record(frame.payload, frame.length);
   return true;
 }
 
@@ -135,24 +147,58 @@ static bool take_content(struct bytes *content) {
   return true;
 }
 
-/* The one message of the answer, in as many pieces as it comes. */
-static bool take_data(struct bytes piece) {
-  while (piece.length > 0 && prefix_length < PREFIX_BYTES) {
-    prefix[prefix_length++] = *piece.at++;
-    piece.length--;
+/* Takes as much of a piece as belongs to the current message. */
+static bool take_message(struct bytes *piece) {
+  while (piece->length > 0 && prefix_length < PREFIX_BYTES) {
+    prefix[prefix_length++] = *piece->at++;
+    piece->length--;
     if (prefix_length == PREFIX_BYTES) {
       message_whole = (size_t)prefix[1] << 24 | (size_t)prefix[2] << 16 | (size_t)prefix[3] << 8 | prefix[4];
       message = message_whole <= INT32_MAX ? allocate(message_whole + 1) : NULL;
     }
   }
-  if (prefix[0] != 0 || message_whole > INT32_MAX || piece.length > message_whole - message_length) {
+  if (prefix[0] != 0 || message_whole > INT32_MAX) {
     return false;
   }
-  if (piece.length > 0) {
-    memcpy(message + message_length, piece.at, piece.length);
-    message_length += piece.length;
+  size_t length = piece->length < message_whole - message_length ? piece->length : message_whole - message_length;
+  if (length > 0) {
+    memcpy(message + message_length, piece->at, length);
+    message_length += length;
+    *piece = (struct bytes){piece->at + length, piece->length - length};
   }
   return true;
+}
+
+static bool has_message(void) {
+  return prefix_length == PREFIX_BYTES && message_length == message_whole;
+}
+
+static bool take_data(struct bytes piece) {
+  while (piece.length > 0) {
+    if (has_message() || !take_message(&piece)) { /* a second message is only expected of a stream */
+      return false;
+    }
+    if (listener != NULL && has_message()) {
+      if (!listener((struct bytes){message, message_whole})) {
+        return false;
+      }
+      free(message);
+      prefix_length = message_length = message_whole = 0;
+    }
+  }
+  return true;
+}
+
+/* A stream may carry more than the largest window. */
+static void renew_windows(void) {
+  static const unsigned char increment[] = {0, RENEWAL_BYTES >> 16, 0, 0};
+  static size_t taken;
+  taken += frame.length;
+  if (taken >= RENEWAL_BYTES) {
+    taken -= RENEWAL_BYTES;
+    add_frame(WINDOW_UPDATE, 0, 0, increment, sizeof increment);
+    add_frame(WINDOW_UPDATE, 0, call_stream, increment, sizeof increment);
+  }
 }
 
 /* HPACK's integers, as far as they are short enough for a header of ours. */
@@ -220,17 +266,15 @@ static void take_headers(void) {
   if (frame.stream != call_stream || !take_content(&block) || (frame.flags & END_HEADERS) == 0) {
     state = FAILED;
   } else if ((frame.flags & END_STREAM) != 0) {
-    bool whole = prefix_length == PREFIX_BYTES && message_length == message_whole;
-    state = whole && says_ok(block) ? ENDED : FAILED;
+    state = has_message() && says_ok(block) ? ENDED : FAILED;
   }
 }
 
-/* We send no PING, so none is an acknowledgement. */
 static void take_ping(void) {
-  if (frame.length == 8) {
-    add_frame(PING, ACK, 0, frame.payload, frame.length);
-  } else {
+  if (frame.length != 8) {
     state = FAILED;
+  } else if ((frame.flags & ACK) == 0) {
+    add_frame(PING, ACK, 0, frame.payload, frame.length);
   }
 }
 
@@ -239,15 +283,28 @@ static void take_window(void) {
     state = FAILED;
   } else if (frame.stream == 0) {
     connection_window += number_at(0) & INT32_MAX;
-  } else {
+  } else if (frame.stream == call_stream) {
     stream_window += number_at(0) & INT32_MAX;
   }
+}
+
+/* A stream may be silent for ever, but its server has to answer pings. The timer does not run while the listener prints. */
+static bool await_frame(void) {
+  bool silent = !channel_is_readable_within(PING_PAUSE_MS);
+  hand_over_after(PING_TIMEOUT_MS);
+  if (silent) {
+    add_frame(PING, 0, 0, (unsigned char[8]){0}, 8);
+    flush();
+  }
+  bool whole = read_frame();
+  hand_over_after(0);
+  return whole;
 }
 
 static void receive(void) {
   flush();
   struct bytes content;
-  if (!read_frame()) {
+  if (!(listener == NULL ? read_frame() : await_frame())) {
     state = FAILED;
     return;
   }
@@ -255,13 +312,16 @@ static void receive(void) {
     case DATA:
       state = frame.stream == call_stream && (frame.flags & END_STREAM) == 0 && take_content(&content) &&
           take_data(content) ? state : FAILED;
+      if (listener != NULL) {
+        renew_windows();
+      }
       break;
     case HEADERS: take_headers(); break;
     case SETTINGS: take_settings(); break;
     case PING: take_ping(); break;
     case WINDOW_UPDATE: take_window(); break;
     case GOAWAY: state = frame.length < 8 || (int)(number_at(0) & INT32_MAX) < call_stream ? FAILED : state; break;
-    case RST_STREAM:
+    case RST_STREAM: state = frame.stream % 2 == 1 && frame.stream < call_stream ? state : FAILED; break;
     case PUSH_PROMISE:
     case CONTINUATION: state = FAILED; break;
     default: break; /* RFC 9113 §4.1: frames of unknown types are ignored */
@@ -292,20 +352,33 @@ static int64_t least(int64_t one, int64_t other) {
   return one < other ? one : other;
 }
 
-/* False when it is not certain that all went well. */
-bool ask(const char *path, struct bytes request, struct bytes *answer) {
+bool use_token(struct bytes given) {
+  if (given.length == 0 || given.length > TOKEN_BYTES_MAX) {
+    return false;
+  }
+  for (size_t i = 0; i < given.length; i++) {
+    if (given.at[i] <= ' ' || given.at[i] > '~') {
+      return false;
+    }
+    token[i] = (char)given.at[i];
+  }
+  return true;
+}
+
+static void call(const char *method, struct bytes request) {
   call_stream += 2;
   stream_window = initial_window;
   prefix_length = message_length = message_whole = 0;
   state = OPEN;
-  add_headers(path);
+  add_headers(method);
   while (request.length > 0 && state == OPEN) {
     int64_t length = least(least(stream_window, connection_window), least((int64_t)request.length, FRAME_BYTES_MAX));
     if (length <= 0) {
       receive();
       continue;
     }
-    add_frame(DATA, (size_t)length == request.length ? END_STREAM : 0, call_stream, request.at, (size_t)length);
+    bool last = listener == NULL && (size_t)length == request.length;
+    add_frame(DATA, last ? END_STREAM : 0, call_stream, request.at, (size_t)length);
     request.at += length;
     request.length -= (size_t)length;
     stream_window -= length;
@@ -314,6 +387,17 @@ bool ask(const char *path, struct bytes request, struct bytes *answer) {
   while (state == OPEN) {
     receive();
   }
+}
+
+/* False when it is not certain that all went well. */
+bool ask(const char *method, struct bytes request, struct bytes *answer) {
+  call(method, request);
   *answer = (struct bytes){message, message_whole};
   return state == ENDED;
+}
+
+/* Returns when the stream has ended, for whatever reason, or the listener has had enough. */
+void follow(const char *method, struct bytes request, bool (*given)(struct bytes message)) {
+  listener = given;
+  call(method, request);
 }

@@ -5,6 +5,7 @@
 #include <netdb.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -83,6 +84,10 @@ const char *channel_scheme(void) {
 
 const char *channel_authority(void) {
   return address;
+}
+
+bool channel_is_readable_within(int millis) {
+  return (secure && tls_has_pending()) || poll(&(struct pollfd){.fd = connection, .events = POLLIN}, 1, millis) != 0;
 }
 
 bool channel_read(void *to, size_t length) {

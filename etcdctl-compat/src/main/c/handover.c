@@ -2,57 +2,46 @@
 #include "quick.h"
 
 #include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <sys/resource.h>
+#include <sys/signalfd.h>
 #include <sys/time.h>
 #include <unistd.h>
 
-/* The launcher, which this variable keeps from starting this program once more. */
-static char java_only[] = "KEELSON_QUICK=no";
-/* What has been received after the request was sent. Java takes that as the outcome, and does not send it again. */
-static char received[sizeof "KEELSON_ETCDCTL_RECEIVED=" + 2 * RECORD_BYTES_MAX] = "KEELSON_ETCDCTL_RECEIVED=";
-static char too_late[] = "KEELSON_ETCDCTL_RECEIVED=late";
+/* What Java has to know. This variable also keeps the launcher from starting this program once more. */
+static char notes[256] = "KEELSON_ETCDCTL_HANDOVER=java";
+static size_t lasting = sizeof "KEELSON_ETCDCTL_HANDOVER=java" - 1;
 
-struct record record;
+/* A file without a name, with what the server has sent. */
+static int record_file = -1;
+static size_t record_room;
 
 static char **launcher;
 static char **environment;
-static size_t variables;
-static volatile sig_atomic_t asked;
 
 /* Runs in the signal handler as well: nothing here may allocate. */
-static _Noreturn void start_java(char *outcome) {
-  struct itimerval none = {{0, 0}, {0, 0}};
+void hand_over(void) {
   sigset_t alarm;
-  setitimer(ITIMER_REAL, &none, NULL);
+  hand_over_after(0);
   signal(SIGALRM, SIG_DFL);
   signal(SIGPIPE, SIG_DFL);
+  if ((line.command & (LOCK | ELECT)) != 0) {
+    signal(SIGINT, SIG_DFL); /* a shell ignores it for background jobs; Go catches it even then, but Java does not */
+  }
   sigemptyset(&alarm);
   sigaddset(&alarm, SIGALRM);
   sigprocmask(SIG_UNBLOCK, &alarm, NULL);
-  environment[variables] = java_only;
-  environment[variables + 1] = outcome;
   execve(launcher[0], launcher, environment);
   static const char lost[] = "etcdctl: failed to run the launcher script to start Java\n";
   _exit(write(STDERR_FILENO, lost, sizeof lost - 1) < 0 ? 126 : 127);
 }
 
-void hand_over(void) {
-  if (!asked) {
-    start_java(NULL);
-  }
-  static const char digits[] = "0123456789abcdef";
-  char *end = received + strlen(received);
-  for (size_t i = 0; i < record.length; i++) {
-    *end++ = digits[record.bytes[i] >> 4];
-    *end++ = digits[record.bytes[i] & 0xf];
-  }
-  start_java(received);
-}
-
 static void out_of_time(int signal) {
   (void)signal;
-  start_java(asked ? too_late : NULL);
+  hand_over();
 }
 
 void hand_over_after(int64_t millis) {
@@ -60,25 +49,86 @@ void hand_over_after(int64_t millis) {
   setitimer(ITIMER_REAL, &once, NULL);
 }
 
+/* Without the timer, Java cannot get half a note. */
+void note_for_now(const char *text) {
+  hand_over_after(0);
+  snprintf(notes + lasting, sizeof notes - lasting, "%s", text);
+}
+
+void note(const char *text) {
+  note_for_now(text);
+  lasting = strlen(notes);
+}
+
+void note_call(const char *method) {
+  note(" call=");
+  note(method);
+}
+
+void record_up_to(size_t bytes) {
+  record_room = bytes;
+  if (record_file >= 0) {
+    return;
+  }
+  struct rlimit size = {RLIM_INFINITY, RLIM_INFINITY};
+  getrlimit(RLIMIT_FSIZE, &size); /* "ulimit -f" counts for this file too, and would kill us after the request */
+  if (size.rlim_cur != RLIM_INFINITY || (record_file = memfd_create("record", 0)) < 0) {
+    hand_over();
+  }
+  char text[32];
+  snprintf(text, sizeof text, " record=%d", record_file);
+  note(text);
+}
+
+/* To Java, a record that ends early is a connection that was lost. */
+void record(const void *from, size_t length) {
+  length = length < record_room ? length : record_room;
+  if (length > 0) {
+    record_room = write(record_file, from, length) == (ssize_t)length ? record_room - length : 0;
+  }
+}
+
+/*
+ * From now on SIGINT and SIGTERM stay pending, also in the launcher and while Java starts. Java reads them from its standard
+ * input, which is the only inherited descriptor that it can read without opening it again.
+ */
+void hold_signals(void) {
+  sigset_t held;
+  sigemptyset(&held);
+  sigaddset(&held, SIGINT);
+  sigaddset(&held, SIGTERM);
+  int signals = signalfd(-1, &held, SFD_CLOEXEC);
+  if (signals < 0 || dup2(signals, STDIN_FILENO) < 0) {
+    hand_over();
+  }
+  sigprocmask(SIG_BLOCK, &held, NULL);
+  note(" signals");
+}
+
 void *allocate(size_t length) {
   void *memory = malloc(length);
   if (memory == NULL) {
+    if (strstr(notes, " late") != NULL) {
+      note_for_now(""); /* the server has responded in time */
+    }
     hand_over();
   }
   return memory;
 }
 
 void prepare_handover(char **command) {
+  size_t count = 0;
   launcher = command;
-  while (environ[variables] != NULL) {
-    variables++;
+  while (environ[count] != NULL) {
+    count++;
   }
-  environment = malloc((variables + 3) * sizeof *environment);
+  environment = malloc((count + 2) * sizeof *environment);
   if (environment == NULL) {
     _exit(1);
   }
-  memcpy(environment, environ, variables * sizeof *environment);
-  environment[variables + 2] = NULL;
+  memcpy(environment, environ, count * sizeof *environment);
+  environment[count] = notes;
+  environment[count + 1] = NULL;
 }
 
 void catch_alarm(void) {
@@ -87,8 +137,4 @@ void catch_alarm(void) {
   signal(SIGALRM, out_of_time);
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, NULL); /* whoever started us may have blocked the alarm */
-}
-
-void never_repeat(void) {
-  asked = 1;
 }

@@ -4,10 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-struct line line = {.endpoints = "127.0.0.1:2379", .timeout_ms = 5000};
+struct line line = {.count_before_dashes = -1, .endpoints = "127.0.0.1:2379", .user = "", .password = "",
+    .new_password = "", .timeout_ms = 5000, .dial_ms = 2000, .ttl = 10, .interactive = true};
 
 static const char *const ORDERS[] = {"", "ASCEND", "DESCEND", NULL};
 static const char *const TARGETS[] = {"KEY", "VERSION", "CREATE", "MODIFY", "VALUE", NULL};
+static const char *const FORMATS[] = {"simple", "json", "table", "fields", "protobuf", NULL};
 static const char *const CONSISTENCIES[] = {"l", "s", NULL};
 
 enum kind { TEXT, TRUTH, NUMBER, HEXADECIMAL, DURATION, CHOICE };
@@ -26,31 +28,103 @@ static const struct flag {
     {"key", ANY, TEXT, &line.key, NULL},
     {"insecure-skip-tls-verify", ANY, TRUTH, &line.unverified, NULL},
     {"command-timeout", ANY, DURATION, &line.timeout_ms, NULL},
-    {"consistency", GET, CHOICE, &line.serializable, CONSISTENCIES},
-    {"from-key", GET | DEL, TRUTH, &line.from_key, NULL},
+    {"dial-timeout", ANY, DURATION, &line.dial_ms, NULL},
+    {"user", ANY, TEXT, &line.user, NULL},
+    {"password", ANY, TEXT, &line.password, NULL},
+    {"write-out", ANY, CHOICE, &line.format, FORMATS},
+    {"hex", ANY, TRUTH, &line.hex, NULL},
+    {"consistency", GET | MEMBERS, CHOICE, &line.serializable, CONSISTENCIES},
+    {"from-key", GET | DEL | PERMIT | FORBID, TRUTH, &line.from_key, NULL},
     {"keys-only", GET, TRUTH, &line.keys_only, NULL},
     {"limit", GET, NUMBER, &line.limit, NULL},
     {"order", GET, CHOICE, &line.order, ORDERS},
-    {"prefix", GET | DEL, TRUTH, &line.prefix, NULL},
+    {"prefix", GET | DEL | WATCH | PERMIT | FORBID, TRUTH, &line.prefix, NULL},
     {"print-value-only", GET, TRUTH, &line.values_only, NULL},
-    {"rev", GET, NUMBER, &line.revision, NULL},
+    {"rev", GET | WATCH, NUMBER, &line.revision, NULL},
     {"sort-by", GET, CHOICE, &line.target, TARGETS},
     {"ignore-lease", PUT, TRUTH, &line.ignore_lease, NULL},
     {"ignore-value", PUT, TRUTH, &line.ignore_value, NULL},
     {"lease", PUT, HEXADECIMAL, &line.lease, NULL},
-    {"prev-kv", PUT | DEL, TRUTH, &line.previous, NULL},
+    {"prev-kv", PUT | DEL | WATCH, TRUTH, &line.previous, NULL},
+    {"progress-notify", WATCH, TRUTH, &line.progress, NULL},
+    {"ttl", LOCK, NUMBER, &line.ttl, NULL},
+    {"listen", ELECT, TRUTH, &line.listen, NULL},
+    {"interactive", USER_ADD | PASSWD, TRUTH, &line.interactive, NULL},
+    {"new-user-password", USER_ADD, TEXT, &line.new_password, NULL},
+    {"no-password", USER_ADD, TRUTH, &line.no_password, NULL},
+    {"detail", USER_GET, TRUTH, &line.only_for_java, NULL},
+    {"once", RENEW, TRUTH, &line.only_for_java, NULL},
+    {"keys", TIME_TO_LIVE, TRUTH, &line.keys, NULL},
+    {"cluster", STATUS, TRUTH, &line.cluster, NULL},
 };
 enum { FLAGS_COUNT = sizeof FLAGS / sizeof *FLAGS };
 static bool given[FLAGS_COUNT];
 
+enum { VARIES = -1 };
+
+static const struct command_words {
+  const char *first, *second;
+  enum command command;
+  int count; /* of further words */
+  const char *method;
+} COMMANDS[] = {
+    {"get", NULL, GET, VARIES, "KV/Range"},
+    {"put", NULL, PUT, VARIES, "KV/Put"},
+    {"del", NULL, DEL, VARIES, "KV/DeleteRange"},
+    {"txn", NULL, TXN, 0, "KV/Txn"},
+    {"watch", NULL, WATCH, VARIES, "Watch/Watch"},
+    {"lock", NULL, LOCK, VARIES, "Lease/LeaseGrant"},
+    {"elect", NULL, ELECT, VARIES, "Lease/LeaseGrant"},
+    {"lease", "grant", GRANT, 1, "Lease/LeaseGrant"},
+    {"lease", "revoke", REVOKE, 1, "Lease/LeaseRevoke"},
+    {"lease", "keep-alive", RENEW, 1, "Lease/LeaseKeepAlive"},
+    {"lease", "timetolive", TIME_TO_LIVE, 1, "Lease/LeaseTimeToLive"},
+    {"lease", "list", NAMES, 0, "Lease/LeaseLeases"},
+    {"endpoint", "health", HEALTH, 0, "KV/Range"},
+    {"endpoint", "status", STATUS, 0, "Maintenance/Status"},
+    {"member", "list", MEMBERS, 0, "Cluster/MemberList"},
+    {"alarm", "list", NAMES, 0, "Maintenance/Alarm"},
+    {"auth", "enable", NAMES, 0, "Auth/AuthEnable"},
+    {"auth", "disable", NAMES, 0, "Auth/AuthDisable"},
+    {"auth", "status", NAMES, 0, "Auth/AuthStatus"},
+    {"user", "add", USER_ADD, 1, "Auth/UserAdd"},
+    {"user", "passwd", PASSWD, 1, "Auth/UserChangePassword"},
+    {"user", "get", USER_GET, 1, "Auth/UserGet"},
+    {"user", "list", NAMES, 0, "Auth/UserList"},
+    {"user", "delete", NAMES, 1, "Auth/UserDelete"},
+    {"user", "grant-role", NAMES, 2, "Auth/UserGrantRole"},
+    {"user", "revoke-role", NAMES, 2, "Auth/UserRevokeRole"},
+    {"role", "add", NAMES, 1, "Auth/RoleAdd"},
+    {"role", "get", NAMES, 1, "Auth/RoleGet"},
+    {"role", "list", NAMES, 0, "Auth/RoleList"},
+    {"role", "delete", NAMES, 1, "Auth/RoleDelete"},
+    {"role", "grant-permission", PERMIT, VARIES, "Auth/RoleGrantPermission"},
+    {"role", "revoke-permission", FORBID, VARIES, "Auth/RoleRevokePermission"},
+};
+static int expected_count;
+
+struct bytes text_bytes(const char *text) {
+  return (struct bytes){(const unsigned char *)text, strlen(text)};
+}
+
+bool is_plain_output(void) {
+  return line.format == 0 && !line.hex;
+}
+
 /* Only what every reader of numbers understands alike: digits, no sign, nothing that overflows. */
-static int64_t number(const char *text, int radix) {
-  size_t length = strspn(text, radix == 16 ? "0123456789abcdefABCDEF" : "0123456789");
-  if (length == 0 || text[length] != 0 || length > (radix == 16 ? 15 : 18) ||
-      (radix == 10 && length > 1 && text[0] == '0')) {
+int64_t number(struct bytes text, int radix) {
+  if (text.length == 0 || (radix == 10 && text.length > 1 && text.at[0] == '0')) {
     hand_over();
   }
-  return strtoll(text, NULL, radix);
+  int64_t value = 0;
+  for (size_t i = 0; i < text.length; i++) {
+    int digit = isdigit(text.at[i]) ? text.at[i] - '0' : isxdigit(text.at[i]) ? tolower(text.at[i]) - 'a' + 10 : radix;
+    if (digit >= radix || value > (INT64_MAX - digit) / radix) {
+      hand_over();
+    }
+    value = value * radix + digit;
+  }
+  return value;
 }
 
 static int64_t millis(const char *text) {
@@ -96,16 +170,15 @@ static void set(const struct flag *flag, const char *text) {
   int64_t *value = flag->value;
   switch (flag->kind) {
     case TRUTH: *value = truth(text); break;
-    case NUMBER: *value = number(text, 10); break;
-    case HEXADECIMAL: *value = number(text, 16); break;
+    case NUMBER: *value = number(text_bytes(text), 10); break;
+    case HEXADECIMAL: *value = number(text_bytes(text), 16); break;
     case DURATION: *value = millis(text); break;
     default: *value = choice(flag->choices, text);
   }
 }
 
 /* Returns how many further arguments belong to it. */
-static int read_flag(char **arguments) {
-  const char *name = arguments[0] + 2;
+static int read_flag(const char *name, const char *next) {
   size_t length = strcspn(name, "=");
   for (const struct flag *flag = FLAGS; flag < FLAGS + FLAGS_COUNT; flag++) {
     if (strlen(flag->name) != length || memcmp(flag->name, name, length) != 0) {
@@ -115,40 +188,42 @@ static int read_flag(char **arguments) {
       break;
     }
     bool follows = name[length] == 0 && flag->kind != TRUTH;
-    if (follows && arguments[1] == NULL) {
+    if (follows && next == NULL) {
       break;
     }
-    set(flag, follows ? arguments[1] : name[length] == '=' ? name + length + 1 : "true");
+    set(flag, follows ? next : name[length] == '=' ? name + length + 1 : "true");
     return follows;
   }
   hand_over();
 }
 
-static void add_word(const char *word) {
-  if (line.count == WORDS_MAX) {
+static int read_letter(const char *letter, const char *next) {
+  if (letter[0] == 'w' && letter[1] != 0) {
+    read_flag("write-out", letter + 1 + (letter[1] == '='));
+    return 0;
+  }
+  if (letter[1] != 0 || (letter[0] != 'w' && letter[0] != 'l')) {
     hand_over();
   }
-  line.words[line.count++] = (struct bytes){(const unsigned char *)word, strlen(word)};
+  return read_flag(letter[0] == 'w' ? "write-out" : "listen", next);
+}
+
+static void add_word(const char *word) {
+  if (line.count < WORDS_MAX) {
+    line.words[line.count] = text_bytes(word);
+  }
+  line.count++;
 }
 
 /* Returns how many further arguments belong to it. */
 static int read_command(char **arguments) {
-  static const struct {
-    const char *first, *second;
-    enum command command;
-  } commands[] = {
-      {"get", NULL, GET},
-      {"put", NULL, PUT},
-      {"del", NULL, DEL},
-      {"lease", "grant", GRANT},
-      {"endpoint", "health", HEALTH},
-  };
-  for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
-    const char *second = commands[i].second;
-    if (strcmp(arguments[0], commands[i].first) == 0 &&
-        (second == NULL || (arguments[1] != NULL && strcmp(arguments[1], second) == 0))) {
-      line.command = commands[i].command;
-      return second != NULL;
+  for (const struct command_words *known = COMMANDS; known < COMMANDS + sizeof COMMANDS / sizeof *COMMANDS; known++) {
+    if (strcmp(arguments[0], known->first) == 0 &&
+        (known->second == NULL || (arguments[1] != NULL && strcmp(arguments[1], known->second) == 0))) {
+      line.command = known->command;
+      line.method = known->method;
+      expected_count = known->count;
+      return known->second != NULL;
     }
   }
   hand_over();
@@ -180,24 +255,26 @@ static void read_variable(const char *variable) {
 extern char **environ;
 
 void read_line(int count, char **arguments) {
-  bool words_only = false;
   for (int i = 0; i < count; i++) {
     const char *argument = arguments[i];
-    if (words_only || argument[0] != '-' || argument[1] == 0) {
+    if (line.count_before_dashes >= 0 || argument[0] != '-' || argument[1] == 0) {
       if (line.command == 0) {
         i += read_command(arguments + i);
       } else {
         add_word(argument);
       }
     } else if (argument[1] != '-') {
-      hand_over();
+      i += read_letter(argument + 1, arguments[i + 1]);
     } else if (argument[2] != 0) {
-      i += read_flag(arguments + i);
+      i += read_flag(argument + 2, arguments[i + 1]);
     } else if (line.command == 0) {
       hand_over();
     } else {
-      words_only = true;
+      line.count_before_dashes = line.count;
     }
+  }
+  if (expected_count != VARIES && line.count != expected_count) {
+    hand_over();
   }
   for (char **variable = environ; *variable != NULL; variable++) {
     static const char prefix[] = "ETCDCTL_", api[] = "ETCDCTL_API=";

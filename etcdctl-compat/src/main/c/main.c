@@ -7,19 +7,46 @@
 #include <time.h>
 #include <unistd.h>
 
-/* How long a server may take until it has said hello. Java has more patience, and starts again from the beginning. */
-enum { HELLO_MS_MAX = 1000 };
+/* How long to wait for what Java can ask again. Java has more patience. */
+enum { PATIENCE_MS = 1000 };
+/* Enough for every failure of a command whose success is printed here. */
+enum { RECORD_BYTES_MAX = 48 << 10 };
 
-/* To the first endpoint that answers. */
+/* To the first endpoint that answers; but the status of one endpoint cannot be had from the next. */
 static bool reach(void) {
   for (const char *from = line.endpoints; from != NULL;) {
     const char *comma = strchr(from, ',');
     if (channel_open(from, comma == NULL ? strlen(from) : (size_t)(comma - from))) {
       return greet();
     }
-    from = comma == NULL ? NULL : comma + 1;
+    from = comma == NULL || line.command == STATUS ? NULL : comma + 1;
   }
   return false;
+}
+
+/* Returns only after a success. Java would send the request again. */
+struct bytes ask_repeatable(const char *method, struct bytes request) {
+  struct bytes answer;
+  hand_over_after(PATIENCE_MS);
+  if (!ask(method, request, &answer)) {
+    hand_over();
+  }
+  hand_over_after(0);
+  return answer;
+}
+
+/* Returns only after a success. Java would report any other outcome, and not send the request again. */
+static struct bytes ask_once(const char *method, struct bytes request) {
+  struct bytes answer;
+  note_call(method);
+  note_for_now(" late");
+  hand_over_after(line.timeout_ms);
+  bool succeeded = ask(method, request, &answer);
+  note_for_now("");
+  if (!succeeded) {
+    hand_over();
+  }
+  return answer;
 }
 
 static int64_t now_ns(void) {
@@ -42,11 +69,28 @@ static void report_health(int64_t took_ns) {
       seconds ? "s" : millis ? "ms" : "µs");
 }
 
-static bool is_free_of_alarms(void) {
-  static const unsigned char empty_message[5] = {0}; /* asks for all alarms */
-  struct bytes answer;
-  return ask("/etcdserverpb.Maintenance/Alarm", (struct bytes){empty_message, sizeof empty_message}, &answer) &&
-      has_only_header(answer);
+static void check_health(struct bytes request, int64_t begin_ns) {
+  static const unsigned char all_alarms[5] = {0}; /* an empty message */
+  if (!is_whole(ask_repeatable(line.method, request))) {
+    hand_over();
+  }
+  int64_t took_ns = now_ns() - begin_ns;
+  if (!has_only_header(ask_repeatable("Maintenance/Alarm", (struct bytes){all_alarms, sizeof all_alarms}))) {
+    hand_over();
+  }
+  report_health(took_ns);
+}
+
+static void run_unary(struct bytes request) {
+  bool printed_here = is_plain_output() && (line.command & (GET | PUT | DEL | GRANT)) != 0;
+  record_up_to(printed_here ? RECORD_BYTES_MAX : SIZE_MAX);
+  note(" unary");
+  struct bytes answer = ask_once(line.method, request);
+  if (!printed_here || !is_whole(answer)) {
+    hand_over();
+  }
+  channel_close();
+  print(answer);
 }
 
 int main(int count, char **arguments) {
@@ -60,30 +104,24 @@ int main(int count, char **arguments) {
     }
   }
   read_line(count - 2, arguments + 2);
-  const char *path;
-  struct bytes message = request(&path), answer;
+  struct bytes login = login_request(), message = request();
+  record_up_to(SIZE_MAX);
   catch_alarm();
   int64_t begin_ns = now_ns();
-  hand_over_after(HELLO_MS_MAX);
+  hand_over_after(line.dial_ms < PATIENCE_MS ? line.dial_ms : PATIENCE_MS);
   if (!reach()) {
     hand_over();
   }
-  hand_over_after(line.command == HEALTH ? HELLO_MS_MAX : line.timeout_ms);
-  if (line.command != HEALTH) { /* that read may be made again, and its answer may be longer than the record */
-    never_repeat();
-  }
-  if (!ask(path, message, &answer) || !is_whole(answer)) {
+  if (login.length > 0 && !use_token(find_field(ask_once("Auth/Authenticate", login), 2).content)) {
     hand_over();
   }
-  int64_t took_ns = now_ns() - begin_ns;
-  if (line.command == HEALTH && !is_free_of_alarms()) {
-    hand_over();
+  switch (line.command) {
+    case HEALTH: check_health(message, begin_ns); channel_close(); break;
+    case WATCH: watch(message); hand_over();
+    case LOCK:
+    case ELECT: stand_in_line(ask_repeatable(line.method, message)); hand_over();
+    case RENEW: ask_repeatable(line.method, message); hand_over(); /* so that the lease lasts until Java renews it */
+    default: run_unary(message);
   }
-  hand_over_after(0);
-  if (line.command == HEALTH) {
-    report_health(took_ns);
-  }
-  channel_close();
-  print(answer);
   return 0;
 }

@@ -26,6 +26,7 @@ static void (*X509_VERIFY_PARAM_set_hostflags)(void *parameters, unsigned flags)
 static int (*SSL_set_fd)(SSL *ssl, int socket);
 static int (*SSL_connect)(SSL *ssl);
 static void (*SSL_get0_alpn_selected)(const SSL *ssl, const unsigned char **protocol, unsigned *length);
+static int (*SSL_has_pending)(const SSL *ssl);
 static int (*SSL_read)(SSL *ssl, void *to, int length);
 static int (*SSL_write)(SSL *ssl, const void *from, int length);
 static int (*SSL_shutdown)(SSL *ssl);
@@ -52,6 +53,7 @@ static bool load(void) {
       FUNCTION(X509_VERIFY_PARAM_set1_host), FUNCTION(X509_VERIFY_PARAM_set1_ip_asc),
       FUNCTION(X509_VERIFY_PARAM_set_hostflags), FUNCTION(SSL_set_fd), FUNCTION(SSL_connect),
       FUNCTION(SSL_get0_alpn_selected), FUNCTION(SSL_read), FUNCTION(SSL_write), FUNCTION(SSL_shutdown),
+      FUNCTION(SSL_has_pending),
   };
   void *library = dlopen("libssl.so.3", RTLD_NOW);
   for (size_t i = 0; i < sizeof functions / sizeof *functions; i++) {
@@ -112,6 +114,10 @@ bool tls_open(int socket, const char *host) {
 
 static int piece(size_t length) {
   return length < INT_MAX ? (int)length : INT_MAX;
+}
+
+bool tls_has_pending(void) {
+  return SSL_has_pending(ssl) == 1;
 }
 
 bool tls_read(void *to, size_t length) {

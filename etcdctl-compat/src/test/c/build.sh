@@ -14,11 +14,12 @@ ld -r -o "$out/program.o" "$out"/*.part.o
 # The program's variables get sections of their own, which the fuzzer resets before each input.
 changes=(--rename-section .data=program_data --rename-section .bss=program_bss)
 aliases=()
-for name in main malloc execve _exit getaddrinfo connect recv send read write mmap fwrite fprintf clock_gettime; do
+for name in main malloc free execve _exit getaddrinfo connect poll recv send read write mmap fwrite fprintf \
+  clock_gettime; do
   changes+=(--redefine-sym "$name=mock_$name")
 done
 for name in socket setsockopt freeaddrinfo close fcntl memfd_create lseek dup2 fflush dlopen setitimer signal \
-  sigprocmask; do
+  sigprocmask signalfd getrlimit isatty; do
   changes+=(--redefine-sym "$name=mock_$name")
   aliases+=("-Wl,--defsym=mock_$name=mock_zero")
 done

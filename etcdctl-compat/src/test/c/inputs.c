@@ -49,7 +49,8 @@ static size_t some_length(void) {
 static const char *const VALUES[] = {"", "a", "0", "1", "60", "007", "-1", "true", "false", "5s", "9999m", "1ms", "l",
     "s", "ASCEND", "DESCEND", "KEY", "VALUE", "694d", "999999999999999999", "9223372036854775808", "\xff\xff", "a\xff",
     "--", "-", "member.test:2379", "http://member.test:1,member.test:2", "https://[::1]:2379", "[]:1", ":", ",",
-    "member.test:65535", "member.test:67915", "http://", "unix://socket:1"};
+    "member.test:65535", "member.test:67915", "http://", "unix://socket:1", "ann:secret", "json", "read",
+    "7fffffffffffffff", "8000000000000000"};
 
 static void add_value(struct part *to) {
   if (below(10) == 0) {
@@ -63,7 +64,15 @@ static void add_value(struct part *to) {
 static void add_flag(struct part *to) {
   static const char *const flags[] = {"endpoints", "cacert", "cert", "key", "insecure-skip-tls-verify",
       "command-timeout", "consistency", "from-key", "keys-only", "limit", "order", "prefix", "print-value-only", "rev",
-      "sort-by", "ignore-lease", "ignore-value", "lease", "prev-kv", "unknown", ""};
+      "sort-by", "ignore-lease", "ignore-value", "lease", "prev-kv", "dial-timeout", "user", "password", "write-out",
+      "hex", "progress-notify", "ttl", "listen", "interactive", "new-user-password", "no-password", "cluster", "unknown",
+      ""};
+  static const char *const whole[] = {"-w", "-wjson", "-l", "--user=ann:secret", "--interactive=false", "--prefix"};
+  if (below(3) == 0) {
+    add_text(to, ONE_OF(whole));
+    add_byte(to, 0);
+    return;
+  }
   add_text(to, "--");
   add_text(to, ONE_OF(flags));
   size_t form = below(3);
@@ -74,7 +83,9 @@ static void add_flag(struct part *to) {
 }
 
 static void generate_arguments(struct part *to) {
-  static const char *const commands[][2] = {{"get"}, {"put"}, {"del"}, {"lease", "grant"}, {"endpoint", "health"}};
+  static const char *const commands[][2] = {{"get"}, {"put"}, {"del"}, {"lease", "grant"}, {"endpoint", "health"},
+      {"txn"}, {"watch"}, {"lock"}, {"elect"}, {"lease", "keep-alive"}, {"endpoint", "status"}, {"user", "add"},
+      {"user", "passwd"}, {"user", "grant-role"}, {"role", "grant-permission"}, {"role", "revoke-permission"}};
   if (below(8) == 0) {
     add_flag(to);
   }
@@ -82,7 +93,7 @@ static void generate_arguments(struct part *to) {
   for (int i = 0; i < 2 && command[i] != NULL; i++) {
     add(to, command[i], strlen(command[i]) + 1);
   }
-  for (size_t words = below(4) == 0 ? below(4) : 1; words > 0; words--) {
+  for (size_t words = below(2) == 0 ? below(6) : 1; words > 0; words--) {
     add_value(to);
   }
   while (below(3) == 0) {
@@ -96,6 +107,17 @@ static void generate_variables(struct part *to) {
   while (below(4) == 0) {
     add_text(to, ONE_OF(names));
     add_value(to);
+  }
+}
+
+static void generate_transaction(struct part *to) {
+  static const char *const compares[] = {"value(\"a\") = \"1\"\n", "mod(\"a\") > \"0\"\n", "c(\"\") != \"12\"\n"};
+  static const char *const operations[] = {"put a 1\n", "put \"a b\" \"c\"\n", "get a\n", "del a b\n"};
+  for (int block = 0; block < 3; block++) {
+    while (below(2) == 0) {
+      add_text(to, block == 0 ? ONE_OF(compares) : ONE_OF(operations));
+    }
+    add_text(to, "\n");
   }
 }
 
@@ -155,15 +177,39 @@ static void add_other_frames(struct part *to) {
   }
 }
 
+static void add_message(struct part *to) {
+  static const char *const known[] = {
+      "\x0a\x02\x18\x05\x18\x01", /* a watch is created */
+      "\x0a\x02\x18\x06\x5a\x11\x08\x01\x12\x08\x0a\x01k\x18\x06\x2a\x01v\x1a\x03\x0a\x01k", /* an event */
+      "\x10\x07\x18\x3c", /* lease 7 */
+      "\x10\x01\x1a\x09\x0a\x07\x12\x05\x0a\x03" "a/7", /* the key of that lease is the oldest */
+      "\x12\x05token"};
+  static struct part message;
+  message.length = 0;
+  if (below(3) == 0) {
+    add_text(&message, ONE_OF(known));
+  } else if (below(20) == 0) { /* a token */
+    size_t length = some_length();
+    add_byte(&message, 0x12);
+    add_varint(&message, length);
+    add_filler(&message, length);
+  } else {
+    add_protobuf(&message, false);
+  }
+  for (int i = 0; i < 5; i++) {
+    add_byte(to, message.length >> (32 - 8 * i));
+  }
+  add(to, message.bytes, message.length);
+}
+
 static void generate_response(struct part *to, size_t stream) {
   static const char *const fields[] = {"\x10\x0bgrpc-status\x01" "0", "\x40\x88\x9a\xca\xc8\xb2\x12\x34\xda\x8f\x81\x07",
       "\x10\x0bgrpc-status\x01" "5", "\x88", "\x3f\xe1\x1f", "\x0f\x10\x01x", "\xff\xff\xff\xff\x7f"};
   static struct part message, trailers;
-  message.length = 5;
-  add_protobuf(&message, false);
-  for (int i = 0; i < 5; i++) {
-    message.bytes[i] = (unsigned char)((message.length - 5) >> (32 - 8 * i));
-  }
+  message.length = 0;
+  do {
+    add_message(&message);
+  } while (below(8) == 0); /* a watch gets several */
   trailers.length = 0;
   while (below(4) == 0) {
     add_text(&trailers, ONE_OF(fields));
@@ -187,16 +233,20 @@ void generate(struct input *input) {
   }
   generate_arguments(&input->parts[ARGUMENTS]);
   generate_variables(&input->parts[VARIABLES]);
-  add_filler(&input->parts[STANDARD_INPUT], below(20) == 0 ? PART_BYTES_MAX : some_length());
-  generate_response(&input->parts[RESPONSE], 1);
   if (below(3) == 0) {
-    generate_response(&input->parts[RESPONSE], 3); /* endpoint health also asks for the alarms */
+    generate_transaction(&input->parts[STANDARD_INPUT]);
+  } else {
+    add_filler(&input->parts[STANDARD_INPUT], below(20) == 0 ? PART_BYTES_MAX : some_length());
+  }
+  generate_response(&input->parts[RESPONSE], 1);
+  for (size_t stream = 3; stream <= 5 && below(2) == 0; stream += 2) { /* a login, and up to two requests */
+    generate_response(&input->parts[RESPONSE], stream);
   }
   input->conditions = (uint32_t)below(UINT32_MAX);
 }
 
 void mutate(struct input *input) {
-  static const int parts[] = {ARGUMENTS, ARGUMENTS, VARIABLES, RESPONSE, RESPONSE, RESPONSE};
+  static const int parts[] = {ARGUMENTS, ARGUMENTS, VARIABLES, STANDARD_INPUT, RESPONSE, RESPONSE, RESPONSE};
   static const unsigned char edges[] = {0, 1, 0x3f, 0x40, 0x7f, 0x80, 0xff, '=', '-', ':', ',', '9'};
   struct part *part = &input->parts[ONE_OF(parts)];
   if (part->length == 0) {

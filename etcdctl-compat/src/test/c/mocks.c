@@ -3,6 +3,7 @@
  * socket and no file, looks up no name and starts no process.
  */
 #define _GNU_SOURCE
+#include "../../main/c/quick.h"
 #include "fuzz.h"
 
 #include <netdb.h>
@@ -30,7 +31,6 @@ static void *allocations[2 * PART_BYTES_MAX];
 static unsigned char sent[8 * PART_BYTES_MAX], printed[2 * PART_BYTES_MAX];
 static struct progress {
   size_t allocations, received, read, sent, printed, clock_reads;
-  bool health;
   enum outcome outcome;
 } now;
 
@@ -41,6 +41,16 @@ static bool fails(uint32_t failure) {
 
 void *mock_malloc(size_t length) {
   return length > ALLOCATION_BYTES_MAX ? NULL : (allocations[now.allocations++] = malloc(length));
+}
+
+void mock_free(void *memory) {
+  for (size_t i = now.allocations; i-- > 0;) {
+    if (allocations[i] == memory) {
+      allocations[i] = allocations[--now.allocations];
+      break;
+    }
+  }
+  free(memory);
 }
 
 /* Each text is an allocation of its own, so that AddressSanitizer sees a read past its end. */
@@ -62,18 +72,34 @@ static size_t frame_length(const unsigned char *head) {
   return (size_t)head[0] << 16 | (size_t)head[1] << 8 | head[2];
 }
 
+/* The requests that were sent, in the form of the notes for Java. */
+static char calls[256];
+/* How much of that ends with the last request that must not be sent again. */
+static size_t calls_to_note;
+
 /* Checks the frames that the program has sent. Returns whether they include a request. */
 static bool check_sent(void) {
-  bool request = false;
-  size_t at = PREFACE_BYTES;
+  static const char package[] = "/etcdserverpb.";
+  size_t at = PREFACE_BYTES, requests = 0, length = 0;
+  calls[0] = 0;
+  calls_to_note = 0;
   for (; at < now.sent; at += HEAD_BYTES + frame_length(sent + at)) {
     REQUIRE(frame_length(sent + at) <= FRAME_BYTES_MAX, "no frame is too long");
     REQUIRE(sent[at + 3] != PING || frame_length(sent + at) == 8, "a PING has 8 bytes");
-    REQUIRE(sent[at + 3] != HEADERS || !request || now.health, "only endpoint health sends a second request");
-    request |= sent[at + 3] == HEADERS;
+    if (sent[at + 3] == HEADERS) {
+      const char *path = memmem(sent + at, HEAD_BYTES + frame_length(sent + at), package, strlen(package));
+      REQUIRE(path != NULL, "a request has a path");
+      bool login = strcmp(path + strlen(package), "Auth/Authenticate") == 0;
+      REQUIRE(!login || length == 0, "the login comes first");
+      requests += !login;
+      REQUIRE(requests <= ((line.command & (HEALTH | LOCK | ELECT)) != 0 ? 2U : 1U),
+          "only endpoint health, lock and elect send a second request");
+      length += (size_t)sprintf(calls + length, " call=%s", path + strlen(package));
+      calls_to_note = (line.command & (HEALTH | LOCK | ELECT | WATCH | RENEW)) == 0 ? length : calls_to_note;
+    }
   }
   REQUIRE(now.sent == 0 || at == now.sent, "frames are sent whole");
-  return request;
+  return requests > 0;
 }
 
 /* The program may report success only for a response that has the form of one. */
@@ -100,13 +126,22 @@ int mock_execve(const char *path, char **arguments, char **variables) {
   while (variables[count] != NULL) {
     count++;
   }
-  static const char name[] = "KEELSON_ETCDCTL_RECEIVED=";
-  bool recorded = strncmp(variables[count - 1], name, sizeof name - 1) == 0;
-  REQUIRE(now.printed == 0, "nothing is printed before Java takes over");
-  REQUIRE(!recorded || strlen(variables[count - 1]) < 128 << 10, "the record fits into a variable");
-  bool request = check_sent();
-  REQUIRE(!request || recorded || now.health, "Java is told that the request was sent");
-  end(recorded ? HANDED_OVER_AFTER_REQUEST : HANDED_OVER);
+  static const char name[] = "KEELSON_ETCDCTL_HANDOVER=";
+  const char *notes = variables[count - 1];
+  REQUIRE(strncmp(notes, name, sizeof name - 1) == 0, "the launcher does not start the program again");
+  char noted[sizeof calls] = "";
+  for (const char *call = notes; (call = strstr(call, " call=")) != NULL; call++) {
+    strncat(noted, call, 1 + strcspn(call + 1, " "));
+  }
+  check_sent();
+  REQUIRE(strlen(noted) >= calls_to_note, "Java is told that the request was sent");
+  REQUIRE(strncmp(noted, calls, strlen(noted)) == 0, "Java is told only of requests that were sent, in their order");
+  REQUIRE(strstr(notes, " late") == NULL, "only the timer makes a response late");
+  bool continues = strstr(notes, " printed") != NULL || strstr(notes, " revision=") != NULL;
+  REQUIRE(now.printed == 0 || continues, "nothing is printed that Java prints again");
+  REQUIRE(strstr(calls, "KV/Txn") == NULL || line.command == TXN || strstr(notes, " signals") != NULL,
+      "signals are held before there is a key to release");
+  end(*noted != 0 ? HANDED_OVER_AFTER_REQUEST : HANDED_OVER);
 }
 
 void mock__exit(int code) {
@@ -124,6 +159,10 @@ int mock_getaddrinfo(const char *host, const char *port, const struct addrinfo *
 
 int mock_connect(void) {
   return fails(1) ? -1 : 0;
+}
+
+int mock_poll(void) {
+  return !fails(6);
 }
 
 static ssize_t take(const struct part *from, size_t *taken, void *to, size_t length) {
@@ -216,7 +255,6 @@ enum outcome run(const struct input *given) {
   static int count, variables;
   input = given;
   now = (struct progress){0};
-  now.health = memmem(input->parts[ARGUMENTS].bytes, input->parts[ARGUMENTS].length, "endpoint\0health", 16) != NULL;
   reset_variables();
   arguments = texts(&input->parts[ARGUMENTS], 2, &count);
   arguments[0] = arguments[1] = name;

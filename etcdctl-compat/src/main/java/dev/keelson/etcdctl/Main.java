@@ -15,10 +15,8 @@ public final class Main {
     var terminal = Terminal.ofThisProcess();
     var code = run(Started.arguments(arguments), terminal);
     terminal.flush();
-    // Java ends by itself, since only daemons are left; its exit() wakes a logger first, which takes 3 ms.
-    if (code != ExitCode.SUCCESS) {
-      System.exit(code);
-    }
+    // exit() would wake a logger first, which takes 3 ms, and wait for the shutdown hook of lock and elect.
+    Runtime.getRuntime().halt(code);
   }
 
   static int run(List<String> arguments, Terminal terminal) {

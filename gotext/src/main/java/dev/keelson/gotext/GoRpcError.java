@@ -17,7 +17,8 @@ public final class GoRpcError {
     return "rpc error: code = " + name(code) + " desc = " + description;
   }
 
-  private static String name(String code) {
+  /** Go's name of an error code. */
+  public static String name(String code) {
     return code.equals("CANCELLED") ? "Canceled" : Arrays.stream(code.split("_"))
         .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT)).collect(Collectors.joining());
   }

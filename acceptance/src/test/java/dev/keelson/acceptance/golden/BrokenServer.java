@@ -7,8 +7,11 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 
 /**
  * A server for one etcdctl, which gets as many answers as there are, one for each connection, and counts the requests.
@@ -21,6 +24,7 @@ final class BrokenServer implements AutoCloseable {
   private static final int SETTINGS = 4;
   private static final int END_STREAM = 1;
   private static final int END_HEADERS = 4;
+  private static final Pattern PATH = Pattern.compile("/etcdserverpb\\.\\w+/\\w+");
 
   /** The headers of each answer of gRPC: status 200, and the type. */
   static final byte[] BEGIN = headers(false, "content-type", "application/grpc");
@@ -29,6 +33,7 @@ final class BrokenServer implements AutoCloseable {
   private final ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
   private final List<byte[]> answers;
   private final AtomicInteger requests = new AtomicInteger();
+  private final List<String> request = new CopyOnWriteArrayList<>();
   private final Thread thread;
 
   BrokenServer(List<byte[]> answers) throws IOException {
@@ -43,6 +48,11 @@ final class BrokenServer implements AutoCloseable {
   /** How many requests came until it was closed. */
   int requests() {
     return requests.get();
+  }
+
+  /** The path of each request, and its message in hexadecimal. */
+  String request() {
+    return String.join(" ", request);
   }
 
   private void serve() {
@@ -78,7 +88,14 @@ final class BrokenServer implements AutoCloseable {
       int length = head << 16 | in.readUnsignedShort();
       type = in.read();
       flags = in.read();
-      in.skipNBytes(4 + length);
+      in.skipNBytes(4);
+      var payload = in.readNBytes(length);
+      if (type == HEADERS) {
+        PATH.matcher(new String(payload, StandardCharsets.ISO_8859_1)).results()
+            .forEach(path -> request.add(path.group()));
+      } else if (type == DATA) {
+        request.add(HexFormat.of().formatHex(payload));
+      }
     }
     requests.incrementAndGet();
     out.write(answer);

@@ -1,12 +1,12 @@
 package dev.keelson.etcdctl.http2;
 
 import dev.keelson.etcdctl.time.Deadline;
-import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -40,17 +40,20 @@ public final class Connection implements Closeable {
   }
 
   /**
-   * The only exchange of a connection that another program had and that has ended since.
+   * The first exchanges of a connection that another program had and that has ended since.
    *
    * @param received all that came from the server
    */
-  public static Exchange replay(byte[] received) throws IOException {
+  public static List<Exchange> replay(InputStream received, int count) throws IOException {
     var connection = new Connection(() -> {}, OutputStream.nullOutputStream());
-    var exchange = connection.start(List.of());
-    var reader = connection.reader(new ByteArrayInputStream(received));
+    var exchanges = new ArrayList<Exchange>();
+    while (exchanges.size() < count) {
+      exchanges.add(connection.start(List.of(), new Mailbox(Integer.MAX_VALUE))); // nobody reads until the end
+    }
+    var reader = connection.reader(received);
     reader.sendPreface();
     reader.run(connection);
-    return exchange;
+    return exchanges;
   }
 
   private ConnectionReader reader(InputStream in) {
@@ -58,7 +61,10 @@ public final class Connection implements Closeable {
   }
 
   public Exchange start(List<HeaderField> fields) {
-    var mailbox = new Mailbox();
+    return start(fields, new Mailbox(Http2Limits.MAILBOX_ITEMS_MAX));
+  }
+
+  private Exchange start(List<HeaderField> fields, Mailbox mailbox) {
     var stream = table.open(fields, false, mailbox);
     return new Exchange(stream, mailbox, table, windows, writer);
   }

@@ -8,15 +8,20 @@ import org.jspecify.annotations.Nullable;
 
 /** The queue from the connection's reader to the user of a stream. */
 final class Mailbox {
-  private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>(Http2Limits.MAILBOX_ITEMS_MAX);
+  private final BlockingQueue<Arrival> arrivals;
+
+  Mailbox(int itemsMax) {
+    arrivals = new LinkedBlockingQueue<>(itemsMax);
+  }
 
   /** False when the peer sends more things than the window has bytes to explain. */
   boolean put(Arrival arrival) {
     return arrivals.offer(arrival);
   }
 
-  /** Nothing when time has run out. */
+  /** Nothing when time has run out. An interrupt ends only waiting, and does not hide what has arrived. */
   @Nullable Arrival take(Deadline deadline) throws InterruptedException {
-    return arrivals.poll(deadline.nanosLeft(), TimeUnit.NANOSECONDS);
+    var arrived = arrivals.poll();
+    return arrived != null ? arrived : arrivals.poll(deadline.nanosLeft(), TimeUnit.NANOSECONDS);
   }
 }

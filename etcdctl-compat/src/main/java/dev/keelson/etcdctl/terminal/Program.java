@@ -1,5 +1,6 @@
 package dev.keelson.etcdctl.terminal;
 
+import java.io.File;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -11,19 +12,29 @@ public final class Program {
 
   /** Nothing when it ended well; else why not, as Go's {@code os/exec} says it. */
   public static Optional<String> run(List<String> words, Map<String, String> more) throws InterruptedException {
+    return run(new ProcessBuilder(words).inheritIO(), more);
+  }
+
+  /** The same with an empty standard input. */
+  public static Optional<String> runWithoutInput(List<String> words, Map<String, String> more)
+      throws InterruptedException {
+    return run(new ProcessBuilder(words).inheritIO().redirectInput(new File("/dev/null")), more);
+  }
+
+  private static Optional<String> run(ProcessBuilder builder, Map<String, String> more) throws InterruptedException {
     try {
-      var builder = new ProcessBuilder(words).inheritIO();
       asCalled(builder.environment());
       builder.environment().putAll(more);
       var code = builder.start().waitFor();
       return code == 0 ? Optional.empty() : Optional.of(code > 128 ? signal(code - 128) : "exit status " + code);
     } catch (IOException unstartable) {
-      return Optional.of(unstartable(words.getFirst(), unstartable));
+      return Optional.of(unstartable(builder.command().getFirst(), unstartable));
     }
   }
 
-  /** The launcher has set a locale for Java, with which every name of a file can be said. Others keep the caller's. */
+  /** Undoes what was set only for Java: the notes of the C program, and a locale that can encode every file name. */
   public static void asCalled(Map<String, String> environment) {
+    environment.remove(Handover.VARIABLE);
     var locale = environment.remove("KEELSON_CALLERS_LC_ALL");
     if (locale != null && locale.isEmpty()) {
       environment.remove("LC_ALL");

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.etcdctl.time.Deadline;
 import dev.keelson.etcdctl.time.SystemTime;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -198,6 +199,6 @@ final class ConnectionTest {
   }
 
   private static Arrival replayed(String received) throws Exception {
-    return arrival(Connection.replay(HexFormat.of().parseHex(received)));
+    return arrival(Connection.replay(new ByteArrayInputStream(HexFormat.of().parseHex(received)), 1).getFirst());
   }
 }

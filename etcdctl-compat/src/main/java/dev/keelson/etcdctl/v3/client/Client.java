@@ -8,6 +8,7 @@ import dev.keelson.etcdctl.grpc.Rpc;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.grpc.StatusCode;
 import dev.keelson.etcdctl.http2.HeaderField;
+import dev.keelson.etcdctl.terminal.Handover;
 import dev.keelson.etcdctl.time.Deadline;
 import dev.keelson.etcdctl.time.Time;
 import java.time.Duration;
@@ -31,8 +32,7 @@ public final class Client implements AutoCloseable {
   private final SharedEndpoints endpoints;
   private final RetryLog log;
   private volatile List<HeaderField> extra = List.of();
-  /** Of the first request, which has been sent already; empty if it has not. */
-  private String received = "";
+  private SentBefore sentBefore = SentBefore.NOTHING;
 
   public Client(ClientSettings settings, RetryLog log, Time time) {
     this(settings, false, log, time);
@@ -48,9 +48,9 @@ public final class Client implements AutoCloseable {
         settings.endpoints().stream().map(Endpoint::of).toList(), direct, dialer, settings.dialTimeout(), time);
   }
 
-  /** For a command whose request another program has sent: the first call only reads what that received. */
-  public void resume(String everythingReceived) {
-    received = everythingReceived;
+  /** For a command that another program has begun: the calls that it made only read what it received. */
+  public void resume(Handover handover) {
+    sentBefore = new SentBefore(handover);
   }
 
   /** Sends a token that the caller has obtained, instead of logging in. */
@@ -126,10 +126,9 @@ public final class Client implements AutoCloseable {
 
   private <Q extends MessageLite, A extends MessageLite> A attempt(Rpc<Q, A> rpc, Q request, Deadline deadline)
       throws RpcException, InterruptedException {
-    if (!received.isEmpty()) {
-      var before = received;
-      received = "";
-      return SentBefore.answer(rpc, before, deadline);
+    var received = sentBefore.answer(rpc, deadline);
+    if (received != null) {
+      return received;
     }
     var reached = endpoints.reach(deadline);
     return Call.unary(
@@ -172,6 +171,7 @@ public final class Client implements AutoCloseable {
   public Client only(String endpoint) {
     var client = new Client(settings.at(List.of(endpoint)), true, log, time);
     client.extra = extra;
+    client.sentBefore = sentBefore;
     return client;
   }
 

@@ -6,28 +6,49 @@ import dev.keelson.etcdctl.grpc.Rpc;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.grpc.StatusCode;
 import dev.keelson.etcdctl.http2.Connection;
+import dev.keelson.etcdctl.http2.Exchange;
+import dev.keelson.etcdctl.terminal.Handover;
 import dev.keelson.etcdctl.time.Deadline;
+import java.io.FileInputStream;
 import java.io.IOException;
-import java.util.HexFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The outcome of a request that {@code etcdctl-quick} sent before Java was started: all that it received, in
- * hexadecimal, or {@link #LATE}. A change must not be sent twice.
+ * The outcomes of the calls that {@code etcdctl-quick} made before Java was started. They are the first calls of the
+ * command, and each outcome is used once. A change must not be sent twice.
  */
 final class SentBefore {
-  private static final String LATE = "late";
+  static final SentBefore NOTHING = new SentBefore(new Handover(List.of()));
 
-  private SentBefore() {}
+  private final Handover handover;
+  private final List<String> methods;
+  /** Empty until the first outcome is needed. */
+  private List<Exchange> exchanges = List.of();
+  private int next;
 
-  static <Q extends MessageLite, A extends MessageLite> A answer(Rpc<Q, A> rpc, String received, Deadline deadline)
+  SentBefore(Handover handover) {
+    this.handover = handover;
+    methods = handover.calls();
+  }
+
+  /** Null if this call was not made: another thread may call other methods in between. */
+  synchronized <Q extends MessageLite, A extends MessageLite> @Nullable A answer(Rpc<Q, A> rpc, Deadline deadline)
       throws RpcException, InterruptedException {
-    if (received.equals(LATE)) {
+    if (next == methods.size() || !rpc.path().endsWith("." + methods.get(next))) {
+      return null;
+    }
+    var call = next++;
+    if (next == methods.size() && handover.isLate()) {
       throw new RpcException(StatusCode.DEADLINE_EXCEEDED, "context deadline exceeded");
     }
-    try {
-      return Call.sent(rpc, Connection.replay(HexFormat.of().parseHex(received)), deadline);
-    } catch (IOException unreadable) {
-      throw new RpcException(StatusCode.UNAVAILABLE, "transport is closing");
+    if (exchanges.isEmpty()) {
+      try (var received = new FileInputStream(handover.recordFile())) {
+        exchanges = Connection.replay(received, methods.size());
+      } catch (IOException unreadable) {
+        throw new RpcException(StatusCode.UNAVAILABLE, "transport is closing");
+      }
     }
+    return Call.sent(rpc, exchanges.get(call), deadline);
   }
 }

@@ -108,7 +108,9 @@ final class SharedEndpoints implements AutoCloseable {
 
   @Override
   public void close() {
-    choice.lock();
+    if (!choice.tryLock()) {
+      return; // a lease's keeper may try to connect for the whole TTL, and must not delay the exit
+    }
     try {
       opened.values().forEach(reached -> reached.connection().close());
       opened.clear();

@@ -16,71 +16,112 @@ import dev.keelson.api.proto.etcd.WatchCreateRequest;
 import dev.keelson.api.proto.mvcc.Event;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.grpc.StatusCode;
+import dev.keelson.etcdctl.terminal.Handover;
 import dev.keelson.etcdctl.time.Deadline;
 import dev.keelson.etcdctl.time.Time;
 import dev.keelson.etcdctl.v3.client.Client;
 import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.kv.KeyRange;
+import dev.keelson.etcdctl.v3.session.Session;
 import dev.keelson.etcdctl.v3.session.Words;
 import dev.keelson.etcdctl.v3.watch.Watching;
 import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A candidate for a lock or election: its own key below the name, bound to a lease. */
 final class Candidacy {
-  /** How long to try to delete our key. If no endpoint responds, the lease expires. */
-  private static final Duration RELEASE_PATIENCE = Duration.ofSeconds(5);
+  /** How long to try to delete our key, maybe with Java's first TLS handshake. Otherwise the lease expires. */
+  private static final Duration RELEASE_PATIENCE = Duration.ofSeconds(15);
 
   private final Client client;
   private final Time time;
   private final Deadline never;
   private final KeyRange name;
-  private final long lease;
-  private final ByteString key;
+  private final Handover handover;
+  private final long ttlSeconds;
+  private HeldLease lease;
   private long createRevision;
+  /** Our key, if it was the oldest as soon as it was created. */
+  private @Nullable RangeResponse unopposed;
 
-  Candidacy(Client client, String name, long lease, Time time) {
-    this.client = client;
-    this.time = time;
-    this.lease = lease;
+  /** Gets a lease. */
+  Candidacy(Session session, String name, long ttlSeconds) throws RpcException, InterruptedException {
+    client = session.client();
+    time = session.terminal().time();
+    handover = session.handover();
     this.name = KeyRange.prefix(name + "/");
+    this.ttlSeconds = ttlSeconds;
     never = Deadline.never(time);
-    key = Words.bytes(name + "/" + Long.toHexString(lease));
+    lease = HeldLease.grant(client, ttlSeconds, time);
   }
 
-  String key() {
-    return Words.text(key);
+  /** The request for the key that has the lock or leads. */
+  static RangeRequest oldest(KeyRange name) {
+    return RangeRequest.newBuilder()
+        .setKey(name.key()).setRangeEnd(name.end())
+        .setSortTarget(SortTarget.CREATE).setSortOrder(SortOrder.ASCEND).setLimit(1)
+        .build();
+  }
+
+  ByteString key() {
+    return name.key().concat(Words.bytes(Long.toHexString(lease.id())));
   }
 
   long createRevision() {
     return createRevision;
   }
 
-  /** Creates our key, and waits until all older ones are deleted. */
-  void acquire(String value) throws RpcException, InterruptedException {
-    createRevision = standInLine(value);
-    while (true) {
+  Optional<RangeResponse> unopposed() {
+    return Optional.ofNullable(unopposed);
+  }
+
+  /** Creates our key, waits until all older ones are deleted, and returns it. */
+  RangeResponse acquire(String value) throws RpcException, InterruptedException {
+    var inLine = handover.calls().contains("KV/Txn");
+    if (inLine) {
+      standInLine(value); // only reads the response that the C program got
+    }
+    if (handover.hasPrinted() && unopposed != null) {
+      return unopposed; // we lead already: a request that waits for the servers would hide the loss of the lease
+    }
+    // A lease that was granted before Java started may have expired since. That only costs our place in the line.
+    if (handover.holdsSignals() && !handover.hasPrinted() && !lease.awaitRenewal()) {
+      inLine = false;
+      unopposed = null;
+      lease = HeldLease.grant(client, ttlSeconds, time);
+    }
+    if (!inLine) {
+      standInLine(value);
+    }
+    while (unopposed == null) {
       var before = oneBefore();
       if (before.getKvsCount() == 0) {
-        return;
+        break;
       }
       awaitDeletion(before.getKvs(0).getKey(), before.getHeader().getRevision());
     }
+    return own();
   }
 
-  /** Puts our key unless it is there, from an attempt whose answer was lost. */
-  private long standInLine(String value) throws RpcException, InterruptedException {
+  /** Puts our key unless it is there, from an attempt whose answer was lost. recipe.c sends the same request. */
+  private void standInLine(String value) throws RpcException, InterruptedException {
+    var key = key();
     var absent = Compare.newBuilder()
         .setKey(key).setTarget(CompareTarget.CREATE).setResult(CompareResult.EQUAL).setCreateRevision(0);
-    var put = PutRequest.newBuilder().setKey(key).setValue(Words.bytes(value)).setLease(lease);
+    var put = PutRequest.newBuilder().setKey(key).setValue(Words.bytes(value)).setLease(lease.id());
     var get = RangeRequest.newBuilder().setKey(key);
     var answer = client.once(Rpcs.txn(), TxnRequest.newBuilder()
         .addCompare(absent)
         .addSuccess(RequestOp.newBuilder().setRequestPut(put))
+        .addSuccess(RequestOp.newBuilder().setRequestRange(oldest(name)))
         .addFailure(RequestOp.newBuilder().setRequestRange(get))
         .build(), never);
-    return answer.getSucceeded()
-        ? answer.getHeader().getRevision()
-        : answer.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
+    var read = answer.getResponsesList().getLast().getResponseRange();
+    createRevision = answer.getSucceeded() ? answer.getHeader().getRevision() : read.getKvs(0).getCreateRevision();
+    if (answer.getSucceeded() && read.getKvs(0).getKey().equals(key)) {
+      unopposed = read.toBuilder().setHeader(answer.getHeader()).build();
+    }
   }
 
   /** The youngest of those that are older than we are. */
@@ -101,18 +142,23 @@ final class Candidacy {
         response.getEventsList().stream().noneMatch(event -> event.getType() == Event.EventType.DELETE));
   }
 
-  /** Our own key as it is now. */
-  RangeResponse own() throws RpcException, InterruptedException {
-    var answer = client.ask(Rpcs.range(), RangeRequest.newBuilder().setKey(key).build(), never);
+  /** Our key is missing if the lease expired while we waited: then another client may hold the lock. */
+  private RangeResponse own() throws RpcException, InterruptedException {
+    var answer = client.ask(Rpcs.range(), RangeRequest.newBuilder().setKey(key()).build(), never);
     if (answer.getKvsCount() == 0) {
       throw new RpcException(StatusCode.ABORTED, "the lease expired while waiting for the lock or election");
     }
     return answer;
   }
 
+  /** Until the lease is lost. */
+  void awaitLoss() throws InterruptedException {
+    lease.awaitLoss();
+  }
+
   /** Deletes our key, so that the next candidate can continue. */
   void release() throws RpcException, InterruptedException {
-    client.once(Rpcs.deleteRange(), DeleteRangeRequest.newBuilder().setKey(key).build(),
+    client.once(Rpcs.deleteRange(), DeleteRangeRequest.newBuilder().setKey(key()).build(),
         Deadline.after(RELEASE_PATIENCE, time));
   }
 }

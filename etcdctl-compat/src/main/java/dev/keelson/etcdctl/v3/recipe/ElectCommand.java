@@ -1,13 +1,11 @@
 package dev.keelson.etcdctl.v3.recipe;
 
 import com.google.protobuf.ByteString;
-import dev.keelson.api.proto.etcd.RangeRequest;
-import dev.keelson.api.proto.etcd.RangeRequest.SortOrder;
-import dev.keelson.api.proto.etcd.RangeRequest.SortTarget;
 import dev.keelson.api.proto.etcd.WatchCreateRequest;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.time.Deadline;
+import dev.keelson.etcdctl.v3.client.Client;
 import dev.keelson.etcdctl.v3.client.ErrorText;
 import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.kv.KeyRange;
@@ -37,35 +35,29 @@ final class ElectCommand {
         if (words.size() < 2) {
           throw Failure.badArguments("no proposal argument but -l not set");
         }
-        campaign(session, words.getFirst(), words.getLast());
+        var candidacy = new Candidacy(session, words.getFirst(), TTL_SECONDS);
+        LockCommand.hold(session, candidacy, words.getLast(), "elect: session expired");
       }
     } catch (RpcException refused) {
       throw Failure.error(ErrorText.of(refused.status()));
     }
   }
 
-  private static void campaign(Session session, String name, String proposal)
-      throws RpcException, InterruptedException {
+  /** Until a signal, which counts as success. */
+  private static void observe(Session session, String name) throws RpcException, InterruptedException {
     var client = session.client();
-    var lease = HeldLease.grant(client, TTL_SECONDS, session.terminal().time());
-    var candidacy = new Candidacy(client, name, lease.id(), session.terminal().time());
-    try (var _ = AtExit.run(() -> LockCommand.release(candidacy))) {
-      candidacy.acquire(proposal);
-      session.report(new RangeReport(candidacy.own(), false));
-      lease.awaitLoss();
+    try (var _ = Signals.interrupt(session.terminal())) {
+      printLeaders(session, client, KeyRange.prefix(name + "/"));
+    } catch (InterruptedException signal) {
+      return;
     }
-    throw Failure.error("elect: session expired");
   }
 
   /** Prints the current leader, and every change. */
-  private static void observe(Session session, String name) throws RpcException, InterruptedException {
+  private static void printLeaders(Session session, Client client, KeyRange range)
+      throws RpcException, InterruptedException {
     var time = session.terminal().time();
-    var client = session.client();
-    var range = KeyRange.prefix(name + "/");
-    var oldest = RangeRequest.newBuilder()
-        .setKey(range.key()).setRangeEnd(range.end())
-        .setSortTarget(SortTarget.CREATE).setSortOrder(SortOrder.ASCEND).setLimit(1)
-        .build();
+    var oldest = Candidacy.oldest(range);
     var shown = ByteString.EMPTY;
     var shownRevision = 0L;
     while (true) {

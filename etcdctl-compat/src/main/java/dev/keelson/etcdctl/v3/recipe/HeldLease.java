@@ -13,6 +13,7 @@ import java.util.concurrent.CountDownLatch;
 /** A lease that is renewed by a thread of its own. When that fails, waiting threads continue. */
 final class HeldLease {
   private final long id;
+  private final CountDownLatch renewedOrLost = new CountDownLatch(1);
   private final CountDownLatch lost = new CountDownLatch(1);
 
   private HeldLease(long id) {
@@ -31,7 +32,7 @@ final class HeldLease {
 
   private void keep(LeaseKeeper keeper) {
     try {
-      keeper.keep(_ -> {});
+      keeper.keep(_ -> renewedOrLost.countDown());
     } catch (RpcException gone) {
       // However it ended, waiting threads are notified below.
       return;
@@ -39,11 +40,18 @@ final class HeldLease {
       Thread.currentThread().interrupt();
     } finally {
       lost.countDown();
+      renewedOrLost.countDown();
     }
   }
 
   long id() {
     return id;
+  }
+
+  /** Waits for the first renewal. Returns false if the lease is lost. */
+  boolean awaitRenewal() throws InterruptedException {
+    renewedOrLost.await();
+    return lost.getCount() > 0;
   }
 
   /** Until the lease is lost. */

@@ -6,11 +6,14 @@ import dev.keelson.etcdctl.terminal.Program;
 import dev.keelson.etcdctl.v3.client.ErrorText;
 import dev.keelson.etcdctl.v3.kv.RangeReport;
 import dev.keelson.etcdctl.v3.session.Session;
+import dev.keelson.etcdctl.v3.session.Words;
 import java.util.List;
 import java.util.Map;
 
 /** {@code lock}: holds a lock while a command runs, or until a signal ends it. */
 final class LockCommand {
+  private static final String CANCELED = "context canceled";
+
   private LockCommand() {}
 
   static void run(Session session) throws InterruptedException {
@@ -26,39 +29,59 @@ final class LockCommand {
 
   private static void lock(Session session, String name, List<String> command)
       throws RpcException, InterruptedException {
-    var client = session.client();
-    var lease = HeldLease.grant(client, session.arguments().number("ttl"), session.terminal().time());
-    var candidacy = new Candidacy(client, name, lease.id(), session.terminal().time());
-    try (var _ = AtExit.run(() -> release(candidacy))) {
-      candidacy.acquire("");
-      // it is missing if the lease expired while we waited: then another client may hold the lock
-      var own = candidacy.own();
-      if (command.isEmpty()) {
+    var candidacy = new Candidacy(session, name, session.arguments().number("ttl"));
+    if (command.isEmpty()) {
+      hold(session, candidacy, "", "session expired");
+      return;
+    }
+    try (var _ = Signals.interrupt(session.terminal())) {
+      var _ = candidacy.acquire("");
+    } catch (InterruptedException signal) {
+      release(candidacy);
+      throw Failure.error(CANCELED);
+    }
+    execute(command, candidacy);
+  }
+
+  /**
+   * Prints our key as soon as it is the oldest, and keeps it until a signal. A signal before that is an error.
+   *
+   * @param expired the error if the lease is lost
+   */
+  static void hold(Session session, Candidacy candidacy, String value, String expired)
+      throws RpcException, InterruptedException {
+    var printed = session.handover().hasPrinted();
+    try (var _ = Signals.interrupt(session.terminal())) {
+      var own = candidacy.acquire(value);
+      if (!printed) {
         session.report(new RangeReport(own, false));
-        lease.awaitLoss();
-        throw Failure.error("session expired");
+        printed = true;
       }
-      execute(command, candidacy);
+      candidacy.awaitLoss();
+      throw Failure.error(expired);
+    } catch (InterruptedException signal) {
+      release(candidacy);
+    }
+    if (!printed) { // the signal may have arrived after the key was the oldest, but before Java had started
+      session.report(new RangeReport(candidacy.unopposed().orElseThrow(() -> Failure.error(CANCELED)), false));
     }
   }
 
   private static void execute(List<String> command, Candidacy candidacy) throws RpcException, InterruptedException {
-    var failure = Program.run(command, Map.of(
-        "ETCD_LOCK_KEY", candidacy.key(), "ETCD_LOCK_REV", Long.toString(candidacy.createRevision())));
+    var failure = Program.runWithoutInput(command, Map.of(
+        "ETCD_LOCK_KEY", Words.text(candidacy.key()), "ETCD_LOCK_REV", Long.toString(candidacy.createRevision())));
     candidacy.release();
     failure.ifPresent(text -> {
       throw Failure.error(text);
     });
   }
 
-  static void release(Candidacy candidacy) {
+  private static void release(Candidacy candidacy) throws InterruptedException {
     try {
       candidacy.release();
     } catch (RpcException unreachable) {
       // The lease will run out, and the key with it.
       return;
-    } catch (InterruptedException ended) {
-      Thread.currentThread().interrupt();
     }
   }
 }

@@ -8,6 +8,7 @@ import dev.keelson.etcdctl.grpc.Rpc;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.terminal.ExitCode;
 import dev.keelson.etcdctl.terminal.Failure;
+import dev.keelson.etcdctl.terminal.Handover;
 import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.etcdctl.time.Deadline;
 import dev.keelson.etcdctl.tls.TlsFiles;
@@ -28,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  * and {@code --write-out} only then, so errors in the arguments are reported first.
  */
 public final class Session implements AutoCloseable {
-  /** Set by {@code etcdctl-quick} when it has sent the request of this command and did not like the answer. */
-  private static final String RECEIVED = "KEELSON_ETCDCTL_RECEIVED";
-
   private final Terminal terminal;
   private Arguments arguments;
   private boolean settled;
@@ -44,6 +42,10 @@ public final class Session implements AutoCloseable {
 
   public Terminal terminal() {
     return terminal;
+  }
+
+  public Handover handover() {
+    return Handover.of(terminal.environment());
   }
 
   public Arguments arguments() {
@@ -66,7 +68,7 @@ public final class Session implements AutoCloseable {
       if (!token.isEmpty()) {
         made.useToken(token);
       }
-      made.resume(terminal.environment().getOrDefault(RECEIVED, ""));
+      made.resume(handover());
       reporter();
       client = made;
       logIn(made);
@@ -156,9 +158,11 @@ public final class Session implements AutoCloseable {
 
   private Security security() {
     var files = tlsFiles();
-    files.complaint().ifPresent(complaint -> {
-      throw Failure.badArguments(complaint);
-    });
+    if (!handover().isUnary()) { // else the files have worked, and reading them takes longer than the rest
+      files.complaint().ifPresent(complaint -> {
+        throw Failure.badArguments(complaint);
+      });
+    }
     return new Security(files, arguments.truth("insecure-transport"));
   }
 

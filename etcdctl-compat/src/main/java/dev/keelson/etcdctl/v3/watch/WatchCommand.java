@@ -34,8 +34,11 @@ public final class WatchCommand {
       return;
     }
     var target = WatchTarget.of(session.arguments(), environment);
+    var request = target.request().toBuilder()
+        .setStartRevision(session.handover().revision(target.request().getStartRevision()))
+        .build();
     new WatchPrinter(session, new SharedScreen(), target.execute())
-        .follow(new Watching(session.client(), target.request(), true, session.terminal().time()));
+        .follow(new Watching(session.client(), request, true, session.terminal().time()));
     throw new Failure(ExitCode.INTERRUPTED, "watch is canceled by the server");
   }
 }

@@ -53,7 +53,7 @@ final class WatchPrinter {
     if (response.getCompactRevision() != 0) {
       return COMPACTED;
     }
-    return response.getCancelReason().startsWith("etcdserver: ")
+    return response.getCreated() || response.getCancelReason().startsWith("etcdserver: ")
         ? response.getCancelReason()
         : "rpc error: code = FailedPrecondition desc = " + response.getCancelReason();
   }

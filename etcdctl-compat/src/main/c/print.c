@@ -1,0 +1,102 @@
+#include "quick.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+/* What a shell reports of a program that the signal for a broken pipe ended. */
+enum { NOBODY_READS = 128 + 13 };
+
+static void write_out(struct bytes text) {
+  if (text.length > 0 && fwrite(text.at, 1, text.length, stdout) != text.length) {
+    _exit(NOBODY_READS);
+  }
+}
+
+void print_line(struct bytes text) {
+  write_out(text);
+  write_out((struct bytes){(const unsigned char *)"\n", 1});
+}
+
+void flush_output(void) {
+  if (fflush(stdout) != 0) {
+    _exit(NOBODY_READS);
+  }
+}
+
+/* A key with its value. Without values, their lines remain empty. */
+bool print_pair(struct bytes pair, bool printed) {
+  struct bytes key = {0}, value = {0};
+  struct field field;
+  while (pair.length > 0) {
+    if (!take_field(&pair, &field)) {
+      return false;
+    }
+    if (field.number == 1) {
+      key = field.content;
+    } else if (field.number == 5) {
+      value = field.content;
+    }
+  }
+  if (printed && !line.values_only) {
+    print_line(key);
+  }
+  if (printed) {
+    print_line(value);
+  }
+  return true;
+}
+
+static struct {
+  uint64_t second, third;
+} numbers;
+
+/* The pairs are in the second field, and in the third of a deletion, whose second is their number. */
+static bool pairs(struct bytes answer, bool printed) {
+  uint64_t place = line.command == DEL ? 3 : 2;
+  struct field field;
+  while (answer.length > 0) {
+    if (!take_field(&answer, &field)) {
+      return false;
+    }
+    if (field.number == 2) {
+      numbers.second = field.value;
+    } else if (field.number == 3) {
+      numbers.third = field.value;
+    }
+    if (line.command != GRANT && field.number == place && !print_pair(field.content, printed)) {
+      return false;
+    }
+  }
+  return true;
+}
+
+bool is_whole(struct bytes answer) {
+  return pairs(answer, false);
+}
+
+bool has_only_header(struct bytes answer) {
+  struct field field;
+  while (answer.length > 0) {
+    if (!take_field(&answer, &field) || field.number != 1) {
+      return false;
+    }
+  }
+  return true;
+}
+
+void print(struct bytes answer) {
+  char text[64] = "";
+  if (line.command == PUT) {
+    strcpy(text, "OK\n");
+  } else if (line.command == DEL) {
+    sprintf(text, "%lld\n", (long long)numbers.second);
+  } else if (line.command == GRANT) {
+    sprintf(text, "lease %016llx granted with TTL(%llds)\n", (long long)numbers.second, (long long)numbers.third);
+  }
+  write_out((struct bytes){(const unsigned char *)text, strlen(text)});
+  if (line.command != HEALTH) {
+    pairs(answer, true);
+  }
+  flush_output();
+}
