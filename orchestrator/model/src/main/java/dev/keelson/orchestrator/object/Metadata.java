@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.object;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.value.Trees;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,6 +12,13 @@ public final class Metadata {
 
   public static ObjectNode of(ObjectNode object) {
     return object.withObjectProperty("metadata");
+  }
+
+  /** A copy in which members of the object and of its metadata may be replaced. Their values are shared. */
+  public static ObjectNode shallowCopy(ObjectNode object) {
+    var copy = Trees.shallowCopy(object);
+    copy.set("metadata", Trees.shallowCopy(object.path("metadata")));
+    return copy;
   }
 
   /** Empty when absent. */

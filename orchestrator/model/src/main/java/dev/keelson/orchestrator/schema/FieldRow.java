@@ -23,7 +23,8 @@ record FieldRow(
 
   static FieldRow parse(String[] cells) {
     var markers = cells[8].isEmpty() ? List.<String>of() : List.of(cells[8].split(";"));
-    return new FieldRow(cells[2], cells[3].isEmpty() ? 0 : Integer.parseInt(cells[3]), cells[5].equals("rep"),
+    // Interned, like the literals that code looks fields up by, so that equal names are one instance.
+    return new FieldRow(cells[2].intern(), cells[3].isEmpty() ? 0 : Integer.parseInt(cells[3]), cells[5].equals("rep"),
         cells[6], !cells[7].isEmpty(), cells[7].equals("oz"), markers);
   }
 

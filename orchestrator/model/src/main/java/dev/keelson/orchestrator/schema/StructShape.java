@@ -19,6 +19,7 @@ public final class StructShape implements Shape {
   private final boolean atomic;
   private final Origin origin;
   private final List<Field> fields = new ArrayList<>();
+  private final List<Field> fieldsView = Collections.unmodifiableList(fields);
   private final List<String> goTypes = new ArrayList<>();
   private final Map<String, Integer> positions = new HashMap<>();
   private final List<Member> members = new ArrayList<>();
@@ -76,7 +77,7 @@ public final class StructShape implements Shape {
 
   /** In the order in which Go writes them. */
   public List<Field> fields() {
-    return Collections.unmodifiableList(fields);
+    return fieldsView;
   }
 
   /** The index of a field in {@link #fields}; -1 if there is none of this name. */

@@ -14,6 +14,7 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
   private static final BigDecimal BINARY_MAX = BigDecimal.valueOf(Long.MAX_VALUE);
   private static final BigDecimal KIBI = BigDecimal.valueOf(1024);
   private static final int NANO_DIGITS = 9;
+  private static final Memo<Quantity> PARSED = new Memo<>(Quantity::read);
 
   /** How the amount was written, and is to be written. */
   public enum Form {
@@ -24,6 +25,10 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
 
   /** Throws {@link InvalidValue} with Kubernetes' words. */
   public static Quantity parse(String text) {
+    return PARSED.of(text);
+  }
+
+  private static Quantity read(String text) {
     var parts = QuantityText.parse(text);
     var exact = switch (parts.form()) {
       case DECIMAL, EXPONENT -> parts.number().scaleByPowerOfTen(parts.exponent());

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.value;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 
 /** Helper methods for JSON trees where Jackson's own behave differently than JSON's rules. */
@@ -13,6 +14,9 @@ public final class Trees {
    * depends on its way, so numbers are compared by value here. The order of members does not matter.
    */
   public static boolean same(JsonNode left, JsonNode right) {
+    if (isShared(left, right)) {
+      return true;
+    }
     if (left.isNumber()) {
       return right.isNumber() && sameNumber(left, right);
     }
@@ -23,6 +27,21 @@ public final class Trees {
       return right.isArray() && sameItems(left, right);
     }
     return left.equals(right);
+  }
+
+  /** Whether both are one instance, as the unchanged parts of two versions of an object often are. */
+  @SuppressWarnings("ReferenceEquality") // identity is the question
+  public static boolean isShared(JsonNode left, JsonNode right) {
+    return left == right;
+  }
+
+  /** A new object that shares its members with {@code node}; empty if that is no object. */
+  public static ObjectNode shallowCopy(JsonNode node) {
+    var copy = JsonNodeFactory.instance.objectNode();
+    for (var member : node.properties()) {
+      copy.set(member.getKey(), member.getValue());
+    }
+    return copy;
   }
 
   /** The same with all members in alphabetical order, as Go writes what it holds in maps. */

@@ -6,6 +6,13 @@ import java.util.Arrays;
 /** A growing byte array for writing. Owned by one call. */
 final class ByteSink {
   private static final int VARINT_BYTES_MAX = 10;
+  private static final boolean[] PLAIN = new boolean[0x80];
+
+  static {
+    for (char letter = 0; letter < PLAIN.length; letter++) {
+      PLAIN[letter] = TextWriter.isPlain(letter);
+    }
+  }
 
   private byte[] bytes;
   private int length;
@@ -99,10 +106,15 @@ final class ByteSink {
   /** The text's beginning, as long as JSON writes it letter for letter in ASCII; returns how much that is. */
   int plain(String text) {
     reserve(text.length());
+    var into = bytes;
+    var start = length;
     var at = 0;
-    while (at < text.length() && text.charAt(at) < 0x80 && TextWriter.isPlain(text.charAt(at))) {
-      bytes[length + at] = (byte) text.charAt(at);
-      at++;
+    for (int end = text.length(); at < end; at++) {
+      var letter = text.charAt(at);
+      if (letter >= PLAIN.length || !PLAIN[letter]) {
+        break;
+      }
+      into[start + at] = (byte) letter;
     }
     length += at;
     return at;

@@ -11,12 +11,9 @@ import dev.keelson.orchestrator.schema.Shape;
 import dev.keelson.orchestrator.schema.StructShape;
 import java.util.TreeMap;
 
-/**
- * Writes a tree with its fields in the order of the schema. Trees usually have that order, so fields are written
- * directly; when one is out of order, the object is sorted and written again.
- */
+/** Writes a tree with its fields in the order of the schema. Trees usually have that order already. */
 final class JsonWriter {
-  private static final int BYTES_AT_FIRST = 1024;
+  private static final int BYTES_AT_FIRST = 2048;
 
   private final ByteSink out = new ByteSink(BYTES_AT_FIRST);
   private final TextWriter texts = new TextWriter(out);
@@ -68,18 +65,23 @@ final class JsonWriter {
   }
 
   private void struct(ObjectNode object, StructShape shape) {
-    var start = out.length();
-    var separator = '{';
+    var positions = new int[object.size()];
+    var count = 0;
     var last = -1;
     for (var member : object.properties()) {
       var position = shape.position(member.getKey());
       if (position <= last) {
-        out.rewind(start);
         structSorted(object, shape);
         return;
       }
+      positions[count++] = position;
       last = position;
-      member(separator, member.getKey(), member.getValue(), shape.fields().get(position).shape());
+    }
+    var fields = shape.fields();
+    var separator = '{';
+    count = 0;
+    for (var member : object.properties()) {
+      member(separator, member.getKey(), member.getValue(), fields.get(positions[count++]).shape());
       separator = ',';
     }
     end(separator);

@@ -9,8 +9,8 @@ import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
@@ -22,14 +22,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FieldValue {
   private final @Nullable FieldValue parent;
-  private final String step;
+  /** The name of a field, an index, or a {@link Key}. */
+  private final Object step;
   private final JsonNode node;
   private final List<FieldError> errors;
   private final Release release;
   private final boolean exact;
 
+  private record Key(String text) {}
+
   private FieldValue(
-      @Nullable FieldValue parent, String step, JsonNode node, List<FieldError> errors, Release release,
+      @Nullable FieldValue parent, Object step, JsonNode node, List<FieldError> errors, Release release,
       boolean exact) {
     this.parent = parent;
     this.step = step;
@@ -59,7 +62,7 @@ public final class FieldValue {
   }
 
   public FieldValue at(String field) {
-    return new FieldValue(this, parent == null ? field : "." + field, node.path(field), errors, release, exact);
+    return new FieldValue(this, field, node.path(field), errors, release, exact);
   }
 
   public FieldValue at(String first, String second) {
@@ -72,12 +75,12 @@ public final class FieldValue {
 
   /** An item of a list. */
   public FieldValue at(int index) {
-    return new FieldValue(this, "[" + index + "]", node.path(index), errors, release, exact);
+    return new FieldValue(this, index, node.path(index), errors, release, exact);
   }
 
   /** An entry of a map. */
   public FieldValue key(String key) {
-    return new FieldValue(this, "[" + key + "]", node.path(key), errors, release, exact);
+    return new FieldValue(this, new Key(key), node.path(key), errors, release, exact);
   }
 
   /** Another value in the same place: the old one, or one that was put together for a check. */
@@ -96,7 +99,12 @@ public final class FieldValue {
 
   /** The keys of a map, in the order of the alphabet. */
   public List<String> keys() {
-    return node.properties().stream().map(Map.Entry::getKey).sorted().toList();
+    var keys = new ArrayList<String>(node.size());
+    for (var member : node.properties()) {
+      keys.add(member.getKey());
+    }
+    Collections.sort(keys);
+    return keys;
   }
 
   public Stream<FieldValue> entries() {
@@ -287,6 +295,13 @@ public final class FieldValue {
 
   /** Such as {@code spec.containers[0].name}. */
   public String path() {
-    return parent == null ? "" : parent.path() + step;
+    if (parent == null) {
+      return "";
+    }
+    return parent.path() + switch (step) {
+      case Key(var key) -> "[" + key + "]";
+      case Integer index -> "[" + index + "]";
+      default -> (parent.parent == null ? "" : ".") + step;
+    };
   }
 }

@@ -140,7 +140,7 @@ public final class Metadata {
     boolean recent = owner.release().atLeast(Release.V1_34);
     if (version.blank() && !recent) {
       version.required("must not be empty");
-    } else if (!version.text().matches("([^/]*/)?[^/]+")) {
+    } else if (!isGroupVersion(version.text())) {
       version.invalid(recent ? "version must not be empty" : "must be <group>/<version> or <version>");
     }
     for (var field : new String[] {"kind", "name", "uid"}) {
@@ -153,6 +153,11 @@ public final class Metadata {
     if (version.is("v1") && owner.at("kind").is("Event")) {
       owner.invalid("/v1, Kind=Event is disallowed from being an owner");
     }
+  }
+
+  private static boolean isGroupVersion(String text) {
+    int slash = text.indexOf('/');
+    return slash == text.lastIndexOf('/') && slash < text.length() - 1;
   }
 
   /** Most built-in kinds want a domain and a slash in the names of finalizers that are not Kubernetes' own. */

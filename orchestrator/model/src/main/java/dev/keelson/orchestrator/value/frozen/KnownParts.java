@@ -1,0 +1,68 @@
+package dev.keelson.orchestrator.value.frozen;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognizes objects and arrays in one JSON text by their bytes, which is much faster than parsing them. Such a value
+ * ends by itself, so a text that continues with the bytes of a known one contains that value. Owned by one thread.
+ */
+final class KnownParts {
+  private static final Interner<Part> PARTS = new Interner<>(10);
+  /** A part is looked up by so many of its first bytes. */
+  private static final int BYTES_MIN = 6 * Long.BYTES;
+  private static final int BYTES_MAX = 4 << 10;
+
+  /** A tree and its source. */
+  static final class Part {
+    private final byte[] source;
+    private final JsonNode tree;
+
+    private Part(byte[] source, JsonNode tree) {
+      this.source = source;
+      this.tree = tree;
+    }
+
+    int length() {
+      return source.length;
+    }
+
+    JsonNode tree() {
+      return tree;
+    }
+  }
+
+  private final byte[] json;
+  private final ByteBuffer words;
+  private int start;
+
+  KnownParts(byte[] json) {
+    this.json = json;
+    this.words = ByteBuffer.wrap(json);
+  }
+
+  @Nullable Part at(int offset) {
+    start = offset;
+    return json.length - offset < BYTES_MIN ? null : PARTS.find(hash(offset), this, KnownParts::continuesWith);
+  }
+
+  void add(int from, int to, JsonNode tree) {
+    if (to - from >= BYTES_MIN && to - from <= BYTES_MAX) {
+      PARTS.add(hash(from), new Part(Arrays.copyOfRange(json, from, to), tree));
+    }
+  }
+
+  private boolean continuesWith(Part part) {
+    return Arrays.equals(json, start, Math.min(json.length, start + part.length()), part.source, 0, part.length());
+  }
+
+  private int hash(int offset) {
+    long hash = 0;
+    for (int at = offset; at < offset + BYTES_MIN; at += Long.BYTES) {
+      hash = (hash + words.getLong(at)) * 0x9e3779b97f4a7c15L;
+    }
+    return Long.hashCode(hash);
+  }
+}
