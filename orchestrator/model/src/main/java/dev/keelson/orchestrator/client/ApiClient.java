@@ -56,6 +56,11 @@ public interface ApiClient {
 
   ObjectNode patch(ResourceType type, ObjectKey key, Patch patch);
 
+  /** As {@link #patch}, for a caller that does not need the result. */
+  default void sendPatch(ResourceType type, ObjectKey key, Patch patch) {
+    var _ = patch(type, key, patch);
+  }
+
   void delete(ResourceType type, ObjectKey key, Deletion deletion);
 
   /** False if there is one of that name already. */
@@ -96,6 +101,6 @@ public interface ApiClient {
   /** Reads any path, such as those of discovery. */
   ObjectNode read(String path);
 
-  /** All changes after {@code resourceVersion}. The objects may lack their managedFields. */
+  /** All changes after {@code resourceVersion}. The objects may be frozen, and may lack their managedFields. */
   ChangeStream watch(ResourceType type, Selection selection, String resourceVersion);
 }

@@ -4,6 +4,7 @@ import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.UserError;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.log.Logs;
+import dev.keelson.serving.memory.Footprint;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -31,7 +32,7 @@ public final class ClientProgram {
   /** The same with another log level. */
   public static int run(String logLevel, Start start) throws Exception {
     Logs.start(logLevel, List.of("stderr"), true);
-    HeapGrowth.limit(HeapGrowth.CLIENT_BYTES);
+    Footprint.limit(Footprint.Profile.CLIENT);
     var parts = new Closer();
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(parts::close));
     try {

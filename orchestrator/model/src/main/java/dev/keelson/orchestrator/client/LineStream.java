@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.codec.ManagedFieldsCut;
+import dev.keelson.orchestrator.value.frozen.FrozenTrees;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -29,8 +30,8 @@ final class LineStream implements ChangeStream {
         return Optional.empty();
       }
       var line = ManagedFieldsCut.ofEvent(lines.buffer(), lines.start(), lines.length());
-      return Optional.of(event(reader.readTree(line)));
-    } catch (IOException broken) {
+      return Optional.of(event(FrozenTrees.parse(line)));
+    } catch (IOException | IllegalArgumentException broken) {
       if (closed) {
         return Optional.empty();
       }

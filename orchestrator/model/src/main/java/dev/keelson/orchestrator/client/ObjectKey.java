@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The namespace and name of an object.
@@ -16,6 +17,17 @@ public record ObjectKey(String namespace, String name) implements Comparable<Obj
   /** Of a resource of the cluster. */
   public static ObjectKey of(String name) {
     return new ObjectKey("", name);
+  }
+
+  /** Written out, because the generated methods are slow until C2 has compiled them. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof ObjectKey key && name.equals(key.name) && namespace.equals(key.namespace);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * namespace.hashCode() + name.hashCode();
   }
 
   @Override

@@ -49,6 +49,11 @@ public final class ResourceTypes {
       type("scheduling.k8s.io", "v1", "priorityclasses", "PriorityClass");
   public static final ResourceType STORAGE_CLASSES = type("storage.k8s.io", "v1", "storageclasses", "StorageClass");
   public static final ResourceType CSI_NODES = type("storage.k8s.io", "v1", "csinodes", "CSINode");
+  public static final ResourceType CSI_DRIVERS = type("storage.k8s.io", "v1", "csidrivers", "CSIDriver");
+  public static final ResourceType CSI_STORAGE_CAPACITIES =
+      type("storage.k8s.io", "v1", "csistoragecapacities", "CSIStorageCapacity");
+  public static final ResourceType VOLUME_ATTACHMENTS =
+      type("storage.k8s.io", "v1", "volumeattachments", "VolumeAttachment");
 
   public static final ResourceType SERVICE_CIDRS = newer("networking.k8s.io", "servicecidrs", "ServiceCIDR");
   public static final ResourceType IP_ADDRESSES = newer("networking.k8s.io", "ipaddresses", "IPAddress");

@@ -1,11 +1,15 @@
 package dev.keelson.orchestrator.client;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.Transport.Answer;
 import dev.keelson.orchestrator.client.Transport.Request;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.value.frozen.FrozenTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -16,7 +20,9 @@ import java.util.function.Consumer;
 
 /** An {@link ApiClient} that sends JSON over any transport. */
 public final class RestClient implements ApiClient {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  /** Jackson would copy its table of member names for each response with a new one, as in managedFields. */
+  private static final ObjectMapper JSON =
+      new ObjectMapper(new JsonFactoryBuilder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build());
   private static final String JSON_TYPE = "application/json";
 
   /** As many as kubectl asks for. */
@@ -99,9 +105,21 @@ public final class RestClient implements ApiClient {
 
   @Override
   public ObjectNode patch(ResourceType type, ObjectKey key, Patch patch) {
+    return send(patching(type, key, patch));
+  }
+
+  @Override
+  public void sendPatch(ResourceType type, ObjectKey key, Patch patch) {
+    var answer = transport.send(patching(type, key, patch));
+    if (answer.status() >= 300 || answer.body().length == 0 || answer.body()[0] != '{') {
+      var _ = object(answer);
+    }
+  }
+
+  private static Request patching(ResourceType type, ObjectKey key, Patch patch) {
     var target = type.path(key) + (patch.subresource().isEmpty() ? "" : "/" + patch.subresource())
         + (patch.query().isEmpty() ? "" : "?" + patch.query());
-    return send(new Request("PATCH", target, patch.contentType(), bytes(patch.body())));
+    return new Request("PATCH", target, patch.contentType(), bytes(patch.body()));
   }
 
   @Override
@@ -114,6 +132,9 @@ public final class RestClient implements ApiClient {
     var target = type.path(selection.namespace()) + "?watch=true&allowWatchBookmarks=true&resourceVersion="
         + resourceVersion + selectors(selection);
     var flow = transport.open(Request.get(target));
+    if (flow.changes().isPresent()) {
+      return flow.changes().get();
+    }
     var lines = new LineStream(flow.body(), JSON.readerFor(ObjectNode.class));
     if (flow.status() != 200) {
       try (lines) {
@@ -133,7 +154,7 @@ public final class RestClient implements ApiClient {
   }
 
   private static ObjectNode object(Answer answer) {
-    var body = parse(answer.status(), answer.body());
+    var body = answer.document().map(AsParsed::copy).orElseGet(() -> parse(answer.status(), answer.body()));
     if (answer.status() >= 300) {
       throw StatusReader.read(answer.status(), body);
     }
@@ -162,7 +183,8 @@ public final class RestClient implements ApiClient {
 
   /** Items of a list come without; bodies may. */
   private static ObjectNode typed(ResourceType type, ObjectNode object) {
-    return object.put("apiVersion", type.apiVersion()).put("kind", type.kind());
+    var own = FrozenTrees.isFrozen(object) ? Trees.shallowCopy(object) : object;
+    return own.put("apiVersion", type.apiVersion()).put("kind", type.kind());
   }
 
   private static String selectors(Selection selection) {

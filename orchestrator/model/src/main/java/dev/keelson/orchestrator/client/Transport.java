@@ -1,6 +1,9 @@
 package dev.keelson.orchestrator.client;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.codec.encode.JsonText;
 import java.io.InputStream;
+import java.util.Optional;
 
 /** Sends requests to an API server. Callers block; any number of them. */
 public interface Transport {
@@ -51,10 +54,19 @@ public interface Transport {
   final class Answer {
     private final int status;
     private final byte[] body;
+    private final Optional<ObjectNode> document;
 
     public Answer(int status, byte[] body) {
       this.status = status;
       this.body = body;
+      this.document = Optional.empty();
+    }
+
+    /** Of a server in this process, which still owns the document. */
+    public Answer(int status, ObjectNode document) {
+      this.status = status;
+      this.body = Request.EMPTY;
+      this.document = Optional.of(document);
     }
 
     public int status() {
@@ -62,7 +74,12 @@ public interface Transport {
     }
 
     public byte[] body() {
-      return body;
+      return document.map(JsonText::compact).orElse(body);
+    }
+
+    /** The body, if it is at hand as a tree. For reading only. */
+    Optional<ObjectNode> document() {
+      return document;
     }
   }
 
@@ -70,8 +87,13 @@ public interface Transport {
    * A response that is read as it arrives.
    *
    * @param body closing it cancels the request
+   * @param changes in place of the body, for a watch that a server in this process has not encoded
    */
-  record Flow(int status, InputStream body) {}
+  record Flow(int status, InputStream body, Optional<ChangeStream> changes) {
+    public Flow(int status, InputStream body) {
+      this(status, body, Optional.empty());
+    }
+  }
 
   /** Throws {@link Unreachable}. */
   Answer send(Request request);

@@ -4,7 +4,7 @@
  * <p>Enter at {@link dev.keelson.orchestrator.client.ApiClient}. No state. The packages below build on it: {@code
  * https} sends requests over the network, {@code account} as a service account; {@code informer} caches objects, {@code
  * queue} has the work queue, {@code election} elects a leader, {@code event} records events, {@code review} checks
- * clients of the program itself.
+ * clients of the program itself, {@code apply} applies and prunes manifests.
  *
  * <p>Must not know: how the server works, the store.
  */

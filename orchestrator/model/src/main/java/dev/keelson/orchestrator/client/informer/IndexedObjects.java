@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.client.informer;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.object.Metadata;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 
 /** The objects of an informer with indexes by namespace, owner and node, guarded by one lock. */
 final class IndexedObjects implements Indexer {
@@ -27,9 +27,9 @@ final class IndexedObjects implements Indexer {
       var key = key(object);
       var held = Held.of(key, object);
       var before = Optional.ofNullable(byKey.put(key, held)).map(Held::object);
-      before.ifPresent(old -> unlink(key, old));
+      before.filter(old -> !isLinkedAlike(old, object)).ifPresent(old -> unlink(key, old));
       byNamespace.computeIfAbsent(key.namespace(), _ -> new HashMap<>()).put(key, held);
-      owners(object).forEach(owner -> byOwner.computeIfAbsent(owner, _ -> new HashMap<>()).put(key, held));
+      references(object).forEach(owner -> byOwner.computeIfAbsent(uid(owner), _ -> new HashMap<>()).put(key, held));
       var node = node(object);
       if (!node.isEmpty()) {
         byNode.computeIfAbsent(node, _ -> new HashMap<>()).put(key, held);
@@ -55,8 +55,12 @@ final class IndexedObjects implements Indexer {
     }
   }
 
+  private static boolean isLinkedAlike(ObjectNode one, ObjectNode other) {
+    return references(one).equals(references(other)) && node(one).equals(node(other));
+  }
+
   private void unlink(ObjectKey key, ObjectNode old) {
-    owners(old).forEach(owner -> take(byOwner, owner, key));
+    references(old).forEach(owner -> take(byOwner, uid(owner), key));
     take(byNode, node(old), key);
   }
 
@@ -91,8 +95,22 @@ final class IndexedObjects implements Indexer {
 
   @Override
   public List<ObjectNode> controlledBy(String ownerUid) {
-    return ownedBy(ownerUid).stream().filter(object -> references(object)
-        .anyMatch(owner -> owner.path("controller").asBoolean() && uid(owner).equals(ownerUid))).toList();
+    var owned = ownedBy(ownerUid);
+    var controlled = new ArrayList<ObjectNode>(owned.size());
+    JsonNode last = MissingNode.getInstance();
+    boolean controls = false;
+    for (var object : owned) {
+      var references = references(object);
+      if (!references.equals(last)) { // the pods of a template usually share one instance
+        last = references;
+        controls = references.valueStream()
+            .anyMatch(owner -> owner.path("controller").asBoolean() && uid(owner).equals(ownerUid));
+      }
+      if (controls) {
+        controlled.add(object);
+      }
+    }
+    return controlled;
   }
 
   @Override
@@ -145,12 +163,8 @@ final class IndexedObjects implements Indexer {
     return object.path("spec").path("nodeName").asText("");
   }
 
-  private static Stream<String> owners(ObjectNode object) {
-    return references(object).map(IndexedObjects::uid);
-  }
-
-  private static Stream<JsonNode> references(ObjectNode object) {
-    return object.path("metadata").path("ownerReferences").valueStream();
+  private static JsonNode references(ObjectNode object) {
+    return object.path("metadata").path("ownerReferences");
   }
 
   private static String uid(JsonNode owner) {

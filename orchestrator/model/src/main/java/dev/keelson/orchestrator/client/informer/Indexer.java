@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * The cached objects of a resource, without their managedFields. They may be older than those on the server. They are
- * shared, so copy an object before you change it. Any thread.
+ * shared and frozen, so change a {@code deepCopy}. Any thread.
  */
 public interface Indexer {
   Optional<ObjectNode> get(ObjectKey key);

@@ -13,6 +13,7 @@ import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.value.frozen.FrozenTrees;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +47,7 @@ public final class Informer implements AutoCloseable {
   private final Selection selection;
   private final RandomGenerator random;
   private final Consumer<ObjectNode> trimming;
+  private final Predicate<ObjectNode> keptWhole;
   private final IndexedObjects objects = new IndexedObjects();
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
   private final ReentrantLock notifying = new ReentrantLock();
@@ -57,18 +60,19 @@ public final class Informer implements AutoCloseable {
   private String lastRefusal = "";
 
   private Informer(ApiClient client, ResourceType type, Selection selection, RandomGenerator random,
-      Consumer<ObjectNode> trimming) {
+      Consumer<ObjectNode> trimming, Predicate<ObjectNode> keptWhole) {
     this.client = client;
     this.type = type;
     this.selection = selection;
     this.random = random;
     this.trimming = trimming;
+    this.keptWhole = keptWhole;
     this.thread = Thread.ofVirtual().name("informer " + type).unstarted(this::run);
   }
 
   /** Starts listing; what it knows is complete once {@link #synced} is. */
   public static Informer start(ApiClient client, ResourceType type, Selection selection, RandomGenerator random) {
-    return start(client, type, selection, random, _ -> { });
+    return start(client, type, selection, random, _ -> { }, _ -> true);
   }
 
   /**
@@ -78,7 +82,13 @@ public final class Informer implements AutoCloseable {
    */
   public static Informer start(ApiClient client, ResourceType type, Selection selection, RandomGenerator random,
       Consumer<ObjectNode> trimming) {
-    var informer = new Informer(client, type, selection, random, trimming);
+    return start(client, type, selection, random, trimming, _ -> false);
+  }
+
+  /** @param keptWhole objects that need no trimming, and so no copy */
+  static Informer start(ApiClient client, ResourceType type, Selection selection, RandomGenerator random,
+      Consumer<ObjectNode> trimming, Predicate<ObjectNode> keptWhole) {
+    var informer = new Informer(client, type, selection, random, trimming, keptWhole);
     informer.thread.start();
     return informer;
   }
@@ -160,14 +170,14 @@ public final class Informer implements AutoCloseable {
   }
 
   private void list() {
-    var page = client.list(type, selection, this::trim);
+    var page = client.list(type, selection, this::compact);
     var gone = new HashSet<>(objects.keys());
     for (var object : page.items()) {
       gone.remove(ObjectKey.of(object));
       var known = objects.get(ObjectKey.of(object));
       // Not by version: after a restore of the store, the same one may stand for other content.
       if (known.isEmpty() || !Trees.same(known.get(), object)) {
-        put(object);
+        put(FrozenTrees.freeze(object));
       }
     }
     gone.forEach(this::remove);
@@ -197,15 +207,28 @@ public final class Informer implements AutoCloseable {
 
   private void publish(ChangeEvent change) {
     switch (change.type()) {
-      case ADDED, MODIFIED -> {
-        trim(change.object());
-        put(change.object());
-      }
+      case ADDED, MODIFIED -> put(trimmed(change.object()));
       case DELETED -> remove(ObjectKey.of(change.object()));
       case BOOKMARK -> { }
     }
     version = Metadata.resourceVersion(change.object());
     pause = PAUSE_MIN;
+  }
+
+  /** The object itself if possible: in a server's process, it is then the same instance as in the watch cache. */
+  private ObjectNode trimmed(ObjectNode object) {
+    if (keptWhole.test(object) && !object.path("metadata").has("managedFields")) {
+      return FrozenTrees.freeze(object);
+    }
+    var own = object.deepCopy();
+    trim(own);
+    return FrozenTrees.freeze(own);
+  }
+
+  /** Freezes the parts of a listed object before the next page is read. An ordinary tree takes ten times its bytes. */
+  private void compact(ObjectNode object) {
+    trim(object);
+    object.setAll(FrozenTrees.freeze(object));
   }
 
   /** Nobody here reads who wrote which field, and that is often half of an object. */

@@ -10,10 +10,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator.SplittableGenerator;
 
-/**
- * Shares the informers of a process. Controllers and scheduler use the same objects, and ten thousand pods take a
- * hundred megabytes. Guarded by one lock.
- */
+/** Shares the informers of a process, so that controllers and scheduler use the same indexes. Guarded by one lock. */
 public final class InformerPool {
   private final ApiClient client;
   private final SplittableGenerator random;
@@ -46,8 +43,10 @@ public final class InformerPool {
   Informer of(Informers user, ResourceType type) {
     lock.lock();
     try {
-      var informer = byType.computeIfAbsent(type,
-          _ -> Informer.start(client, type, Selection.ALL, random.split(), new Trimming(type)));
+      var informer = byType.computeIfAbsent(type, _ -> {
+        var trimming = new Trimming(type);
+        return Informer.start(client, type, Selection.ALL, random.split(), trimming, trimming::keepsWhole);
+      });
       user.use(informer);
       return informer;
     } finally {

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /**
  * Takes from objects what controllers and scheduler never read: they follow every resource, most only to know who owns
- * whom, and as a tree an object takes ten times its bytes. Whoever comes to read more has to say so here.
+ * whom. Whoever comes to read more has to say so here.
  */
 final class Trimming implements Consumer<ObjectNode> {
   private static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
@@ -29,22 +29,29 @@ final class Trimming implements Consumer<ObjectNode> {
       "finalizers", "deletionTimestamp", "deletionGracePeriodSeconds");
 
   private final ResourceType type;
+  private final boolean isDefinition;
   private final TextNode apiVersion;
   private final TextNode kind;
 
   Trimming(ResourceType type) {
     this.type = type;
+    this.isDefinition = type.toString().equals(DEFINITIONS);
     this.apiVersion = TextNode.valueOf(type.apiVersion());
     this.kind = TextNode.valueOf(type.kind());
   }
 
   @Override
   public void accept(ObjectNode object) {
-    if (type.toString().equals(DEFINITIONS)) {
+    if (isDefinition) {
       object.path("spec").path("versions").forEach(version -> ((ObjectNode) version).remove("schema"));
     } else if (!isRead(object)) {
       outline(object);
     }
+  }
+
+  /** Whether {@link #accept} would leave the object as it is. */
+  boolean keepsWhole(ObjectNode object) {
+    return !isDefinition && isRead(object);
   }
 
   private boolean isRead(ObjectNode object) {
