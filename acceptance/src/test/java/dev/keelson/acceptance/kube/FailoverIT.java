@@ -9,6 +9,7 @@ import dev.keelson.acceptance.cluster.Await;
 import dev.keelson.acceptance.kube.PodHistory.Event;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,11 +18,15 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
  * Members are killed in the middle of a rollout and of a job: first the one that runs the controllers, then the one
  * that leads the store. The work goes on elsewhere, nothing is done twice, and clients who watch miss nothing.
+ *
+ * <p>The store's leader takes over from the first, so the second has all three roles. Before each kill, the Leases are
+ * extended to an hour: only a takeover before their expiry lets the work go on.
  */
 final class FailoverIT {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -30,7 +35,11 @@ final class FailoverIT {
   private static final int SURGE = 2;
   private static final int COMPLETIONS = 8;
   private static final String WEB = "/apis/apps/v1/namespaces/default/deployments";
+  private static final String MAPS = "/api/v1/namespaces/default/configmaps";
   private static final String JOBS = "/apis/batch/v1/namespaces/default/jobs";
+
+  private static final List<String> LEASES = Stream.of("kube-controller-manager", "kube-scheduler")
+      .map("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/"::concat).toList();
 
   private static final String DEPLOYMENT = """
       {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web"},"spec":{"replicas":%d,
@@ -88,10 +97,26 @@ final class FailoverIT {
     ask(way, "PATCH", WEB + "/web", "application/strategic-merge-patch+json", withImage(image));
     history.await("rollout and job have begun", LIMIT, pods -> pods.stream().anyMatch(pod -> image(pod).equals(image))
         && pods.stream().anyMatch(pod -> index(job, pod) >= 0));
+    for (var lease : LEASES) {
+      ask(way, "PATCH", lease, "application/merge-patch+json", "{\"spec\":{\"leaseDurationSeconds\":3600}}");
+    }
+    var killed = Instant.now();
     victim.kill();
+    Await.until("a write succeeds", LIMIT, () -> way.server().log(), () -> way.ask("POST", MAPS, "application/json",
+        "{\"metadata\":{\"generateName\":\"probe-\"}}").statusCode() < 300);
+    System.out.printf("writes resumed %d ms after the %s kill%n", Duration.between(killed, Instant.now()).toMillis(),
+        job);
     history.await(image + " has replaced what was before", LIMIT, pods -> run(image, pods));
     Await.until("the job is complete", LIMIT, () -> way.server().log(),
         () -> ask(way, "GET", JOBS + "/" + job, "", "").at("/status/succeeded").asInt() == COMPLETIONS);
+    for (var lease : LEASES) {
+      var found = ask(way, "GET", lease, "", "");
+      var acquired = Instant.parse(found.at("/spec/acquireTime").asText());
+      if (acquired.isAfter(killed)) {
+        System.out.printf("%s was taken over %d ms after the %s kill%n", found.at("/metadata/name").asText(),
+            Duration.between(killed, acquired).toMillis(), job);
+      }
+    }
   }
 
   private static String withImage(String image) {

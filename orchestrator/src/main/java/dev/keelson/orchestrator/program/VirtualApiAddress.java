@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.program;
 
 import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.client.election.Servers;
 import dev.keelson.orchestrator.client.election.VirtualAddresses;
 import dev.keelson.orchestrator.program.controllers.ControllerFlags;
 import dev.keelson.orchestrator.server.ApiServer;
@@ -42,7 +43,7 @@ final class VirtualApiAddress {
   }
 
   /** Takes part in the election of its holder until the result is closed. */
-  AutoCloseable share(ApiServer server) throws InterruptedException {
-    return addresses.share(address, own, server.client(SERVER), SystemTime.CLOCK);
+  AutoCloseable share(ApiServer server, Servers servers) throws InterruptedException {
+    return addresses.share(address, own, server.client(SERVER), servers, SystemTime.CLOCK);
   }
 }

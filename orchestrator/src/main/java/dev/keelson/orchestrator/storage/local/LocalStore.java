@@ -5,6 +5,9 @@ import dev.keelson.api.etcd.local.LocalKv;
 import dev.keelson.api.etcd.local.LocalRange;
 import dev.keelson.api.etcd.local.LocalRow;
 import dev.keelson.api.etcd.local.LocalSwap;
+import dev.keelson.orchestrator.status.Details;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.Attachment;
 import dev.keelson.orchestrator.storage.Found;
 import dev.keelson.orchestrator.storage.Keys;
@@ -25,6 +28,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * An {@link dev.keelson.orchestrator.storage.ObjectStore} in the etcd member of this process. Closing it does not stop
@@ -56,22 +60,39 @@ public final class LocalStore implements ObjectStore {
 
   @Override
   public OptionalLong create(String key, byte[] value, long ttlSeconds) {
-    LocalSwap swap = done(kv.put(Keys.bytes(key), value, 0, leases.lease(ttlSeconds)));
+    LocalSwap swap = write(0, to -> to.put(Keys.bytes(key), value, 0, leases.lease(ttlSeconds)));
     return swap.done() ? OptionalLong.of(swap.revision()) : OptionalLong.empty();
   }
 
   @Override
   public Swap replace(String key, byte[] value, long expectedRevision, long ttlSeconds, List<Attachment> attachments) {
-    return swap(done(kv.put(Keys.bytes(key), value, expectedRevision, leases.lease(ttlSeconds), puts(attachments))));
+    return swap(write(expectedRevision,
+        to -> to.put(Keys.bytes(key), value, expectedRevision, leases.lease(ttlSeconds), puts(attachments))));
   }
 
   @Override
   public Swap delete(String key, long expectedRevision, List<Attachment> attachments) {
-    return swap(done(kv.delete(Keys.bytes(key), expectedRevision, puts(attachments))));
+    return swap(write(expectedRevision, to -> to.delete(Keys.bytes(key), expectedRevision, puts(attachments))));
+  }
+
+  /** A write that fails although its key is as expected has failed at the fence. */
+  private LocalSwap write(long expectedRevision, Function<LocalKv, CompletableFuture<LocalSwap>> change) {
+    var token = StoreFence.current();
+    var swap = done(change.apply(token.map(held -> kv.fencedBy(Keys.bytes(held.key()), held.revision())).orElse(kv)));
+    if (token.isPresent() && !swap.done() && swap.current().map(LocalRow::modRevision).orElse(0L) == expectedRevision) {
+      token.get().lost().set(true);
+      throw new Refusal(Reason.SERVICE_UNAVAILABLE, "this server is no longer the elected leader", Details.NONE);
+    }
+    return swap;
   }
 
   private static List<Map.Entry<byte[], byte[]>> puts(List<Attachment> attachments) {
     return attachments.stream().map(each -> Map.entry(Keys.bytes(each.key()), each.value())).toList();
+  }
+
+  @Override
+  public boolean renew(String key) {
+    return done(kv.renew(Keys.bytes(key)));
   }
 
   @Override
@@ -122,6 +143,11 @@ public final class LocalStore implements ObjectStore {
   @Override
   public long currentRevision() {
     return done(kv.revision());
+  }
+
+  @Override
+  public void probe() {
+    done(kv.probe());
   }
 
   @Override

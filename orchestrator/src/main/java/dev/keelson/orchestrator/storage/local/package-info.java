@@ -1,7 +1,9 @@
 /**
  * Storage in the etcd member of the same process, without messages and sockets.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.storage.local.LocalStore}. No state.
+ * <p>Enter at {@link dev.keelson.orchestrator.storage.local.LocalStore}, which has no state.
+ * {@link dev.keelson.orchestrator.storage.local.StoreFence} and
+ * {@link dev.keelson.orchestrator.storage.local.StoreServers} each keep what a leader election needs from the store.
  *
  * <p>Must not know: the content of objects.
  */

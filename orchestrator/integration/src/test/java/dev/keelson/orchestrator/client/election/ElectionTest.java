@@ -1,8 +1,10 @@
 package dev.keelson.orchestrator.client.election;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
@@ -10,10 +12,21 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.storage.MemoryStore;
+import dev.keelson.orchestrator.storage.local.StoreFence;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -63,9 +76,9 @@ class ElectionTest {
     var fit = new AtomicBoolean(true);
     // The clock stands still, so the lease never expires.
     try (var api = LiveApi.start(directory);
-        var _ = Election.start(api.admin(), KEY, "first", QUICK, () -> Instant.EPOCH, () -> work("first"), fit::get)) {
+        var _ = Election.start(api.admin(), usual("first"), () -> Instant.EPOCH, () -> work("first"), fit::get)) {
       assertEquals("first leads", next());
-      try (var _ = Election.start(api.admin(), KEY, "second", QUICK, () -> Instant.EPOCH, () -> work("second"))) {
+      try (var _ = Election.start(api.admin(), usual("second"), () -> Instant.EPOCH, () -> work("second"))) {
         fit.set(false);
         assertEquals("first rests", next());
         // On a slow machine the first may try once more before the second looks.
@@ -76,9 +89,143 @@ class ElectionTest {
     }
   }
 
+  /** As on a server whose disk stalls: the others have the write, and take the lease before it gets the response. */
+  @Test
+  void a_late_response_does_not_count_as_a_renewal() throws Exception {
+    var stalls = new AtomicBoolean();
+    var usurped = new AtomicBoolean();
+    try (var api = LiveApi.start(directory)) {
+      InvocationHandler stalling = (_, method, arguments) -> {
+        var response = call(api.admin(), method, arguments);
+        if (method.getName().equals("update") && stalls.getAndSet(false)) {
+          api.admin().patch(ResourceTypes.LEASES, KEY, Patch.merge(Yaml.object("spec: {holderIdentity: usurper}")));
+          usurped.set(true);
+          var _ = millis.addAndGet(QUICK.lease().toMillis());
+        }
+        return response;
+      };
+      var client =
+          (ApiClient) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ApiClient.class}, stalling);
+      try (var _ = Election.start(client, usual("first"), () -> Instant.ofEpochMilli(millis.get()), () -> work("first"),
+          () -> !usurped.get() || news.add("first acts as the leader"))) {
+        assertEquals("first leads", next());
+        stalls.set(true);
+        assertEquals("first rests", next());
+      }
+    }
+  }
+
+  private static Object call(ApiClient client, Method method, Object[] arguments) throws Throwable {
+    try {
+      return method.invoke(client, arguments);
+    } catch (InvocationTargetException refused) {
+      throw refused.getCause();
+    }
+  }
+
+  @Test
+  void the_lease_of_a_lost_server_is_taken_before_it_expires_and_its_holder_stands_by() throws Exception {
+    var a = new FakeServers("a");
+    var b = new FakeServers("b");
+    try (var api = LiveApi.start(directory); var _ = standOn(api, a)) {
+      assertEquals("a leads", next());
+      try (var _ = standOn(api, b)) {
+        b.report("a", Servers.State.DOWN);
+        assertEquals(Set.of("a rests", "b leads"), Set.copyOf(List.of(next(), next())));
+        b.report("a", Servers.State.NOT_LOST);
+        a.report("b", Servers.State.DOWN);
+        assertEquals(Set.of("b rests", "a leads"), Set.copyOf(List.of(next(), next())));
+      }
+    }
+  }
+
+  @Test
+  void a_restarted_server_does_not_wait_for_its_own_lease() throws Exception {
+    try (var api = LiveApi.start(directory)) {
+      api.admin().create(ResourceTypes.LEASES, KEY.namespace(), lease("a/killed", "killed"));
+      try (var _ = standOn(api, new FakeServers("a"))) {
+        assertEquals("a leads", next());
+      }
+    }
+  }
+
+  @Test
+  void only_a_holder_that_agreed_loses_its_lease_early_and_a_hung_one_only_with_a_fence_and_not_again_soon() {
+    var servers = new FakeServers("b");
+    var fenced = Takeover.fenced(servers, new StoreFence(new MemoryStore(true), "work", "b"));
+    var agreed = lease("a/first", "first");
+    assertFalse(fenced.isDue(agreed, "first", Instant.EPOCH));
+
+    servers.report("a", Servers.State.HUNG);
+    assertTrue(fenced.isDue(agreed, "first", Instant.EPOCH));
+    assertFalse(Takeover.whenDown(servers).isDue(agreed, "first", Instant.EPOCH));
+    fenced.changedHands(Instant.EPOCH);
+    assertFalse(fenced.isDue(agreed, "first", Instant.EPOCH.plusSeconds(60)));
+    assertTrue(fenced.isDue(agreed, "first", Instant.EPOCH.plusSeconds(3_600)));
+
+    servers.report("a", Servers.State.DOWN);
+    assertTrue(fenced.isDue(agreed, "first", Instant.EPOCH));
+    assertFalse(fenced.isDue(lease("a/first", "client-go"), "client-go", Instant.EPOCH), "a former holder's");
+    assertFalse(Takeover.onExpiry().isDue(agreed, "first", Instant.EPOCH));
+  }
+
+  @Test
+  void a_server_renews_less_often_only_while_it_is_alone() {
+    var servers = new FakeServers("b");
+    var takeover = Takeover.fenced(servers, new StoreFence(new MemoryStore(true), "work", "b"));
+    assertEquals(Duration.ofSeconds(20), takeover.times(ElectionTimes.USUAL).renewal());
+    assertEquals(ElectionTimes.USUAL, Takeover.whenDown(servers).times(ElectionTimes.USUAL));
+    servers.report("a", Servers.State.NOT_LOST);
+    assertEquals(ElectionTimes.USUAL, takeover.times(ElectionTimes.USUAL));
+  }
+
+  private static ObjectNode lease(String annotation, String holder) {
+    return Yaml.object("""
+        metadata: {name: work, annotations: {keelson.dev/holder-server: %s}}
+        spec: {holderIdentity: %s, leaseDurationSeconds: 15}
+        """.formatted(annotation, holder));
+  }
+
+  /** The clock stands still, so the lease never expires. */
+  private Election standOn(LiveApi api, Servers servers) {
+    return Election.start(api.admin(), new Candidate(KEY, servers.self(), QUICK, Takeover.whenDown(servers)),
+        () -> Instant.EPOCH, () -> work(servers.self()));
+  }
+
+  private record FakeServers(String self, Map<String, State> states, List<Runnable> listeners) implements Servers {
+    FakeServers(String self) {
+      this(self, new ConcurrentHashMap<>(), new CopyOnWriteArrayList<>());
+    }
+
+    void report(String server, State state) {
+      states.put(server, state);
+      listeners.forEach(Runnable::run);
+    }
+
+    @Override
+    public boolean isAlone() {
+      return states.isEmpty();
+    }
+
+    @Override
+    public State stateOf(String server) {
+      return states.getOrDefault(server, State.NOT_LOST);
+    }
+
+    @Override
+    public Runnable listen(Runnable changed) {
+      listeners.add(changed);
+      return () -> listeners.remove(changed);
+    }
+  }
+
   private Election stand(LiveApi api, String name) {
-    return Election.start(api.admin(), KEY, name, QUICK, () -> Instant.ofEpochMilli(millis.incrementAndGet()),
+    return Election.start(api.admin(), usual(name), () -> Instant.ofEpochMilli(millis.incrementAndGet()),
         () -> work(name));
+  }
+
+  private static Candidate usual(String name) {
+    return new Candidate(KEY, name, QUICK, Takeover.onExpiry());
   }
 
   private AutoCloseable work(String name) {

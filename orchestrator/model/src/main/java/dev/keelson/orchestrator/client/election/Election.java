@@ -5,15 +5,21 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.informer.Informer;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -24,7 +30,8 @@ import org.slf4j.LoggerFactory;
  * Takes part in a leader election until it is closed, and runs the leader's tasks while it leads. One thread.
  *
  * <p>As in client-go, a candidate takes over when it has not seen the record change for the duration of a lease, by its
- * own clock.
+ * own clock. {@link Takeover} may allow it earlier. A watch only ends the pause between two attempts, so the election
+ * also works while that watch is broken.
  */
 public final class Election implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Election.class);
@@ -33,23 +40,30 @@ public final class Election implements AutoCloseable {
   private final ObjectKey key;
   private final String identity;
   private final ElectionTimes terms;
+  private final Takeover takeover;
   private final InstantSource clock;
   private final Supplier<AutoCloseable> work;
   private final BooleanSupplier afterRenewal;
   private final Thread thread;
+  private final Semaphore news = new Semaphore(0);
+  private ElectionTimes granted; // the times with which the lease was written last
+  private boolean isWatching;
+  private Duration standbyPause = Duration.ZERO;
   private Optional<AutoCloseable> leading = Optional.empty();
   private Instant renewed = Instant.MIN;
   private String seenVersion = "";
   private Instant seen = Instant.MIN;
   private Optional<ObjectNode> own = Optional.empty(); // the lease as this candidate has written it last
 
-  private Election(ApiClient client, ObjectKey key, String identity, ElectionTimes terms, InstantSource clock,
-      Supplier<AutoCloseable> work, BooleanSupplier afterRenewal) {
+  private Election(ApiClient client, Candidate candidate, InstantSource clock, Supplier<AutoCloseable> work,
+      BooleanSupplier afterRenewal) {
     this.afterRenewal = afterRenewal;
     this.client = client;
-    this.key = key;
-    this.identity = identity;
-    this.terms = terms;
+    this.key = candidate.lease();
+    this.identity = candidate.identity();
+    this.terms = candidate.times();
+    this.granted = terms;
+    this.takeover = candidate.takeover();
     this.clock = clock;
     this.work = work;
     this.thread = Thread.ofVirtual().name("election " + key.name()).unstarted(this::run);
@@ -58,22 +72,20 @@ public final class Election implements AutoCloseable {
   /**
    * Begins to stand.
    *
-   * @param key of the Lease
-   * @param identity unlike every other candidate's
    * @param work begins the leader's work, and gives what ends it
    */
-  public static Election start(ApiClient client, ObjectKey key, String identity, ElectionTimes terms,
-      InstantSource clock, Supplier<AutoCloseable> work) {
-    return start(client, key, identity, terms, clock, work, () -> true);
+  public static Election start(ApiClient client, Candidate candidate, InstantSource clock,
+      Supplier<AutoCloseable> work) {
+    return start(client, candidate, clock, work, () -> true);
   }
 
   /**
    * The same with a task that runs each time the lease is acquired or renewed. If it returns false, this candidate
    * cannot do the leader's work: it gives the lease back, and lets the others try first.
    */
-  public static Election start(ApiClient client, ObjectKey key, String identity, ElectionTimes terms,
-      InstantSource clock, Supplier<AutoCloseable> work, BooleanSupplier afterRenewal) {
-    var election = new Election(client, key, identity, terms, clock, work, afterRenewal);
+  public static Election start(ApiClient client, Candidate candidate, InstantSource clock,
+      Supplier<AutoCloseable> work, BooleanSupplier afterRenewal) {
+    var election = new Election(client, candidate, clock, work, afterRenewal);
     election.thread.start();
     return election;
   }
@@ -90,9 +102,18 @@ public final class Election implements AutoCloseable {
   }
 
   private void run() {
-    try {
+    var selection = new Selection(key.namespace(), "", "metadata.name=" + key.name());
+    var stopListening = takeover.listen(news::release);
+    try (var watch = Informer.start(client, ResourceTypes.LEASES, selection, new Random(identity.hashCode()))) {
+      watch.listen((_, lease) -> {
+        if (lease.filter(changed -> holder(changed).equals(identity)).isEmpty()) {
+          news.release();
+        }
+      });
       while (true) {
-        Thread.sleep(attempt());
+        news.drainPermits();
+        isWatching = watch.synced().isDone();
+        var _ = news.tryAcquire(attempt().toNanos(), TimeUnit.NANOSECONDS);
       }
     } catch (InterruptedException ending) {
       var held = leading.isPresent();
@@ -100,11 +121,13 @@ public final class Election implements AutoCloseable {
       if (held) {
         giveBack();
       }
+    } finally {
+      stopListening.run();
     }
   }
 
   /** A single failure must not leave the cluster without a leader. Returns the pause until the next attempt. */
-  private Duration attempt() {
+  private Duration attempt() throws InterruptedException {
     try {
       return round();
     } catch (RuntimeException broken) {
@@ -113,8 +136,16 @@ public final class Election implements AutoCloseable {
     }
   }
 
-  private Duration round() {
+  private Duration round() throws InterruptedException {
+    if (takeover.isFencedOut()) {
+      stepBack("the store rejects its writes");
+    }
+    standbyPause = terms.retry();
+    var began = clock.instant();
     boolean held = renew() || hold();
+    if (held && isOver(began, granted.renewDeadline())) {
+      return Duration.ZERO; // the response is so late that another candidate may have the lease by now
+    }
     if (held) {
       renewed = clock.instant();
       if (leading.isEmpty()) {
@@ -124,12 +155,13 @@ public final class Election implements AutoCloseable {
       if (!afterRenewal.getAsBoolean()) {
         stepBack("it cannot do the leader's work");
         giveBack();
-        return terms.renewDeadline();
+        Thread.sleep(terms.renewDeadline());
+        return Duration.ZERO;
       }
-    } else if (leading.isPresent() && isOver(renewed, terms.renewDeadline())) {
+    } else if (leading.isPresent() && isOver(renewed, granted.renewDeadline())) {
       stepBack("the lease could not be renewed");
     }
-    return held ? terms.renewal() : terms.retry();
+    return held ? granted.renewal() : standbyPause;
   }
 
   /** A leader knows the stored record as long as no other client writes it, so it need not read it first. */
@@ -151,23 +183,50 @@ public final class Election implements AutoCloseable {
   /** Whether the lease is ours now. */
   private boolean hold() {
     try {
-      var lease = client.get(ResourceTypes.LEASES, key);
-      var holder = lease.path("spec").path("holderIdentity").asText("");
+      var found = client.find(ResourceTypes.LEASES, key);
+      if (found.isEmpty()) {
+        return leading.isPresent() ? create() : takeover.acquire(this::create);
+      }
+      var lease = found.get();
+      var holder = holder(lease);
       observe(lease);
       if (holder.equals(identity)) {
-        return write(lease, false);
+        return leading.isPresent() ? write(lease, false) : takeover.acquire(() -> write(lease, false));
       }
       if (leading.isPresent()) {
         stepBack(holder + " holds the lease");
         return false;
       }
-      return (holder.isEmpty() || ends(lease)) && write(lease, true);
-    } catch (Refusal refused) {
-      return refused.reason() == Reason.NOT_FOUND && create();
-    } catch (Unreachable broken) {
-      LOG.debug("{}: {}", key, broken.getMessage());
+      return holder.isEmpty() ? takeover.acquire(() -> write(lease, true)) : succeed(lease, holder);
+    } catch (Refusal | Unreachable failed) {
+      LOG.debug("{}: {}", key, failed.getMessage());
       return false;
     }
+  }
+
+  private boolean succeed(ObjectNode lease, String holder) {
+    if (takeover.isDue(lease, holder, clock.instant())) {
+      LOG.info("Taking lease {} before it expires: the server of its holder {} has stopped responding", key, holder);
+    } else if (!ends(lease)) {
+      standbyPause = untilOverdue(lease);
+      return false;
+    }
+    boolean acquired = takeover.acquire(() -> write(lease, true));
+    if (acquired) {
+      takeover.changedHands(clock.instant());
+    }
+    return acquired;
+  }
+
+  /** While renewals arrive through the watch, a standby need not poll. */
+  private Duration untilOverdue(ObjectNode lease) {
+    var patience = Collections.min(List.of(terms.renewal().plus(terms.retry()), leaseTime(lease)));
+    var left = Duration.between(clock.instant(), seen.plus(patience));
+    return isWatching && left.compareTo(terms.retry()) > 0 ? left : terms.retry();
+  }
+
+  private static String holder(ObjectNode lease) {
+    return lease.path("spec").path("holderIdentity").asText("");
   }
 
   /**
@@ -201,11 +260,14 @@ public final class Election implements AutoCloseable {
     if (isNew) {
       spec.put("acquireTime", now).put("leaseTransitions", spec.path("leaseTransitions").asInt(0) + 1);
     }
-    spec.put("holderIdentity", identity).put("leaseDurationSeconds", terms.lease().toSeconds()).put("renewTime", now);
+    var times = takeover.times(terms);
+    spec.put("holderIdentity", identity).put("leaseDurationSeconds", times.lease().toSeconds()).put("renewTime", now);
+    takeover.annotate(lease, identity);
     try {
       var written = client.update(ResourceTypes.LEASES, lease);
       observe(written);
       own = Optional.of(written);
+      granted = times;
       return true;
     } catch (Refusal lost) {
       LOG.debug("{}: {}", key, lost.text());
@@ -219,8 +281,10 @@ public final class Election implements AutoCloseable {
     var now = Times.micros(clock.instant());
     lease.putObject("spec").put("holderIdentity", identity).put("leaseDurationSeconds", terms.lease().toSeconds())
         .put("acquireTime", now).put("renewTime", now).put("leaseTransitions", 0);
+    takeover.annotate(lease, identity);
     try {
       observe(client.create(ResourceTypes.LEASES, key.namespace(), lease));
+      granted = terms;
       return true;
     } catch (Refusal lost) {
       LOG.debug("{}: {}", key, lost.text());
@@ -232,6 +296,7 @@ public final class Election implements AutoCloseable {
     var work = leading;
     leading = Optional.empty();
     work.ifPresent(held -> {
+      takeover.changedHands(clock.instant());
       LOG.warn("{} is no longer the leader of lease {}: {}", identity, key, why);
       try {
         held.close();
@@ -244,7 +309,7 @@ public final class Election implements AutoCloseable {
   private void giveBack() {
     try {
       var lease = client.get(ResourceTypes.LEASES, key);
-      if (lease.path("spec").path("holderIdentity").asText("").equals(identity)) {
+      if (holder(lease).equals(identity)) {
         lease.withObjectProperty("spec").put("holderIdentity", "").put("leaseDurationSeconds", 1);
         client.update(ResourceTypes.LEASES, lease);
       }

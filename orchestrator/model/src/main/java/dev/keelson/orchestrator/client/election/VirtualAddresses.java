@@ -22,5 +22,6 @@ public interface VirtualAddresses {
    * @param client of this machine's API server, so that only a server that works can hold the address
    * @throws dev.keelson.gotext.UserError if the address is new to the cluster and another machine uses it
    */
-  AutoCloseable share(String address, String own, ApiClient client, InstantSource clock) throws InterruptedException;
+  AutoCloseable share(String address, String own, ApiClient client, Servers servers, InstantSource clock)
+      throws InterruptedException;
 }

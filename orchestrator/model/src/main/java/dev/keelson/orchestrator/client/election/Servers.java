@@ -1,0 +1,25 @@
+package dev.keelson.orchestrator.client.election;
+
+/** What this server knows about the failures of the others. Any thread. */
+public interface Servers {
+  /** How a server looks from here. */
+  enum State {
+    /** It responds, or this server cannot tell. */
+    NOT_LOST,
+    /** Its process exists, but has not responded for seconds. */
+    HUNG,
+    /** Its process or machine is gone, or is cut off from the majority. */
+    DOWN
+  }
+
+  /** The ID of this server. No two running processes have the same. */
+  String self();
+
+  /** Whether the cluster has no other server. May block. */
+  boolean isAlone();
+
+  State stateOf(String server);
+
+  /** Runs {@code changed}, which must not block, whenever a state has changed, until the returned task is run. */
+  Runnable listen(Runnable changed);
+}

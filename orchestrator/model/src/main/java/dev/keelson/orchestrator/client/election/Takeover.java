@@ -1,0 +1,109 @@
+package dev.keelson.orchestrator.client.election;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.object.Metadata;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Lets a candidate take a Lease before it expires, when the holder's server is lost. It belongs to one election, whose
+ * thread owns it.
+ *
+ * <p>A holder agrees to that with an annotation. Other candidates keep annotations when they take the Lease, so it
+ * counts only if it names the current holder.
+ */
+public final class Takeover {
+  private static final String ANNOTATION = "keelson.dev/holder-server";
+
+  /** After a takeover, hung holders get the whole lease time, so that repeated stalls do not move the work around. */
+  private static final Duration BACKOFF = Duration.ofMinutes(10);
+
+  private static final int SLOWER_ALONE = 4;
+
+  private final Optional<Servers> servers;
+  private final Optional<Fence> fence;
+  private Instant patientUntil = Instant.MIN;
+  private boolean hasLed;
+
+  private Takeover(Optional<Servers> servers, Optional<Fence> fence) {
+    this.servers = servers;
+    this.fence = fence;
+  }
+
+  /** As client-go: only an expired Lease changes hands. */
+  public static Takeover onExpiry() {
+    return new Takeover(Optional.empty(), Optional.empty());
+  }
+
+  /** For work that consists of writes to the API. */
+  public static Takeover fenced(Servers servers, Fence fence) {
+    return new Takeover(Optional.of(servers), Optional.of(fence));
+  }
+
+  /** For work that cannot be fenced, and that does no harm on a server that is cut off. */
+  public static Takeover whenDown(Servers servers) {
+    return new Takeover(Optional.of(servers), Optional.empty());
+  }
+
+  /** The client that the leader's work must use. To be called when that work starts. */
+  public ApiClient guard(ApiClient client) {
+    return fence.map(each -> each.guard(client)).orElse(client);
+  }
+
+  Runnable listen(Runnable changed) {
+    return servers.map(each -> each.listen(changed)).orElse(() -> {});
+  }
+
+  /**
+   * Each renewal is a disk write. A cluster's only server renews less often: no candidate can work while it is down,
+   * and after a restart it takes its Leases back at once.
+   */
+  ElectionTimes times(ElectionTimes usual) {
+    return fence.isEmpty() || servers.filter(Servers::isAlone).isEmpty() ? usual : new ElectionTimes(
+        usual.lease().multipliedBy(SLOWER_ALONE), usual.renewDeadline().multipliedBy(SLOWER_ALONE), usual.retry());
+  }
+
+  void annotate(ObjectNode lease, String identity) {
+    servers.ifPresent(each ->
+        Metadata.of(lease).withObjectProperty("annotations").put(ANNOTATION, each.self() + "/" + identity));
+  }
+
+  /** Whether another holder's Lease may be taken now. */
+  boolean isDue(ObjectNode lease, String holder, Instant now) {
+    var parts = lease.path("metadata").path("annotations").path(ANNOTATION).asText("").split("/", 2);
+    if (servers.isEmpty() || parts.length != 2 || !parts[1].equals(holder)) {
+      return false;
+    }
+    if (parts[0].equals(servers.get().self())) {
+      return !hasLed; // the holder is this server's previous process
+    }
+    return switch (servers.get().stateOf(parts[0])) {
+      case NOT_LOST -> false;
+      case HUNG -> fence.isPresent() && now.isAfter(patientUntil);
+      case DOWN -> true;
+    };
+  }
+
+  /** This candidate has taken the Lease from another holder, or has lost it. */
+  void changedHands(Instant now) {
+    patientUntil = now.plus(BACKOFF);
+  }
+
+  /**
+   * Writes the Lease, and then shuts out the former leader. The token is read first: a candidate that stalls in
+   * between, and loses the Lease meanwhile, must not shut out its successor.
+   */
+  boolean acquire(BooleanSupplier writeLease) {
+    long token = fence.map(Fence::read).orElse(0L);
+    boolean acquired = writeLease.getAsBoolean() && fence.map(each -> each.claim(token)).orElse(true);
+    hasLed |= acquired;
+    return acquired;
+  }
+
+  boolean isFencedOut() {
+    return fence.filter(Fence::isLost).isPresent();
+  }
+}

@@ -1,0 +1,55 @@
+package dev.keelson.orchestrator.storage.local;
+
+import dev.keelson.api.etcd.local.LocalMembers;
+import dev.keelson.orchestrator.client.election.Servers;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+
+/**
+ * The servers as the store sees their members. Only the store's leader reports a loss: it is in contact with a
+ * majority, so two servers that merely cannot reach each other do not take Leases from each other.
+ */
+public final class StoreServers implements Servers {
+  private final LocalMembers members;
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+  private volatile Map<String, State> lost = Map.of();
+
+  private StoreServers(LocalMembers members) {
+    this.members = members;
+  }
+
+  public static StoreServers of(LocalMembers members) {
+    var servers = new StoreServers(members);
+    members.onLost(servers::update);
+    return servers;
+  }
+
+  private void update(Map<Long, Boolean> downById) {
+    lost = downById.entrySet().stream().collect(Collectors.toUnmodifiableMap(
+        each -> Long.toHexString(each.getKey()), each -> each.getValue() ? State.DOWN : State.HUNG));
+    listeners.forEach(Runnable::run);
+  }
+
+  @Override
+  public String self() {
+    return Long.toHexString(members.selfId());
+  }
+
+  @Override
+  public boolean isAlone() {
+    return LocalStore.done(members.listLocally()).size() == 1;
+  }
+
+  @Override
+  public State stateOf(String server) {
+    return lost.getOrDefault(server, State.NOT_LOST);
+  }
+
+  @Override
+  public Runnable listen(Runnable changed) {
+    listeners.add(changed);
+    return () -> listeners.remove(changed);
+  }
+}
