@@ -1,14 +1,31 @@
 package dev.keelson.orchestrator.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads a PersistentVolumeClaim. */
 public record ClaimView(JsonNode object) {
+  /** The name of the claim that an item of a pod's {@code spec.volumes} uses; empty if it uses none. */
+  public static Optional<String> nameIn(JsonNode pod, JsonNode volume) {
+    if (volume.has("ephemeral")) {
+      return Optional.of(Metadata.name(pod) + "-" + volume.path("name").asText());
+    }
+    return Optional.of(volume.path("persistentVolumeClaim").path("claimName").asText(""))
+        .filter(name -> !name.isEmpty());
+  }
+
   /** Empty for volumes without a class. */
   public String storageClass() {
     return storageClass(object);
+  }
+
+  /** Whether it leaves the class to the cluster's default. An empty name means no class. */
+  public boolean wantsDefaultClass() {
+    return !object.path("spec").hasNonNull("storageClassName")
+        && !object.path("metadata").path("annotations").has(VolumeAnnotations.OLD_CLASS);
   }
 
   static String storageClass(JsonNode object) {

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.volume;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
+import java.util.List;
 
 /** The annotations of volumes and claims with which binder, scheduler and provisioners coordinate. */
 public final class VolumeAnnotations {
@@ -25,6 +26,19 @@ public final class VolumeAnnotations {
 
   /** On a claim whose volume waits for its pod: the pod's node. */
   public static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
+
+  /** On volumes and claims: the CSI driver that has replaced their provisioner. */
+  public static final String MIGRATED_TO = "pv.kubernetes.io/migrated-to";
+
+  /** On a volume that has grown: the size of its file system, until a node has expanded that too. */
+  public static final String PRE_RESIZE_CAPACITY = "volume.alpha.kubernetes.io/pre-resize-capacity";
+
+  /** On a node: the controller attaches its volumes. */
+  public static final String MANAGED_ATTACH = "volumes.kubernetes.io/controller-managed-attach-detach";
+
+  /** On a storage class: either of these makes it the default. */
+  public static final List<String> DEFAULT_CLASS = List.of(
+      "storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class");
 
   /** The name of the provisioner that the agents of nodes run. */
   public static final String LOCAL_PROVISIONER = "local.keelson.dev";

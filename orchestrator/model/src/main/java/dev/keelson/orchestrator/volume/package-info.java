@@ -1,9 +1,10 @@
 /**
- * How volumes and claims refer to each other: shared by the binder, the scheduler and provisioners.
+ * How volumes and claims refer to each other, which CSI driver serves a volume, and its names on a
+ * node. Shared by controllers, the scheduler and agents.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.volume.VolumeMatch}. No state.
  *
- * <p>Must not know: who binds, and what volumes consist of.
+ * <p>Must not know: who binds, attaches or mounts.
  */
 @NullMarked
 package dev.keelson.orchestrator.volume;

@@ -1,0 +1,120 @@
+package dev.keelson.orchestrator.volume;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.user.VerifiedCache;
+import dev.keelson.orchestrator.value.InvalidValue;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * A persistent volume that a CSI driver serves. A pod's own {@code csi} volume is not one: it has no handle, and is
+ * never attached.
+ *
+ * @param name of the PersistentVolume; for an inline volume, its handle
+ * @param spec a PersistentVolume's spec that has {@code csi}; shared, so it must not be changed
+ */
+public record CsiVolume(String name, JsonNode spec, Origin origin) {
+  /** The start of every {@link #uniqueName}. */
+  public static final String NAME_PREFIX = "kubernetes.io/csi/";
+
+  /** Where the volume is described. */
+  public enum Origin {
+    /** A PersistentVolume with {@code csi}. */
+    NATIVE,
+    /** A PersistentVolume with {@code azureDisk} or {@code azureFile}. */
+    TRANSLATED,
+    /** A pod's volume with {@code azureDisk} or {@code azureFile}. */
+    INLINE
+  }
+
+  /**
+   * Reads a PersistentVolume; empty if its type has no CSI driver.
+   *
+   * @throws InvalidValue if it cannot be translated
+   */
+  public static Optional<CsiVolume> of(JsonNode persistentVolume) {
+    var name = Metadata.name(persistentVolume);
+    var spec = persistentVolume.path("spec");
+    return spec.has("csi") ? Optional.of(new CsiVolume(name, spec, Origin.NATIVE))
+        : AzureVolumes.persistent(persistentVolume).map(csi -> new CsiVolume(name, csi, Origin.TRANSLATED));
+  }
+
+  /**
+   * Reads an item of a pod's {@code spec.volumes}; empty unless it has {@code azureDisk} or {@code azureFile}.
+   *
+   * @throws InvalidValue if it cannot be translated
+   */
+  public static Optional<CsiVolume> inline(JsonNode podVolume, String podNamespace) {
+    return AzureVolumes.inline(podVolume, podNamespace).map(CsiVolume::ofInlineSpec);
+  }
+
+  /** As {@link #of}, but empty if it cannot be translated: the agent reports that, when it fails to mount it. */
+  public static Optional<CsiVolume> ofValid(JsonNode persistentVolume) {
+    try {
+      return of(persistentVolume);
+    } catch (InvalidValue _) {
+      return Optional.empty();
+    }
+  }
+
+  /** As {@link #inline}, but empty if it cannot be translated. */
+  public static Optional<CsiVolume> inlineValid(JsonNode podVolume, String podNamespace) {
+    try {
+      return inline(podVolume, podNamespace);
+    } catch (InvalidValue _) {
+      return Optional.empty();
+    }
+  }
+
+  /** The volume of a VolumeAttachment; empty if {@code volumes} has no usable PersistentVolume of its name. */
+  public static Optional<CsiVolume> attached(JsonNode attachment, Function<String, Optional<ObjectNode>> volumes) {
+    var source = attachment.path("spec").path("source");
+    return source.has("inlineVolumeSpec") ? Optional.of(ofInlineSpec(source.path("inlineVolumeSpec")))
+        : volumes.apply(source.path("persistentVolumeName").asText("")).flatMap(CsiVolume::ofValid);
+  }
+
+  private static CsiVolume ofInlineSpec(JsonNode spec) {
+    return new CsiVolume(spec.path("csi").path("volumeHandle").asText(), spec, Origin.INLINE);
+  }
+
+  /** The CSIPersistentVolumeSource. */
+  public JsonNode source() {
+    return spec.path("csi");
+  }
+
+  public String driver() {
+    return source().path("driver").asText("");
+  }
+
+  public String handle() {
+    return source().path("volumeHandle").asText("");
+  }
+
+  /** Its name in a node's {@code status.volumesInUse} and {@code status.volumesAttached}. */
+  public String uniqueName() {
+    return uniqueName(driver(), handle());
+  }
+
+  public static String uniqueName(String driver, String handle) {
+    return NAME_PREFIX + driver + "^" + handle;
+  }
+
+  /** The name of its VolumeAttachment for a node. */
+  public String attachmentName(String node) {
+    return attachmentName(driver(), handle(), node);
+  }
+
+  public static String attachmentName(String driver, String handle, String node) {
+    return "csi-" + sha256(handle + driver + node);
+  }
+
+  /** In hexadecimal, as Kubernetes puts it into the names and paths of volumes. */
+  public static String sha256(String text) {
+    return HexFormat.of().formatHex(VerifiedCache.sha256(text.getBytes(UTF_8)));
+  }
+}
