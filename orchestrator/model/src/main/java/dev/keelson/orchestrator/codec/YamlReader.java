@@ -11,8 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -25,7 +28,7 @@ import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.events.SequenceStartEvent;
 
-/** Converts the first document of a YAML text to JSON, like sigs.k8s.io/yaml. Owned by one call. */
+/** Converts the documents of a YAML text to JSON, like sigs.k8s.io/yaml. Owned by one call. */
 final class YamlReader {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final String MERGE = "<<";
@@ -45,11 +48,14 @@ final class YamlReader {
   }
 
   static Document read(byte[] text) {
+    return read(new String(text, StandardCharsets.UTF_8), YamlReader::first);
+  }
+
+  private static <T> T read(String text, Function<YamlReader, T> part) {
     var options = new LoaderOptions();
     options.setCodePointLimit(Integer.MAX_VALUE);
     try {
-      var reader = new StringReader(new String(text, StandardCharsets.UTF_8));
-      return new YamlReader(new Yaml(options).parse(reader).iterator()).document();
+      return part.apply(new YamlReader(new Yaml(options).parse(new StringReader(text)).iterator()));
     } catch (MarkedYAMLException broken) {
       var mark = broken.getProblemMark();
       throw new Unreadable("yaml: line %d: %s".formatted(mark == null ? 0 : mark.getLine() + 1, broken.getProblem()));
@@ -58,12 +64,31 @@ final class YamlReader {
     }
   }
 
-  private Document document() {
+  /** Every document, by the line at which it starts. The limits on aliases apply to all of them together. */
+  static SequencedMap<Integer, Document> readAll(String text) {
+    return read(text, YamlReader::all);
+  }
+
+  private SequencedMap<Integer, Document> all() {
+    var documents = new LinkedHashMap<Integer, Document>();
+    while (events.hasNext()) {
+      var event = events.next();
+      if (event.is(Event.ID.DocumentStart)) {
+        anchors.clear();
+        duplicates.clear();
+        documents.put(event.getStartMark().getLine() + 1, document());
+      }
+    }
+    return documents;
+  }
+
+  private Document first() {
     events.next();
     var first = events.hasNext() ? events.next() : null;
-    if (first == null || !first.is(Event.ID.DocumentStart)) {
-      return new Document(NullNode.instance, List.of());
-    }
+    return first != null && first.is(Event.ID.DocumentStart) ? document() : new Document(NullNode.instance, List.of());
+  }
+
+  private Document document() {
     var root = node(events.next());
     return new Document(root, duplicates.isEmpty()
         ? List.of()
