@@ -2,12 +2,14 @@ package dev.keelson.orchestrator.defaults;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.value.InvalidValue;
+import dev.keelson.orchestrator.value.Memo;
 import dev.keelson.orchestrator.value.Quantity;
 import java.math.RoundingMode;
 
 /** The defaults of resource requests, which are rounded to thousandths. */
 final class ResourceDefaults {
   private static final int DIGITS_MAX = 3;
+  private static final Memo<String> ROUNDED = new Memo<>(ResourceDefaults::rounded);
 
   private ResourceDefaults() {}
 
@@ -18,7 +20,7 @@ final class ResourceDefaults {
 
   static void amounts(ObjectNode amounts) {
     for (var amount : amounts.properties()) {
-      amounts.put(amount.getKey(), rounded(amount.getValue().asText()));
+      amounts.put(amount.getKey(), ROUNDED.of(amount.getValue().asText()));
     }
   }
 

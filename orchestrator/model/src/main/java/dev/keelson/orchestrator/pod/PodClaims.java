@@ -32,6 +32,12 @@ public final class PodClaims {
     return names;
   }
 
+  /** Whether the pod gets this extended resource from a claim, and not from the capacity of its node. */
+  public static boolean provide(JsonNode pod, String resource) {
+    return pod.path("status").path("extendedResourceClaimStatus").path("requestMappings").valueStream()
+        .anyMatch(mapping -> mapping.path("resourceName").asText().equals(resource));
+  }
+
   public static boolean isGenerated(JsonNode entry) {
     return entry.hasNonNull("resourceClaimTemplateName");
   }
