@@ -135,7 +135,7 @@ final class OffFeatures {
   }
 
   private static void drop(JsonNode owner, JsonNode old, String field) {
-    if (owner instanceof ObjectNode object && !old.has(field)) {
+    if (owner instanceof ObjectNode object && object.has(field) && !old.has(field)) {
       object.remove(field);
     }
   }

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.object.DefaultClass;
 import java.util.List;
 
 /** Sets the default class for an ingress without one. */

@@ -5,14 +5,12 @@ import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
-import java.util.List;
+import dev.keelson.orchestrator.object.DefaultClass;
+import dev.keelson.orchestrator.volume.ClaimView;
+import dev.keelson.orchestrator.volume.VolumeAnnotations;
 
 /** Sets the default storage class for a claim without one; an empty name means none. */
 final class DefaultStorageClass implements Mutator {
-  private static final List<String> MARKS = List.of(
-      "storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class");
-  private static final String OLD_FIELD = "volume.beta.kubernetes.io/storage-class";
-
   private final Lookup lookup;
 
   DefaultStorageClass(Lookup lookup) {
@@ -27,11 +25,9 @@ final class DefaultStorageClass implements Mutator {
   }
 
   private void choose(ObjectNode claim) {
-    var spec = claim.withObjectProperty("spec");
-    if (spec.hasNonNull("storageClassName") || claim.path("metadata").path("annotations").has(OLD_FIELD)) {
-      return;
+    if (new ClaimView(claim).wantsDefaultClass()) {
+      DefaultClass.of(lookup.list("storage.k8s.io", "storageclasses", ""), VolumeAnnotations.DEFAULT_CLASS)
+          .ifPresent(name -> claim.withObjectProperty("spec").put("storageClassName", name));
     }
-    DefaultClass.of(lookup.list("storage.k8s.io", "storageclasses", ""), MARKS)
-        .ifPresent(name -> spec.put("storageClassName", name));
   }
 }

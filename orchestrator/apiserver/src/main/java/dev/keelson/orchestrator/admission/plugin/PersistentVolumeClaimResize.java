@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.orchestrator.volume.ClaimView;
 
 /** Allows a claim to grow only if it is bound and its storage class supports that. */
 final class PersistentVolumeClaimResize implements Checker {
@@ -31,7 +32,7 @@ final class PersistentVolumeClaimResize implements Checker {
     if (!old.path("status").path("phase").asText("").equals("Bound")) {
       throw review.forbidden("Only bound persistent volume claims can be expanded");
     }
-    var name = claim.path("spec").path("storageClassName").asText("");
+    var name = new ClaimView(old).storageClass();
     boolean grows = !name.isEmpty() && lookup.sure("storage.k8s.io", "storageclasses", "", name)
         .map(each -> each.path("allowVolumeExpansion").asBoolean(false)).orElse(false);
     if (!grows) {

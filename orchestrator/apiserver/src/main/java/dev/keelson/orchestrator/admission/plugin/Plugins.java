@@ -56,7 +56,7 @@ public final class Plugins {
         Plugin.both("LimitRanger", new LimitRanger(lookup, release)),
         Plugin.both("ServiceAccount", new ServiceAccounts(lookup, new TokenVolume(random))),
         // Not a default of kube-apiserver, but every installer enables it.
-        Plugin.mutating("NodeRestriction", new NodeRestriction(lookup, release)),
+        Plugin.mutating("NodeRestriction", new NodeRestriction(lookup, permission, release)),
         Plugin.mutating("TaintNodesByCondition", new TaintNodesByCondition()),
         Plugin.mutating("AlwaysPullImages", new AlwaysPullImages()).optional(),
         Plugin.checking("PodSecurity", new PodSecurity(lookup, release)),

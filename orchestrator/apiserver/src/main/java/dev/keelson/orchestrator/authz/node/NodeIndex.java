@@ -60,12 +60,19 @@ public final class NodeIndex {
     var secrets = new HashSet<Reference>();
     for (var source : volume.path("spec")) {
       for (var field : source.properties()) {
-        if (field.getKey().endsWith("ecretRef") && field.getValue().isObject()) {
+        // The secrets of a CSI driver's controller are for the storage system's API, which nodes do not call.
+        if (field.getKey().endsWith("ecretRef") && !field.getKey().startsWith("controller")
+            && field.getValue().isObject()) {
           secrets.add(new Reference("secrets",
               field.getValue().path("namespace").asText(claim.path("namespace").asText()),
               field.getValue().path("name").asText()));
         }
       }
+    }
+    var share = volume.path("spec").path("azureFile");
+    if (share.isObject()) {
+      secrets.add(new Reference("secrets", share.path("secretNamespace").asText(claim.path("namespace").asText()),
+          share.path("secretName").asText()));
     }
     volumes.put(name(volume), new Volume(new Reference("persistentvolumeclaims",
         claim.path("namespace").asText(), claim.path("name").asText()), secrets));

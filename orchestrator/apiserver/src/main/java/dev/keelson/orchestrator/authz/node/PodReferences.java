@@ -50,7 +50,7 @@ final class PodReferences {
             metadata.path("name").asText() + "-" + volume.path("name").asText()));
       }
     }
-    return references.found;
+    return Set.copyOf(references.found);
   }
 
   /** As deep as a pod can be: its shape was validated. */

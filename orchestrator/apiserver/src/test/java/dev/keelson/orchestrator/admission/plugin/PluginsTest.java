@@ -34,7 +34,7 @@ class PluginsTest {
   private final Reviews pods = Reviews.of("v1", "pods");
 
   private Admission plugins(String... enabled) {
-    return Plugins.standard(lookup, (_, verb, _, resource, name) -> permitted.contains(verb + " " + resource + " "
+    return Plugins.standard(lookup, (_, verb, _, resource, _, name) -> permitted.contains(verb + " " + resource + " "
         + name), RandomGeneratorFactory.of("L64X128MixRandom").create(7), Extensions.NONE,
         new Choice(Set.of(enabled), Set.of()), Release.LATEST);
   }
@@ -370,7 +370,7 @@ class PluginsTest {
 
   @Test
   void plugins_can_be_turned_off() {
-    var admission = Plugins.standard(lookup, (_, _, _, _, _) -> true,
+    var admission = Plugins.standard(lookup, (_, _, _, _, _, _) -> true,
         RandomGeneratorFactory.of("L64X128MixRandom").create(7), Extensions.NONE,
         new Choice(Set.of(), Set.of("TaintNodesByCondition", "ValidatingAdmissionWebhook")), Release.LATEST);
     var node = Reviews.of("v1", "nodes").create("{'metadata':{'name':'w1'}}");

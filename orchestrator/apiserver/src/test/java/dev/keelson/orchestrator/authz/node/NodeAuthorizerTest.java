@@ -54,7 +54,14 @@ class NodeAuthorizerTest {
         metadata: {name: pv1}
         spec:
           claimRef: {namespace: shop, name: data}
-          csi: {nodeStageSecretRef: {namespace: storage, name: stage}}
+          csi:
+            nodeStageSecretRef: {namespace: storage, name: stage}
+            nodeExpandSecretRef: {namespace: storage, name: expand}
+            controllerPublishSecretRef: {namespace: storage, name: cloud}
+        """));
+    index.putVolume(yaml("""
+        metadata: {name: share}
+        spec: {claimRef: {namespace: shop, name: p-scratch}, azureFile: {secretName: azure, shareName: s}}
         """));
     index.putVolume(yaml("{metadata: {name: pv2}, spec: {claimRef: {namespace: shop, name: other}}}"));
     index.putAttachment(yaml("{metadata: {name: va}, spec: {nodeName: north}}"));
@@ -64,6 +71,7 @@ class NodeAuthorizerTest {
   @CsvSource({
       "get secrets shop/pull", "get secrets shop/fromenv", "get secrets shop/envkey", "watch secrets shop/mounted",
       "list secrets shop/projected", "get secrets shop/csi", "get secrets storage/stage",
+      "get secrets storage/expand", "get secrets shop/azure",
       "get configmaps shop/settings", "get configmaps shop/cmkey", "get configmaps shop/files",
       "get configmaps shop/projectedmap", "get persistentvolumeclaims shop/data",
       "get persistentvolumeclaims shop/p-scratch", "update persistentvolumeclaims/status shop/data",
@@ -82,6 +90,7 @@ class NodeAuthorizerTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
       "get secrets shop/other|no relationship found between node 'north' and this object",
+      "get secrets storage/cloud|no relationship found between node 'north' and this object",
       "get secrets else/mounted|no relationship found between node 'north' and this object",
       "list secrets shop/|No Object name found",
       "list secrets /|can only read namespaced object of this type",

@@ -3,10 +3,13 @@ package dev.keelson.orchestrator.admission.plugin.node;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
+import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.user.User;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Restricts nodes to writes about themselves and their own pods. */
 public final class NodeRestriction implements Mutator {
@@ -19,10 +22,11 @@ public final class NodeRestriction implements Mutator {
   private final NodeTokens tokens;
   private final NodeVolumes volumes;
 
-  public NodeRestriction(Lookup lookup, Release release) {
+  public NodeRestriction(Lookup lookup, Permission permission, Release release) {
     this.lookup = lookup;
     this.pods = new NodePods(lookup, release);
-    this.tokens = new NodeTokens(lookup);
+    this.tokens = new NodeTokens(lookup, release.has(Feature.SERVICE_ACCOUNT_NODE_AUDIENCE_RESTRICTION)
+        ? Optional.of(new NodeAudiences(lookup, permission)) : Optional.empty());
     this.volumes = new NodeVolumes(lookup);
   }
 

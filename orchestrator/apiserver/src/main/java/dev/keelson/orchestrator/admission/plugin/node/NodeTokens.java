@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.Names;
+import java.util.Optional;
 
 /**
  * Restricts the service account tokens that a node gets: those of pods that run on it, bound to the pod, and those of
@@ -19,9 +20,11 @@ final class NodeTokens {
   private static final long UNBOUND_SECONDS = 600;
 
   private final Lookup lookup;
+  private final Optional<NodeAudiences> audiences;
 
-  NodeTokens(Lookup lookup) {
+  NodeTokens(Lookup lookup, Optional<NodeAudiences> audiences) {
     this.lookup = lookup;
+    this.audiences = audiences;
   }
 
   void check(Review review, String node) {
@@ -77,5 +80,6 @@ final class NodeTokens {
     if (!stored.path("spec").path("nodeName").asText("").equals(node)) {
       throw review.forbidden("node requested token bound to a pod scheduled on a different node");
     }
+    audiences.ifPresent(restriction -> restriction.check(review, stored));
   }
 }

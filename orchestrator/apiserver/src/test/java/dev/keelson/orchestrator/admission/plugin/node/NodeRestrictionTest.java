@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.admission.FakeLookup;
+import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.admission.Reviews;
 import dev.keelson.orchestrator.release.Release;
@@ -13,6 +14,7 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.user.User;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +25,8 @@ class NodeRestrictionTest {
   private static final String LOCAL_CLASS = "{'metadata':{'name':'local','annotations':"
       + "{'storageclass.kubernetes.io/is-default-class':'true'}},'provisioner':'local.keelson.dev',"
       + "'volumeBindingMode':'WaitForFirstConsumer','reclaimPolicy':'Delete'}";
+  private static final Permission PERMISSION = (_, verb, _, resource, namespace, name) ->
+      String.join(" ", verb, resource, namespace, name).equals("request-serviceaccounts-token-audience granted n sa");
 
   private final NodeRestriction plugin = new NodeRestriction(new FakeLookup()
       .with("", "nodes", "{'metadata':{'name':'w1','uid':'u1'}}")
@@ -33,7 +37,7 @@ class NodeRestrictionTest {
       .with("", "persistentvolumeclaims", "{'metadata':{'namespace':'n','name':'other',"
           + "'annotations':{'volume.kubernetes.io/selected-node':'w2'}}}")
       .with("", "pods", "{'metadata':{'namespace':'n','name':'other','uid':'p2'},'spec':{'nodeName':'w2'}}"),
-      Release.LATEST);
+      PERMISSION, Release.LATEST);
 
   private static Reviews node(String version, String path) {
     return Reviews.of(version, path).by(new User("system:node:w1", "", List.of("system:nodes"), Map.of()));
@@ -178,6 +182,32 @@ class NodeRestrictionTest {
   }
 
   @Test
+  void a_node_gets_tokens_only_for_the_audiences_of_a_pods_volumes_since_1_33() {
+    var lookup = new FakeLookup()
+        .with("", "pods", "{'metadata':{'namespace':'n','name':'p','uid':'p1'},'spec':{'nodeName':'w1','volumes':["
+            + "{'projected':{'sources':[{'serviceAccountToken':{'audience':'projected'}}]}},"
+            + "{'csi':{'driver':'inline'}},{'name':'v','ephemeral':{}},{'azureFile':{}},"
+            + "{'persistentVolumeClaim':{'claimName':'missing'}}]}}")
+        .with("", "persistentvolumeclaims", "{'metadata':{'namespace':'n','name':'p-v'},'spec':{'volumeName':'v'}}")
+        .with("", "persistentvolumes", "{'metadata':{'name':'v'},'spec':{'csi':{'driver':'claimed'}}}");
+    for (var driver : List.of("inline", "claimed", "file.csi.azure.com", "unused")) {
+      lookup = lookup.with("storage.k8s.io", "csidrivers",
+          "{'metadata':{'name':'%s'},'spec':{'tokenRequests':[{'audience':'%s'}]}}".formatted(driver, driver));
+    }
+    var current = new NodeRestriction(lookup, PERMISSION, Release.LATEST);
+    Function<String, Review> request = audience -> node("v1", "serviceaccounts/token")
+        .create(token("Pod", "p", "p1").replace("'spec':{", "'spec':{'audiences':['" + audience + "'],"));
+
+    List.of("projected", "inline", "claimed", "file.csi.azure.com", "granted")
+        .forEach(audience -> assertDoesNotThrow(() -> current.mutate(request.apply(audience)), audience));
+    assertEquals("serviceaccounts \"sa\" is forbidden: audience \"unused\" not found in pod spec volume, system:node:w1"
+        + " is not authorized to request tokens for this audience",
+        assertThrows(Refusal.class, () -> current.mutate(request.apply("unused"))).text());
+    assertThrows(Refusal.class, () -> current.mutate(request.apply("inline','unused")));
+    new NodeRestriction(lookup, PERMISSION, Release.V1_32).mutate(request.apply("unused"));
+  }
+
+  @Test
   void a_node_gets_tokens_of_the_account_of_agents() {
     var tokens = node("v1", "serviceaccounts/token");
     var agents = "{'metadata':{'namespace':'%s','name':'keelson-node'},'spec':{}}";
@@ -264,7 +294,7 @@ class NodeRestrictionTest {
   @Test
   void a_mirror_pod_may_have_a_csi_volume_before_1_34() {
     var earlier = new NodeRestriction(
-        new FakeLookup().with("", "nodes", "{'metadata':{'name':'w1','uid':'u1'}}"), Release.V1_33);
+        new FakeLookup().with("", "nodes", "{'metadata':{'name':'w1','uid':'u1'}}"), PERMISSION, Release.V1_33);
     var pod = mirror(OWNER, "'nodeName':'w1','volumes':[{'csi':{'driver':'d'}}]");
     assertDoesNotThrow(() -> earlier.mutate(node("v1", "pods").create(pod)));
   }
@@ -274,7 +304,7 @@ class NodeRestrictionTest {
     var classes = node("storage.k8s.io/v1", "storageclasses");
     var beside = new NodeRestriction(
         new FakeLookup().with("storage.k8s.io", "storageclasses", LOCAL_CLASS.replace("'local'", "'fast'")),
-        Release.LATEST);
+        PERMISSION, Release.LATEST);
     assertDoesNotThrow(() -> beside.mutate(classes.create(LOCAL_CLASS.replace("true", "false"))));
     assertEquals("storageclasses.storage.k8s.io \"local\" is forbidden: node \"w1\" cannot create a default storage"
         + " class because one already exists",
