@@ -1,11 +1,10 @@
 package dev.keelson.orchestrator.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Comparator;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Converts between field managers and {@code metadata.managedFields} (metav1.ManagedFieldsEntry). */
@@ -13,12 +12,8 @@ final class Entries {
   private static final String NAME = "managedFields";
   private static final String FIELDS_TYPE = "FieldsV1";
 
-  private static final Comparator<Map.Entry<FieldManager, ManagerFields>> ORDER =
-      Comparator.comparing((Map.Entry<FieldManager, ManagerFields> entry) -> entry.getKey().operation())
-          .thenComparing(entry -> entry.getValue().time())
-          .thenComparing(entry -> entry.getKey().name())
-          .thenComparing(entry -> entry.getValue().apiVersion())
-          .thenComparing(entry -> entry.getKey().subresource());
+  /** "Apply" comes before "Update". */
+  private static final List<String> ORDER = List.of("operation", "time", "manager", "apiVersion", "subresource");
 
   private Entries() {}
 
@@ -32,13 +27,34 @@ final class Entries {
     }
   }
 
-  /** An account without claims is no field. */
   static void put(ObjectNode object, FieldManagers managers) {
-    if (managers.isEmpty()) {
+    put(object, managers, List.of());
+  }
+
+  /**
+   * An account without claims is no field.
+   *
+   * @param encoded the entries of further managers, which the object then shares
+   */
+  static void put(ObjectNode object, FieldManagers managers, List<JsonNode> encoded) {
+    var entries = new ArrayList<>(encoded);
+    managers.claims().forEach((manager, claim) -> entries.add(encode(manager, claim)));
+    if (entries.isEmpty()) {
       remove(object);
     } else {
-      object.withObjectProperty("metadata").set(NAME, encode(managers));
+      entries.sort(Entries::compare);
+      object.withObjectProperty("metadata").putArray(NAME).addAll(entries);
     }
+  }
+
+  private static int compare(JsonNode left, JsonNode right) {
+    for (var field : ORDER) {
+      int order = left.path(field).asText().compareTo(right.path(field).asText());
+      if (order != 0) {
+        return order;
+      }
+    }
+    return 0;
   }
 
   /** As the other object has it. */
@@ -58,16 +74,14 @@ final class Entries {
   static Optional<FieldManagers> decode(JsonNode entries) {
     var managers = new FieldManagers();
     for (var entry : entries) {
-      var operation = Operation.of(entry.path("operation").asText());
-      var apiVersion = entry.path("apiVersion").asText();
-      if (operation.isEmpty() || apiVersion.isEmpty() || !entry.path("fieldsType").asText().equals(FIELDS_TYPE)) {
+      var manager = manager(entry);
+      if (manager.isEmpty()) {
         return Optional.empty();
       }
-      var manager = FieldManager.of(entry.path("manager").asText(), operation.get(), apiVersion,
-          entry.path("subresource").asText());
       try {
         var fields = FieldsV1.decode(entry.path("fieldsV1"));
-        managers.claims().put(manager, new ManagerFields(apiVersion, entry.path("time").asText(), fields));
+        managers.claims().put(
+            manager.get(), new ManagerFields(entry.path("apiVersion").asText(), entry.path("time").asText(), fields));
       } catch (FieldsV1.Malformed _) {
         return Optional.empty();
       }
@@ -75,11 +89,14 @@ final class Entries {
     return Optional.of(managers);
   }
 
-  private static ArrayNode encode(FieldManagers managers) {
-    var entries = JsonNodeFactory.instance.arrayNode(managers.claims().size());
-    managers.claims().entrySet().stream().sorted(ORDER)
-        .forEach(entry -> entries.add(encode(entry.getKey(), entry.getValue())));
-    return entries;
+  /** Empty when anything but its fields is wrong. */
+  static Optional<FieldManager> manager(JsonNode entry) {
+    var apiVersion = entry.path("apiVersion").asText();
+    if (apiVersion.isEmpty() || !entry.path("fieldsType").asText().equals(FIELDS_TYPE)) {
+      return Optional.empty();
+    }
+    return Operation.of(entry.path("operation").asText()).map(operation ->
+        FieldManager.of(entry.path("manager").asText(), operation, apiVersion, entry.path("subresource").asText()));
   }
 
   /** In the order of Go's struct. */

@@ -74,6 +74,35 @@ final class FieldsV1 {
     return FieldSet.of(new ArrayList<>(entries.values()));
   }
 
+  /**
+   * False only if the encoded fields have no path of the set. Keys and values have several spellings, so only names
+   * are followed.
+   */
+  static boolean mayOverlap(JsonNode fields, FieldSet set) {
+    for (var entry : set.entries()) {
+      if (!(entry.element() instanceof PathElement.Name name)) {
+        return true;
+      }
+      var there = fields.get(name.encoded());
+      if (there != null && (entry.member() || mayOverlap(there, entry.below()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** True only if the encoded fields have every path of the set. */
+  static boolean containsAll(JsonNode fields, FieldSet set) {
+    for (var entry : set.entries()) {
+      var there = fields.path(entry.element().encoded());
+      if (!there.isObject() || (entry.member() && !there.isEmpty() && !there.has(SELF))
+          || !containsAll(there, entry.below())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** An element with none below it is there for itself. */
   private static boolean isMember(JsonNode fields, FieldSet below) {
     return below.isEmpty() || fields.has(SELF);

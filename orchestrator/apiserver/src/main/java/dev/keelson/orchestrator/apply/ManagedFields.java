@@ -6,10 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.apply.typed.Comparison;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.StructShape;
+import dev.keelson.orchestrator.value.Times;
 import dev.keelson.orchestrator.value.Trees;
 import java.time.InstantSource;
-import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
@@ -32,7 +31,7 @@ public final class ManagedFields {
    * count as none.
    *
    * @param old empty for a new object; not changed
-   * @param object the new object; its managedFields are updated
+   * @param object the new object; its managedFields are updated, and may share entries with the old one
    */
   public void update(Optional<ObjectNode> old, ObjectNode object, StructShape shape, Writer writer) {
     var before = old.orElse(EMPTY);
@@ -40,9 +39,14 @@ public final class ManagedFields {
     Entries.remove(object);
     var changes = Comparison.of(before, object, shape).without(writer.ignored());
     var changed = !changes.removed().isEmpty() || !changes.written().difference(UnmanagedFields.META).isEmpty();
-    if (!changed && isUntouched(own, Entries.in(before), writer)) {
-      Entries.keep(object, before);
-      return;
+    if (isUntouched(own, Entries.in(before), writer)) {
+      if (!changed) {
+        Entries.keep(object, before);
+        return;
+      }
+      if (PartialUpdate.apply(object, Entries.in(before), changes, writer, now())) {
+        return;
+      }
     }
     var managers = managers(own, Entries.in(before), writer);
     if (!managers.isEmpty() || old.isEmpty()) {
@@ -89,6 +93,6 @@ public final class ManagedFields {
   }
 
   private String now() {
-    return DateTimeFormatter.ISO_INSTANT.format(time.instant().truncatedTo(ChronoUnit.SECONDS));
+    return Times.seconds(time.instant());
   }
 }

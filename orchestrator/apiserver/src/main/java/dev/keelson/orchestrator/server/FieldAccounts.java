@@ -9,7 +9,10 @@ import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.verb.Ownership;
 import dev.keelson.orchestrator.verb.WritableMetadata;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The {@link ManagedFields} for the schema of each resource. */
 final class FieldAccounts implements Ownership {
@@ -18,6 +21,7 @@ final class FieldAccounts implements Ownership {
 
   private final ManagedFields fields;
   private final Release release;
+  private final Map<Set<String>, FieldSet> unwritable = new ConcurrentHashMap<>();
 
   FieldAccounts(InstantSource clock, Release release) {
     this.fields = new ManagedFields(clock, release);
@@ -53,12 +57,11 @@ final class FieldAccounts implements Ownership {
         default -> SPEC;
       });
     }
-    var writable = WritableMetadata.of(resource, subresource);
-    for (var field : WritableMetadata.ALL) {
-      if (!writable.contains(field)) {
-        ignored = ignored.union(FieldSet.names("metadata", field));
-      }
-    }
-    return ignored;
+    return ignored.union(unwritable.computeIfAbsent(WritableMetadata.of(resource, subresource), FieldAccounts::others));
+  }
+
+  private static FieldSet others(Set<String> writable) {
+    return WritableMetadata.ALL.stream().filter(field -> !writable.contains(field))
+        .map(field -> FieldSet.names("metadata", field)).reduce(FieldSet.EMPTY, FieldSet::union);
   }
 }

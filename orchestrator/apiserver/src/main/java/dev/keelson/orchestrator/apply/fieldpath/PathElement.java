@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.apply.fieldpath;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /** One element of a path into an object (structured-merge-diff's fieldpath.PathElement). */
@@ -37,9 +38,11 @@ public sealed interface PathElement extends Comparable<PathElement> {
 
     @Override
     public String encoded() {
-      return fields.stream()
-          .map(field -> Scalars.quoted(field.name()) + ":" + Scalars.text(field.value()))
-          .collect(Collectors.joining(",", "k:{", "}"));
+      var text = new StringJoiner(",", "k:{", "}");
+      for (var field : fields) {
+        text.add(Scalars.quoted(field.name()) + ":" + Scalars.text(field.value()));
+      }
+      return text.toString();
     }
 
     @Override

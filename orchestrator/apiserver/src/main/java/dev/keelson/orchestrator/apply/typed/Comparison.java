@@ -46,6 +46,9 @@ public final class Comparison {
 
   private void members(JsonNode old, JsonNode now, FieldType type) {
     for (var member : old.properties()) {
+      if (isPlainlyEqual(member.getValue(), now.path(member.getKey()))) {
+        continue;
+      }
       var inner = type.member(member.getKey());
       at(new PathElement.Name(member.getKey()), member.getValue(), in(now, member.getKey(), inner), inner);
     }
@@ -55,6 +58,11 @@ public final class Comparison {
         at(new PathElement.Name(member.getKey()), in(old, member.getKey(), inner), member.getValue(), inner);
       }
     }
+  }
+
+  /** Does not descend, because each level would then compare the levels below it again. */
+  private static boolean isPlainlyEqual(JsonNode old, JsonNode now) {
+    return Trees.isShared(old, now) || (old.isValueNode() && old.equals(now));
   }
 
   /** Go never lacks some members of an object that is there. */

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.audit.trail;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.value.Trees;
 
 /** The policy's {@code omitManagedFields}. */
 final class ManagedFields {
@@ -12,10 +13,10 @@ final class ManagedFields {
     if (!(document instanceof ObjectNode object)) {
       return document;
     }
-    var copy = shallowCopy(object);
+    var copy = Trees.shallowCopy(object);
     var kind = object.path("kind").asText();
     if (object.get("metadata") instanceof ObjectNode metadata) {
-      copy.set("metadata", shallowCopy(metadata).without("managedFields"));
+      copy.set("metadata", Trees.shallowCopy(metadata).without("managedFields"));
     }
     if (kind.endsWith("List") && object.path("items").isArray()) {
       copy.putArray("items").addAll(object.path("items").valueStream().map(ManagedFields::omit).toList());
@@ -28,10 +29,6 @@ final class ManagedFields {
 
   private static JsonNode omitInRow(JsonNode row) {
     return row instanceof ObjectNode cells && row.has("object")
-        ? shallowCopy(cells).set("object", omit(row.path("object"))) : row;
-  }
-
-  private static ObjectNode shallowCopy(ObjectNode object) {
-    return object.objectNode().setAll(object);
+        ? Trees.shallowCopy(cells).set("object", omit(row.path("object"))) : row;
   }
 }

@@ -1,0 +1,60 @@
+package dev.keelson.orchestrator.apply;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.apply.typed.Changes;
+import dev.keelson.orchestrator.value.Trees;
+import java.util.ArrayList;
+import java.util.Optional;
+
+/**
+ * Does what {@link Update} does, but decodes only the entries that a write concerns. The others stay as they are
+ * stored, and the writer's own only gets a new time if it has all the written fields already, as in a heartbeat.
+ */
+final class PartialUpdate {
+  private PartialUpdate() {}
+
+  /** Returns false, and leaves the object as it is, if the entries need more: to be merged, started or repaired. */
+  static boolean apply(ObjectNode object, JsonNode entries, Changes changes, Writer writer, String now) {
+    if (entries.isEmpty() || entries.size() >= Limits.UPDATERS_MAX || writer.subresource().equals("scale")) {
+      return false;
+    }
+    var self = FieldManager.of(writer, Operation.UPDATE);
+    var taken = changes.written().difference(UnmanagedFields.META);
+    var lost = changes.written().difference(taken).union(changes.removed());
+    var seen = new ArrayList<FieldManager>();
+    var kept = new ArrayList<JsonNode>();
+    var concerned = object.arrayNode();
+    boolean renewed = false;
+    for (var entry : entries) {
+      var manager = Entries.manager(entry);
+      var fields = entry.path("fieldsV1");
+      if (manager.isEmpty() || seen.contains(manager.get()) || fields.isEmpty()) {
+        return false;
+      }
+      seen.add(manager.get());
+      boolean own = manager.get().equals(self) && !taken.isEmpty();
+      if (FieldsV1.mayOverlap(fields, lost)) {
+        concerned.add(entry);
+      } else if (own && entry.has("time") && FieldsV1.containsAll(fields, taken)) {
+        kept.add(Trees.shallowCopy(entry).put("time", now));
+        renewed = true;
+      } else if (own || FieldsV1.mayOverlap(fields, taken)) {
+        concerned.add(entry);
+      } else {
+        kept.add(entry);
+      }
+    }
+    var managers = Entries.decode(concerned);
+    if (managers.isEmpty()) {
+      return false;
+    }
+    if (renewed) {
+      managers.get().release(changes.written().union(changes.removed()), Optional.empty());
+    } else {
+      new Update(managers.get(), now).update(changes, writer);
+    }
+    Entries.put(object, managers.get(), kept);
+    return true;
+  }
+}
