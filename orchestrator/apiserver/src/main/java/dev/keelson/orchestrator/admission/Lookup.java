@@ -14,6 +14,11 @@ public interface Lookup {
    */
   Optional<ObjectNode> find(String group, String plural, String namespace, String name);
 
+  /** As {@link #find}, for a plugin that only reads: the object may be immutable and lack its managedFields. */
+  default Optional<ObjectNode> view(String group, String plural, String namespace, String name) {
+    return find(group, plural, namespace, name);
+  }
+
   /** From the store, not older than this call. */
   Optional<ObjectNode> read(String group, String plural, String namespace, String name);
 
@@ -22,8 +27,18 @@ public interface Lookup {
     return find(group, plural, namespace, name).or(() -> read(group, plural, namespace, name));
   }
 
+  /** As {@link #sure}, with the limits of {@link #view}. */
+  default Optional<ObjectNode> sureView(String group, String plural, String namespace, String name) {
+    return view(group, plural, namespace, name).or(() -> read(group, plural, namespace, name));
+  }
+
   /** From the cache, which may be a moment behind, by name. */
   List<ObjectNode> list(String group, String plural, String namespace);
+
+  /** As {@link #list}, with the limits of {@link #view}. */
+  default List<ObjectNode> views(String group, String plural, String namespace) {
+    return list(group, plural, namespace);
+  }
 
   /** In which versions objects can be seen that are written. */
   default Forms forms() {

@@ -5,6 +5,6 @@ import dev.keelson.orchestrator.user.User;
 /** Asks the authorizers whether a user may do something that a write implies. */
 @FunctionalInterface
 public interface Permission {
-  /** Whether the user may do this with a resource of cluster scope. */
-  boolean allows(User user, String verb, String group, String resource, String name);
+  /** Whether the user may do this with an object; {@code namespace} is empty for cluster scope. */
+  boolean allows(User user, String verb, String group, String resource, String namespace, String name);
 }

@@ -67,6 +67,11 @@ public final class WatchCache implements AutoCloseable {
     };
   }
 
+  /** One object, if the cache has already reached the revision. Neither waits nor starts to fill the cache. */
+  public Optional<Entry> peek(String key, long revision) {
+    return feed.present().now().filter(now -> now.revision() >= revision).flatMap(now -> now.entries().find(key));
+  }
+
   public Listing list(ListQuery query, Selection selection) {
     return lists.list(query, selection);
   }

@@ -1,7 +1,9 @@
 package dev.keelson.orchestrator.call;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.audit.AuditContext;
+import dev.keelson.orchestrator.client.ChangeStream;
 import dev.keelson.orchestrator.flow.Flow;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.request.Acceptance;
@@ -83,7 +85,9 @@ public final class ApiCall {
 
   /** The body's media type without parameters, in lower case; empty if the request has none. */
   public String contentType() {
-    return http.header("content-type").orElse("").replaceFirst(";.*", "").strip().toLowerCase(Locale.ROOT);
+    var header = http.header("content-type").orElse("");
+    int parameters = header.indexOf(';');
+    return (parameters < 0 ? header : header.substring(0, parameters)).strip().toLowerCase(Locale.ROOT);
   }
 
   public Query query() {
@@ -102,6 +106,12 @@ public final class ApiCall {
 
   /** Answers with a document, in the encoding that the client accepts. */
   public void reply(int code, JsonNode document) {
+    if (http instanceof InProcessCall local && document instanceof ObjectNode object) {
+      audit.responseObject(document);
+      start(code, true);
+      local.respond(code, object);
+      return;
+    }
     var acceptance = Messages.isKnown(document) ? Acceptance.ofBuiltIn(http) : Acceptance.of(http);
     var body = Bodies.write(document, acceptance);
     audit.responseObject(document);
@@ -153,6 +163,12 @@ public final class ApiCall {
   /** A watch. */
   public AnswerStream begin(int code, String contentType) {
     return begin(code, contentType, List.of());
+  }
+
+  /** A watch of an {@link InProcessCall}. */
+  public void begin(ChangeStream changes) {
+    start(200, false);
+    ((InProcessCall) http).respond(changes);
   }
 
   /** Forwards a response of another server, with its headers. */

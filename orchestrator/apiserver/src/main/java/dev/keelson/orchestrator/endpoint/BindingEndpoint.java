@@ -11,13 +11,13 @@ import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.subresource.Binding;
+import dev.keelson.orchestrator.value.Times;
 import dev.keelson.orchestrator.verb.Change.Desired;
 import dev.keelson.orchestrator.verb.Ownership.Owner;
 import dev.keelson.orchestrator.verb.Update;
 import dev.keelson.orchestrator.verb.Upsert;
 import dev.keelson.orchestrator.verb.Write;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 
 /** POST to the binding of a pod, or to the collection of bindings, where the binding names the pod. */
 final class BindingEndpoint implements Endpoint {
@@ -51,7 +51,7 @@ final class BindingEndpoint implements Endpoint {
       throw Refusals.badRequest("name is required");
     }
     admission.create(call, served, Metadata.name(binding), binding, options);
-    var now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+    var now = Times.seconds(clock.instant());
     var subject = new Subject(pods.decided(), "binding", call.target().namespace(), Metadata.name(binding));
     var owner = new Owner(options.manager(), pods.resource().version().toString(), "binding");
     var write = new Write(subject, call.user(), options.dryRun(), options.given(), owner, call::warn);

@@ -29,9 +29,22 @@ public final class CatalogLookup implements Lookup {
 
   @Override
   public Optional<ObjectNode> find(String group, String plural, String namespace, String name) {
+    return entry(group, plural, namespace, name).map(Entry::tree);
+  }
+
+  @Override
+  public Optional<ObjectNode> view(String group, String plural, String namespace, String name) {
+    return entry(group, plural, namespace, name).map(Entry::shared);
+  }
+
+  @Override
+  public List<ObjectNode> views(String group, String plural, String namespace) {
+    return entries(served(group, plural), namespace).stream().map(Entry::shared).toList();
+  }
+
+  private Optional<Entry> entry(String group, String plural, String namespace, String name) {
     var served = served(group, plural);
-    return served.cache().get(StoredObjects.key(served.stored(), namespace, name), new ReadPoint.Any())
-        .map(Entry::tree);
+    return served.cache().get(StoredObjects.key(served.stored(), namespace, name), new ReadPoint.Any());
   }
 
   @Override

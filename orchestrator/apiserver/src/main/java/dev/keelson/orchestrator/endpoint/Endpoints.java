@@ -4,7 +4,6 @@ import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.request.RequestInfo.Target;
 import dev.keelson.orchestrator.resource.Resource;
-import dev.keelson.orchestrator.resource.Verb;
 import dev.keelson.orchestrator.status.Refusals;
 import java.util.Map;
 import java.util.Optional;
@@ -92,10 +91,19 @@ public final class Endpoints {
     }
   }
 
+  private static boolean takes(Resource resource, String verb) {
+    for (var each : resource.verbs()) {
+      if (each.text().equals(verb)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private Endpoint endpoint(ApiCall call, Served served, String sub) {
     var verb = call.info().verb();
     boolean allowed = !sub.isEmpty()
-        || served.resource().verbs().stream().map(Verb::text).anyMatch(verb::equals);
+        || takes(served.resource(), verb);
     var endpoint = bySubresource.getOrDefault(sub.isEmpty() ? MAIN : sub, Map.of()).get(verb);
     if (!allowed || endpoint == null) {
       throw Refusals.methodNotAllowed();

@@ -75,15 +75,12 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
   @Override
   public Optional<Served> stored(String group, String plural) {
     var now = shelf.get();
-    return now.registry().stored().stream()
-        .filter(resource -> resource.group().equals(group) && resource.plural().equals(plural))
-        .map(now.served()::get)
-        .findFirst();
+    return now.registry().stored(group, plural).map(now.served()::get);
   }
 
   @Override
   public boolean knowsVersion(ApiCall call) {
-    return !registry().of(call.target().version()).isEmpty();
+    return registry().serves(call.target().version());
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.cache.WatchCache;
 import dev.keelson.orchestrator.cache.entry.EntryDecoder;
 import dev.keelson.orchestrator.custom.Converter;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog.Shelf;
+import dev.keelson.orchestrator.endpoint.served.CachedObjects;
 import dev.keelson.orchestrator.endpoint.served.CustomBytes;
 import dev.keelson.orchestrator.endpoint.served.CustomObjects;
 import dev.keelson.orchestrator.endpoint.served.Selections;
@@ -31,13 +32,13 @@ record ResourceStores(ObjectStore store, ChangeLog log, InstantSource clock, Opt
   Shelf of(Registry registry, Map<Resource, Served> before) {
     var served = new HashMap<Resource, Served>();
     registry.stored().forEach(stored -> served.put(stored, kept(before, stored, stored)
-        .orElseGet(() -> served(stored, stored, objects(stored), cache(stored)))));
+        .orElseGet(() -> served(stored, stored))));
     registry.all().filter(resource -> !served.containsKey(resource)).toList().forEach(resource -> {
       var stored = registry.stored(resource);
       served.put(resource, kept(before, resource, stored).orElseGet(() -> {
         var owner = served.get(stored);
         return owner == null
-            ? served(resource, stored, objects(stored), cache(stored))
+            ? served(resource, stored)
             : other(resource, owner);
       }));
     });
@@ -57,6 +58,11 @@ record ResourceStores(ObjectStore store, ChangeLog log, InstantSource clock, Opt
     return Optional.ofNullable(before.get(resource)).filter(there -> there.stored().equals(stored));
   }
 
+  private Served served(Resource resource, Resource stored) {
+    var cache = cache(stored);
+    return served(resource, stored, objects(stored, cache), cache);
+  }
+
   private Served served(Resource resource, Resource stored, ObjectRegistry objects, WatchCache cache) {
     var versions = resource.isCustom()
         ? Versions.custom(resource, stored, converter.orElseThrow())
@@ -64,9 +70,12 @@ record ResourceStores(ObjectStore store, ChangeLog log, InstantSource clock, Opt
     return new Served(resource, stored, versions, objects, cache);
   }
 
-  private ObjectRegistry objects(Resource stored) {
+  /** The cache has custom resources with their defaults, and so not as they are stored. */
+  private ObjectRegistry objects(Resource stored, WatchCache cache) {
     var objects = new StoredObjects(store, stored, log);
-    return stored.isCustom() ? new CustomObjects(objects, stored, converter.orElseThrow()) : objects;
+    return stored.isCustom()
+        ? new CustomObjects(objects, stored, converter.orElseThrow())
+        : new CachedObjects(objects, stored, cache);
   }
 
   private WatchCache cache(Resource stored) {

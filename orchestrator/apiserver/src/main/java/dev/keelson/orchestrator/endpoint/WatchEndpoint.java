@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.cache.Watch;
 import dev.keelson.orchestrator.cache.WatchItem;
 import dev.keelson.orchestrator.cache.WatchItem.Bookmark;
 import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.call.InProcessCall;
 import dev.keelson.orchestrator.call.StatusJson;
 import dev.keelson.orchestrator.endpoint.output.EventForm;
 import dev.keelson.orchestrator.endpoint.output.EventStream;
@@ -51,9 +52,14 @@ final class WatchEndpoint implements Endpoint {
     var form = EventForm.of(acceptance, served);
     var query = ListOptions.watch(call.query(), random);
     try (var watch = served.cache().watch(query, Selections.of(call, served))) {
+      boolean asCached = acceptance.form() == Form.WHOLE && !served.isConverted();
+      if (asCached && call.http() instanceof InProcessCall) {
+        share(call, new SharedChanges(watch, bookmark -> bookmark(served, Form.WHOLE, bookmark)));
+        return;
+      }
       var events = open(call, form, watch::close);
       pump(watch, events, form, item -> switch (item) {
-        case Change change when acceptance.form() == Form.WHOLE && !served.isConverted() -> form.whole(change);
+        case Change change when asCached -> form.whole(change);
         case Change change -> form.event(
             change.type().name(), presenter.form(call, served, acceptance.form(), change.object().tree()));
         case Bookmark bookmark -> form.event("BOOKMARK", bookmark(served, acceptance.form(), bookmark));
@@ -64,6 +70,13 @@ final class WatchEndpoint implements Endpoint {
       }
       tooLate(call, form, refusal);
     }
+  }
+
+  /** Initial events need no seats here, because nothing is encoded. */
+  private static void share(ApiCall call, SharedChanges changes) throws InterruptedException {
+    call.begin(changes);
+    WatchStart.complete();
+    changes.awaitClosed();
   }
 
   /** Watchers of both encodings share encoded events with their own kind. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.user.User;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -23,7 +24,12 @@ record FlowSchema(String name, String uid, int precedence, String level, String 
   }
 
   boolean takes(User user, RequestInfo request) {
-    return rules.stream().anyMatch(rule -> rule.takes(user, request));
+    for (var rule : rules) {
+      if (rule.takes(user, request)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   Flow flow(User user, RequestInfo request, String levelUid) {
@@ -63,7 +69,7 @@ record FlowSchema(String name, String uid, int precedence, String level, String 
 
     private boolean isOf(User user) {
       return users.contains(ALL) || users.contains(user.name()) || groups.contains(ALL)
-          || user.groups().stream().anyMatch(groups::contains)
+          || (!groups.isEmpty() && !Collections.disjoint(groups, user.groups()))
           || (user.name().startsWith(ACCOUNT)
               && users.contains(user.name().substring(0, user.name().lastIndexOf(':') + 1)));
     }

@@ -8,9 +8,9 @@ import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.Author;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.storage.Stored;
+import dev.keelson.orchestrator.value.InvalidValue;
+import dev.keelson.orchestrator.value.Times;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /**
@@ -52,8 +52,8 @@ public record ChangeRecord(long revision, Operation operation, Author author, Su
 
     private static long created(ObjectNode object) {
       try {
-        return Instant.parse(Metadata.text(object, "creationTimestamp")).getEpochSecond();
-      } catch (DateTimeParseException _) {
+        return Times.parse(Metadata.text(object, "creationTimestamp")).getEpochSecond();
+      } catch (InvalidValue _) {
         return 0;
       }
     }

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.value.Trees;
 import java.util.List;
 
 /**
@@ -21,20 +21,15 @@ public final class Fingerprint {
 
   /** The parts of an object whose change is recorded. Shares its members with {@code object}. */
   static ObjectNode content(ObjectNode object, boolean withStatus, boolean withLease) {
-    var metadata = shallow(object.path("metadata"));
+    var metadata = Trees.shallowCopy(object.path("metadata"));
     metadata.remove(List.of("resourceVersion", "managedFields"));
     if (!withLease && metadata.path("annotations").has(LEADER_ANNOTATION)) {
-      metadata.set("annotations", shallow(metadata.path("annotations")).without(LEADER_ANNOTATION));
+      metadata.set("annotations", Trees.shallowCopy(metadata.path("annotations")).without(LEADER_ANNOTATION));
     }
-    var content = shallow(object);
+    var content = Trees.shallowCopy(object);
     content.set("metadata", metadata);
     content.remove(List.of("apiVersion", "kind")); // a client may update an object through another version
     return withStatus ? content : content.without("status");
-  }
-
-  private static ObjectNode shallow(JsonNode node) {
-    var copy = JsonNodeFactory.instance.objectNode();
-    return node instanceof ObjectNode fields ? copy.setAll(fields) : copy;
   }
 
   /** Storing an object may reorder its fields, drop empty ones, and change number types; none of that counts. */

@@ -65,8 +65,13 @@ public record BuiltInKind(
 
   /** Fills in what an object of this version leaves out. */
   public void fillIn(String version, ObjectNode object) {
-    others.stream().filter(other -> other.version.equals(new GroupVersion(group, version))).findFirst()
-        .map(OtherVersion::defaults).orElse(defaults).apply(object);
+    for (var other : others) {
+      if (other.version.equals(new GroupVersion(group, version))) {
+        other.defaults.apply(object);
+        return;
+      }
+    }
+    defaults.apply(object);
   }
 
   /** An object of another version, as it is stored; may change it. */

@@ -3,7 +3,10 @@ package dev.keelson.orchestrator.registry;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 
-/** The stored objects of one resource. Callers own the trees that they pass in or get. */
+/**
+ * The stored objects of one resource. Callers own the trees that they pass in or get. The result of a write shares the
+ * frozen parts of its argument.
+ */
 public interface ObjectRegistry {
   /**
    * As of now: not older than this call.
@@ -11,6 +14,14 @@ public interface ObjectRegistry {
    * @param namespace empty for cluster scope
    */
   Optional<ObjectNode> find(String namespace, String name);
+
+  /**
+   * The version that is probably the current one, without a request to the store. It is immutable, and good only as
+   * the old version of a write, which fails if it is outdated.
+   */
+  default Optional<ObjectNode> cached(String namespace, String name) {
+    return Optional.empty();
+  }
 
   /**
    * Stores a new object.

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.registry;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.codec.encode.JsonText;
@@ -10,6 +11,7 @@ import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.storage.Stored;
 import dev.keelson.orchestrator.storage.Swap;
+import dev.keelson.orchestrator.value.frozen.FrozenTrees;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -101,9 +103,24 @@ public final class StoredObjects implements ObjectRegistry {
   }
 
   private static ObjectNode at(ObjectNode object, long revision) {
-    var stored = object.deepCopy();
+    var stored = (ObjectNode) copy(Metadata.shallowCopy(object));
     Metadata.of(stored).put("resourceVersion", String.valueOf(revision));
     return stored;
+  }
+
+  /** A deep copy that shares the frozen parts. */
+  private static JsonNode copy(JsonNode node) {
+    if (!node.isContainerNode() || FrozenTrees.isFrozen(node)) {
+      return node;
+    }
+    if (node.isArray()) {
+      var items = JSON.createArrayNode();
+      node.forEach(item -> items.add(copy(item)));
+      return items;
+    }
+    var members = JSON.createObjectNode();
+    node.forEachEntry((name, value) -> members.set(name, copy(value)));
+    return members;
   }
 
   /** A stored version as a tree, with its resourceVersion. */
@@ -129,7 +146,7 @@ public final class StoredObjects implements ObjectRegistry {
 
   /** Without its resourceVersion. */
   static ObjectNode bare(ObjectNode object) {
-    var bare = object.deepCopy();
+    var bare = Metadata.shallowCopy(object);
     Metadata.of(bare).remove("resourceVersion");
     return bare;
   }

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.storage.PageQuery;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** Stores the running servers as keys with a lease, where kube-apiserver has them. */
@@ -16,6 +17,9 @@ public final class StoredPresence implements Presence {
 
   private final ObjectStore store;
 
+  /** A key that an earlier process has left may have a lease of another length. */
+  private final Set<String> written = ConcurrentHashMap.newKeySet();
+
   public StoredPresence(ObjectStore store) {
     this.store = store;
   }
@@ -23,6 +27,10 @@ public final class StoredPresence implements Presence {
   @Override
   public void announce(String address, Duration life) {
     var key = PREFIX + address;
+    // A write costs every member three fsyncs: the new lease, the key, and the end of the old lease.
+    if (written.contains(address) && store.renew(key)) {
+      return;
+    }
     var value = address.getBytes(StandardCharsets.UTF_8);
     var there = store.get(key).object();
     if (there.isEmpty()) {
@@ -30,6 +38,7 @@ public final class StoredPresence implements Presence {
     } else {
       store.replace(key, value, there.get().revision(), life.toSeconds());
     }
+    written.add(address);
   }
 
   @Override

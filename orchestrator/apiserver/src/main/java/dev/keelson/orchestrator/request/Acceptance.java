@@ -2,12 +2,12 @@ package dev.keelson.orchestrator.request;
 
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.value.Memo;
 import dev.keelson.serving.http.HttpCall;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /**
  * The response format that a client requests.
@@ -22,8 +22,7 @@ public record Acceptance(Encoding encoding, Form form, boolean pretty) {
   private static final Set<String> ANYTHING = Set.of("*/*", "application/*");
   private static final Set<String> VERSIONS = Set.of("", "v1", "v1beta1");
 
-  /** Clients that people read directly (apiserver's isPrettyPrint). */
-  private static final Pattern PEOPLE = Pattern.compile("curl.*|Wget.*|Mozilla/5\\.0.*", Pattern.DOTALL);
+  private static final Memo<List<Acceptance>> OFFERS = new Memo<>(Acceptance::offers);
 
   /** Media types of answers. */
   public enum Encoding {
@@ -86,16 +85,24 @@ public record Acceptance(Encoding encoding, Form form, boolean pretty) {
   }
 
   private static Optional<Acceptance> find(HttpCall call, Predicate<Acceptance> available) {
-    var header = call.header("accept").orElse("");
+    for (var offer : OFFERS.of(call.header("accept").orElse(""))) {
+      if (available.test(offer)) {
+        return Optional.of(isPretty(call) ? new Acceptance(offer.encoding(), offer.form(), true) : offer);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static List<Acceptance> offers(String header) {
     var ranges = header.isBlank() ? List.of(MediaRange.one(JSON)) : MediaRange.of(header);
-    return ranges.stream().flatMap(range -> offer(range, isPretty(call)).stream()).filter(available).findFirst();
+    return ranges.stream().flatMap(range -> offer(range).stream()).toList();
   }
 
   private static Refusal refusal() {
     return Refusals.notAcceptable(List.of(JSON, YAML, PROTOBUF, JSON + WATCH, PROTOBUF + WATCH));
   }
 
-  private static Optional<Acceptance> offer(MediaRange range, boolean pretty) {
+  private static Optional<Acceptance> offer(MediaRange range) {
     var encoding = switch (range.type()) {
       case JSON -> Encoding.JSON;
       case YAML -> Encoding.YAML;
@@ -105,7 +112,7 @@ public record Acceptance(Encoding encoding, Form form, boolean pretty) {
     if (encoding == null || range.weight() == 0 || !VERSIONS.contains(range.parameter("v"))) {
       return Optional.empty();
     }
-    return form(range.parameter("as")).map(form -> new Acceptance(encoding, form, pretty));
+    return form(range.parameter("as")).map(form -> new Acceptance(encoding, form, false));
   }
 
   private static Optional<Form> form(String as) {
@@ -121,7 +128,12 @@ public record Acceptance(Encoding encoding, Form form, boolean pretty) {
     var query = Query.of(call);
     return query.has("pretty")
         ? query.flag("pretty")
-        : call.header("user-agent").filter(agent -> PEOPLE.matcher(agent).matches()).isPresent();
+        : call.header("user-agent").filter(Acceptance::isReadByPeople).isPresent();
+  }
+
+  /** As apiserver's isPrettyPrint. */
+  private static boolean isReadByPeople(String agent) {
+    return agent.startsWith("curl") || agent.startsWith("Wget") || agent.startsWith("Mozilla/5.0");
   }
 
   public String contentType() {

@@ -8,21 +8,30 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Parses a request's path by the rules of apiserver's RequestInfoFactory. */
 public final class RequestReader {
   private static final Set<String> NAMESPACE_SUBRESOURCES = Set.of("status", "finalize");
   private static final Set<String> NAMESPACED_PROXIES = Set.of("pods", "services");
 
-  private static final Pattern EDGE_SLASHES = Pattern.compile("^/+|/+$");
-
   private RequestReader() {}
 
   public static RequestInfo read(HttpCall call) {
-    var parts = new ArrayList<>(List.of(EDGE_SLASHES.matcher(call.path()).replaceAll("").split("/", -1)));
+    var parts = new ArrayList<>(List.of(withoutEdgeSlashes(call.path()).split("/", -1)));
     var plain = new RequestInfo(call.method().toLowerCase(Locale.ROOT), call.path(), Optional.empty());
     return version(parts).map(version -> ofResource(call, version, parts)).orElse(plain);
+  }
+
+  private static String withoutEdgeSlashes(String path) {
+    int start = 0;
+    int end = path.length();
+    while (start < end && path.charAt(start) == '/') {
+      start++;
+    }
+    while (start < end && path.charAt(end - 1) == '/') {
+      end--;
+    }
+    return path.substring(start, end);
   }
 
   /** Takes the version off the front of a path that leads on to a resource. */

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.resource;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.Schema;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ public final class Registry {
 
   /** Admission asks for them with each write, once for every webhook. */
   private final Map<String, List<Resource>> servedByPlace;
+  private final Map<String, Map<String, Resource>> storedByGroup = new HashMap<>();
 
   private Registry(List<Resource> builtIn, RuntimeConfig config, List<Resource> custom) {
     this.builtIn = builtIn;
@@ -42,6 +44,8 @@ public final class Registry {
         serve(resource);
       }
     }
+    byPlace.values().forEach(stored ->
+        storedByGroup.computeIfAbsent(stored.group(), _ -> new HashMap<>()).putIfAbsent(stored.plural(), stored));
     this.servedByPlace = byVersion.values().stream().flatMap(resources -> resources.values().stream())
         .collect(Collectors.groupingBy(resource -> resource.place().path(), Collectors.toUnmodifiableList()));
   }
@@ -94,6 +98,10 @@ public final class Registry {
         .toList();
   }
 
+  public boolean serves(GroupVersion version) {
+    return byVersion.containsKey(version);
+  }
+
   public List<Resource> of(GroupVersion version) {
     return List.copyOf(byVersion.getOrDefault(version, Map.of()).values());
   }
@@ -110,6 +118,10 @@ public final class Registry {
   /** The row in whose version objects are kept: the first of those that share a place. */
   public Resource stored(Resource resource) {
     return byPlace.getOrDefault(resource.place().path(), resource);
+  }
+
+  public Optional<Resource> stored(String group, String plural) {
+    return Optional.ofNullable(storedByGroup.getOrDefault(group, Map.of()).get(plural));
   }
 
   /** One row for each place in the store. */

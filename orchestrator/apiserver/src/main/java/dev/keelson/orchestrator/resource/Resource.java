@@ -76,6 +76,12 @@ public record Resource(
     return group().isEmpty() ? plural() : plural() + "." + group();
   }
 
+  /** Every request looks resources up in maps, and the other components are large. */
+  @Override
+  public int hashCode() {
+    return 31 * version.hashCode() + plural().hashCode();
+  }
+
   @Override
   public String toString() {
     return version + " " + plural();

@@ -83,8 +83,8 @@ final class AccessWiring implements AutoCloseable {
   private List<TokenAuthenticator> tokens(Lookup lookup) throws IOException {
     // A token that we have signed may be used before the cache contains its account. Other tokens do not cause requests
     // to the store.
-    ObjectLookup signed = (plural, namespace, name) -> lookup.sure("", plural, namespace, name);
-    ObjectLookup cached = (plural, namespace, name) -> lookup.find("", plural, namespace, name);
+    ObjectLookup signed = (plural, namespace, name) -> lookup.sureView("", plural, namespace, name);
+    ObjectLookup cached = (plural, namespace, name) -> lookup.view("", plural, namespace, name);
     var kinds = new ArrayList<TokenAuthenticator>();
     if (settings.tokenFile().isPresent()) {
       kinds.add(StaticTokens.read(settings.tokenFile().get(), audiences()));
@@ -128,10 +128,10 @@ final class AccessWiring implements AutoCloseable {
 
   private Authorizer nodes() {
     var index = new NodeIndex();
-    follow("", "pods", Observer.of(index::putPod, index::removePod));
-    follow("", "persistentvolumes", Observer.of(index::putVolume, index::removeVolume));
-    follow("storage.k8s.io", "volumeattachments", Observer.of(index::putAttachment, index::removeAttachment));
-    follow("resource.k8s.io", "resourceslices", Observer.of(index::putSlice, index::removeSlice));
+    follow("", "pods", Observer.reading(index::putPod, index::removePod));
+    follow("", "persistentvolumes", Observer.reading(index::putVolume, index::removeVolume));
+    follow("storage.k8s.io", "volumeattachments", Observer.reading(index::putAttachment, index::removeAttachment));
+    follow("resource.k8s.io", "resourceslices", Observer.reading(index::putSlice, index::removeSlice));
     return new NodeAuthorizer(index);
   }
 

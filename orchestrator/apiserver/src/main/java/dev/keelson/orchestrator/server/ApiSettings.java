@@ -21,6 +21,7 @@ import java.util.function.Supplier;
  * @param runtime which built-in resources are served
  * @param nodes how agents of nodes know this server, and it them
  * @param addressPolicy where users' calls may be passed on to; this server's own address need not be in it
+ * @param reservesDnsAddress whether the Service kube-dns is created for the agents' DNS servers
  * @param flags what {@code /flagz} shows
  */
 public record ApiSettings(
@@ -36,4 +37,5 @@ public record ApiSettings(
     AddressPolicy addressPolicy,
     AuditSettings audit,
     HistorySettings history,
+    boolean reservesDnsAddress,
     Supplier<Map<String, String>> flags) {}

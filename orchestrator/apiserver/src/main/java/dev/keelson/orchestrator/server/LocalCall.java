@@ -1,9 +1,12 @@
 package dev.keelson.orchestrator.server;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.call.InProcessCall;
+import dev.keelson.orchestrator.client.ChangeStream;
 import dev.keelson.orchestrator.client.Transport.Request;
+import dev.keelson.orchestrator.codec.encode.JsonText;
 import dev.keelson.serving.http.AnswerStream;
 import dev.keelson.serving.http.Header;
-import dev.keelson.serving.http.HttpCall;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
@@ -18,16 +21,22 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A request from the same process, without a connection. */
-final class LocalCall implements HttpCall {
+final class LocalCall implements InProcessCall {
   private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
   private final Request request;
   private final Sink sink;
   private final Map<String, String> headers;
   private final CompletableFuture<Integer> status = new CompletableFuture<>();
+  private volatile Optional<ChangeStream> changes = Optional.empty();
 
   /** Takes the answer's body. */
-  interface Sink extends AnswerStream {}
+  interface Sink extends AnswerStream {
+    /** The whole body. */
+    default void write(ObjectNode document) {
+      write(JsonText.compact(document), () -> { });
+    }
+  }
 
   /** @param program the client's name, which becomes the manager of the fields that it writes */
   LocalCall(Request request, String program, Sink sink) {
@@ -43,6 +52,11 @@ final class LocalCall implements HttpCall {
     return status;
   }
 
+  /** The events of a watch, if they are not written to the sink. Known when {@link #status} completes. */
+  Optional<ChangeStream> changes() {
+    return changes;
+  }
+
   @Override
   public String method() {
     return request.method();
@@ -51,7 +65,12 @@ final class LocalCall implements HttpCall {
   @Override
   public String path() {
     int question = request.target().indexOf('?');
-    return question < 0 ? request.target() : request.target().substring(0, question);
+    var path = question < 0 ? request.target() : request.target().substring(0, question);
+    try {
+      return path.indexOf('%') < 0 ? path : URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException notEscaped) {
+      return path; // no object has such a name
+    }
   }
 
   @Override
@@ -120,18 +139,34 @@ final class LocalCall implements HttpCall {
 
   @Override
   public void respond(int code, String contentType, byte[] body, List<Header> more) {
-    if (!status.complete(code)) {
-      throw new IllegalStateException("the response has already been sent");
-    }
+    start(code);
     sink.write(body, () -> { });
     sink.end();
   }
 
   @Override
+  public void respond(int code, ObjectNode document) {
+    start(code);
+    sink.write(document);
+    sink.end();
+  }
+
+  @Override
+  public void respond(ChangeStream events) {
+    changes = Optional.of(events);
+    sink.onDisconnect(events::close);
+    start(200);
+  }
+
+  @Override
   public AnswerStream begin(int code, String contentType, List<Header> more) {
+    start(code);
+    return sink;
+  }
+
+  private void start(int code) {
     if (!status.complete(code)) {
       throw new IllegalStateException("the response has already been sent");
     }
-    return sink;
   }
 }

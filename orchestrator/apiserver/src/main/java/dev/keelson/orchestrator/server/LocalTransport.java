@@ -1,9 +1,11 @@
 package dev.keelson.orchestrator.server;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.user.User;
 import java.io.ByteArrayOutputStream;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 
@@ -40,26 +42,11 @@ final class LocalTransport implements Transport {
 
   @Override
   public Answer send(Request request) {
-    var body = new ByteArrayOutputStream();
-    var call = new LocalCall(request, program, new LocalCall.Sink() {
-      @Override
-      public void write(byte[] piece, Runnable sent) {
-        body.writeBytes(piece);
-        sent.run();
-      }
-
-      @Override
-      public void end() {}
-
-      @Override
-      public void breakOff() {}
-
-      @Override
-      public void onDisconnect(Runnable disconnected) {}
-    });
+    var body = new WholeBody();
+    var call = new LocalCall(request, program, body);
     if (request.target().startsWith(LEADER_LEASES)) {
       handler.serve(call, user);
-      return new Answer(call.status().getNow(0), body.toByteArray());
+      return body.answer(call.status().getNow(0));
     }
     try {
       places.acquire();
@@ -71,7 +58,7 @@ final class LocalTransport implements Transport {
     } catch (InterruptedException ending) {
       throw interrupted(ending);
     }
-    return new Answer(call.status().getNow(0), body.toByteArray());
+    return body.answer(call.status().getNow(0));
   }
 
   @Override
@@ -80,8 +67,9 @@ final class LocalTransport implements Transport {
     var call = new LocalCall(request, program, pipe);
     Thread.ofVirtual().name("local " + request.target()).start(() -> handler.serve(call, user));
     try {
-      return new Flow(call.status().get(), pipe);
+      return new Flow(call.status().get(), pipe, call.changes());
     } catch (InterruptedException ending) {
+      pipe.close();
       throw interrupted(ending);
     } catch (ExecutionException impossible) {
       throw new IllegalStateException("failed to get the response status", impossible);
@@ -91,5 +79,35 @@ final class LocalTransport implements Transport {
   private static Unreachable interrupted(InterruptedException ending) {
     Thread.currentThread().interrupt();
     return new Unreachable("interrupted", ending);
+  }
+
+  /** Collects a response. */
+  private static final class WholeBody implements LocalCall.Sink {
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
+    private Optional<ObjectNode> document = Optional.empty();
+
+    Answer answer(int status) {
+      return document.map(tree -> new Answer(status, tree)).orElseGet(() -> new Answer(status, bytes.toByteArray()));
+    }
+
+    @Override
+    public void write(ObjectNode whole) {
+      document = Optional.of(whole);
+    }
+
+    @Override
+    public void write(byte[] piece, Runnable sent) {
+      bytes.writeBytes(piece);
+      sent.run();
+    }
+
+    @Override
+    public void end() {}
+
+    @Override
+    public void breakOff() {}
+
+    @Override
+    public void onDisconnect(Runnable disconnected) {}
   }
 }

@@ -243,8 +243,8 @@ final class Wiring {
     var kinds = new AllKinds(
         new BuiltInKinds(settings.runtime().release()), new CustomKinds(settings.runtime().release()));
     var admission = Plugins.standard(lookup,
-        (user, verb, group, resource, name) -> access.authorizer()
-            .decide(Attributes.ofResource(user, verb, group, resource, "", name)).isAllowed(),
+        (user, verb, group, resource, namespace, name) -> access.authorizer()
+            .decide(Attributes.ofResource(user, verb, group, resource, namespace, name)).isAllowed(),
         identities, extensions.plugins(schema, kinds), settings.admission(), settings.runtime().release())
         .after(new DeviceTaintTimes(clock), new DeviceAccess(lookup, access.authorizer(), settings.runtime().release()))
         .with(new RoleEscalation(new Escalation(access.roles(), access.authorizer())));
@@ -308,7 +308,8 @@ final class Wiring {
     announcer.use(new ServerEndpoints(objects, new StoredPresence(store), address, port));
     parts.add(Compactor.start(store, Compactor.INTERVAL));
     parts.add(new Housekeeping(first, serviceCidr, allocator,
-        new LocalServices(catalog, lookup, new SystemFields(clock, random)), lookup, clock));
+        new LocalServices(catalog, lookup, new SystemFields(clock, random)), lookup, clock,
+        settings.reservesDnsAddress()));
   }
 
   private void follow(String group, String plural, Observer observer) {
@@ -401,7 +402,8 @@ final class Wiring {
 
   private boolean isStoreWell() {
     try {
-      return store.currentRevision() > 0;
+      store.probe();
+      return true;
     } catch (RuntimeException unwell) {
       return false;
     }

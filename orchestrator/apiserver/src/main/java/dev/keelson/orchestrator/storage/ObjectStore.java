@@ -35,6 +35,15 @@ public interface ObjectStore extends AutoCloseable {
     return replace(key, value, expectedRevision, 0);
   }
 
+  /**
+   * Restarts the time to live of a key, and of those that share its lease, without a write to disk.
+   *
+   * @return false if the key is absent or does not expire, or if this store cannot do that
+   */
+  default boolean renew(String key) {
+    return false;
+  }
+
   /** The revision given is that of the deletion. */
   default Swap delete(String key, long expectedRevision) {
     return delete(key, expectedRevision, List.of());
@@ -68,6 +77,11 @@ public interface ObjectStore extends AutoCloseable {
 
   /** The store's revision: at least that of any change acknowledged before the call. Cheap. */
   long currentRevision();
+
+  /** For health checks: throws unless the store can serve a read. It may give up sooner than a read would. */
+  default void probe() {
+    long _ = currentRevision();
+  }
 
   /**
    * Watches all keys that begin with {@code prefix}. Does not block: errors are reported by the watch.

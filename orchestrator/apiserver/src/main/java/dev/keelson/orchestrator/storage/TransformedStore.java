@@ -67,6 +67,11 @@ public final class TransformedStore implements ObjectStore {
   }
 
   @Override
+  public boolean renew(String key) {
+    return store.renew(key);
+  }
+
+  @Override
   public void deleteRange(String from, String to) {
     store.deleteRange(from, to);
   }
@@ -181,6 +186,11 @@ public final class TransformedStore implements ObjectStore {
   @Override
   public long currentRevision() {
     return store.currentRevision();
+  }
+
+  @Override
+  public void probe() {
+    store.probe();
   }
 
   @Override

@@ -1,8 +1,10 @@
 package dev.keelson.orchestrator.subresource;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.value.Trees;
 import java.util.List;
 
 /** Assigns a pod to a node (registry/core/pod's BindingREST). */
@@ -12,7 +14,7 @@ public final class Binding {
   private Binding() {}
 
   /**
-   * The pod, bound.
+   * The pod, bound. It shares its unchanged parts with the argument.
    *
    * @param now RFC 3339, for the condition
    * @throws dev.keelson.orchestrator.status.Refusal 409 when the pod is bound or ends, 422 when the binding has no node
@@ -21,7 +23,7 @@ public final class Binding {
     var name = pod.path("metadata").path("name").asText("");
     var node = binding.path("target").path("name").asText("");
     check(binding, name, node);
-    var assigned = pod.deepCopy();
+    var assigned = Metadata.shallowCopy(pod);
     named(assigned, binding);
     if (!assigned.path("metadata").equals(pod.path("metadata"))) {
       return assigned; // the failed precondition is reported first
@@ -38,13 +40,15 @@ public final class Binding {
     if (!pod.path("spec").path("schedulingGates").isEmpty()) {
       throw Refusals.conflict("", "pods/binding", name, "pod " + name + " has non-empty .spec.schedulingGates");
     }
-    assigned.withObjectProperty("spec").put("nodeName", node);
+    assigned.set("spec", Trees.shallowCopy(pod.path("spec")).put("nodeName", node));
     for (var field : List.of("annotations", "labels")) {
       if (binding.path("metadata").path(field) instanceof ObjectNode entries && !entries.isEmpty()) {
-        assigned.withObjectProperty("metadata").withObjectProperty(field).setAll(entries);
+        Metadata.of(assigned).set(field, Trees.shallowCopy(pod.path("metadata").path(field)).setAll(entries));
       }
     }
-    scheduled(assigned.withObjectProperty("status"), now);
+    var status = pod.path("status") instanceof ObjectNode before ? before.deepCopy() : pod.objectNode();
+    scheduled(status, now);
+    assigned.set("status", status);
     return assigned;
   }
 

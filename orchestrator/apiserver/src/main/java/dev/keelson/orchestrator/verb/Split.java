@@ -15,6 +15,26 @@ final class Split {
 
   private Split() {}
 
+  /**
+   * Whether the new version shares its spec and the values of its metadata with the old one, which may be immutable.
+   * No step of these frequent writes changes them in place; webhooks and policies patch a copy.
+   */
+  static boolean sharesSpec(Resource resource, String subresource) {
+    return !resource.isCustom() && (subresource.equals("status") || subresource.equals("binding"));
+  }
+
+  /** A copy of all that the steps of a write may change. */
+  static ObjectNode workingCopy(Resource resource, String subresource, ObjectNode object) {
+    if (!sharesSpec(resource, subresource)) {
+      return object.deepCopy();
+    }
+    var copy = Metadata.shallowCopy(object);
+    if (subresource.equals("binding")) { // a status is copied when it is split off
+      take(copy, object, "status");
+    }
+    return copy;
+  }
+
   /** The other subresources have objects of their own, so that their changes touch only what they are for. */
   static void apply(Resource resource, String subresource, ObjectNode object, ObjectNode old) {
     switch (subresource) {
@@ -67,10 +87,22 @@ final class Split {
     var desired = object.objectNode();
     desired.setAll(object);
     object.removeAll();
-    object.setAll(old.deepCopy());
-    Metadata.keep(object, desired, MANAGED_FIELDS);
-    WritableMetadata.of(resource, subresource).forEach(field -> Metadata.keep(object, desired, field));
+    object.setAll(sharesSpec(resource, subresource) ? Metadata.shallowCopy(old) : old.deepCopy());
+    takeMetadata(object, desired, MANAGED_FIELDS);
+    for (var field : WritableMetadata.of(resource, subresource)) {
+      takeMetadata(object, desired, field);
+    }
     return desired;
+  }
+
+  /** Without a copy: {@code from} is the working copy itself, as it was before. */
+  private static void takeMetadata(ObjectNode object, ObjectNode from, String field) {
+    var value = from.path("metadata").get(field);
+    if (value == null) {
+      Metadata.of(object).remove(field);
+    } else {
+      Metadata.of(object).set(field, value);
+    }
   }
 
   static void keepSystem(ObjectNode object, ObjectNode old) {

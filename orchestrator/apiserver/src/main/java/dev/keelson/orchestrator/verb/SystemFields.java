@@ -3,8 +3,8 @@ package dev.keelson.orchestrator.verb;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.value.Times;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
@@ -52,7 +52,7 @@ public final class SystemFields {
   }
 
   String now() {
-    return clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+    return Times.seconds(clock.instant());
   }
 
   /** The base, and five letters; the base is cut so that the name may be a label's value. */

@@ -18,30 +18,22 @@ final class Unchanged {
    * Otherwise a controller that repeatedly applies {@code creationTimestamp: null} would trigger itself.
    */
   static boolean is(ObjectNode object, ObjectNode old) {
-    return Trees.same(object, old)
-        || (entries(object).equals(entries(old)) && Trees.same(withoutAccount(object), withoutAccount(old)));
+    return Trees.same(withoutAccount(object), withoutAccount(old))
+        && (Trees.same(object, old) || entries(object).equals(entries(old)));
   }
 
   private static Set<JsonNode> entries(JsonNode object) {
     var entries = new HashSet<JsonNode>();
     for (var entry : object.path("metadata").path(ACCOUNT)) {
-      entries.add(entry instanceof ObjectNode fields ? without(fields, "time") : entry);
+      entries.add(entry.isObject() ? Trees.shallowCopy(entry).<JsonNode>without("time") : entry);
     }
     return entries;
   }
 
-  private static ObjectNode withoutAccount(ObjectNode object) {
-    var rest = object.objectNode();
-    rest.setAll(object);
-    rest.set("metadata", without(Metadata.of(rest), ACCOUNT));
-    return rest;
-  }
-
   /** The members are shared, not copied: every update asks, and objects can be large. */
-  private static ObjectNode without(ObjectNode node, String field) {
-    var rest = node.objectNode();
-    rest.setAll(node);
-    rest.remove(field);
+  private static ObjectNode withoutAccount(ObjectNode object) {
+    var rest = Metadata.shallowCopy(object);
+    Metadata.of(rest).remove(ACCOUNT);
     return rest;
   }
 }

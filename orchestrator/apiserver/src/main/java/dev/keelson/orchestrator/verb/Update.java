@@ -51,6 +51,10 @@ public final class Update {
    * @param upsert asked when there is no such object
    */
   public Outcome update(Write write, ObjectRegistry objects, Change change, Upsert upsert) {
+    var quick = fromCache(write, objects, change);
+    if (quick.isPresent()) {
+      return new Outcome(quick.get(), false);
+    }
     for (int tried = 1; tried <= TRIES_MAX; tried++) {
       var old = objects.find(write.subject().namespace(), write.subject().name());
       if (old.isEmpty()) {
@@ -66,6 +70,49 @@ public final class Update {
       }
     }
     throw write.modified();
+  }
+
+  /**
+   * The first attempt saves the read, as in kube-apiserver: the compare-and-set shows that the cached version was the
+   * current one. A refusal, or an update without a change, has no such proof and needs the read after all.
+   *
+   * @return empty if there is no cached version, or if it is outdated
+   */
+  private Optional<ObjectNode> fromCache(Write write, ObjectRegistry objects, Change change) {
+    var cached = write.dryRun() || reserves(write)
+        ? Optional.<ObjectNode>empty()
+        : objects.cached(write.subject().namespace(), write.subject().name());
+    if (cached.isEmpty()) {
+      return cached;
+    }
+    boolean shared = Split.sharesSpec(write.resource(), write.subject().subresource());
+    var old = shared ? cached.get() : cached.get().deepCopy();
+    ObjectNode object;
+    try {
+      object = prepare(write, change, old);
+    } catch (Refusal refusal) {
+      if (isCurrent(write, objects, old)) {
+        throw refusal;
+      }
+      return Optional.empty();
+    }
+    if (!Unchanged.is(object, old)) {
+      return store(write, objects, object, old);
+    }
+    return isCurrent(write, objects, old) ? Optional.of(renewed(write, objects, old, old)) : Optional.empty();
+  }
+
+  /** Quota and ports are reserved before the compare-and-set, so an outdated attempt could get the next refused. */
+  private static boolean reserves(Write write) {
+    var resource = write.resource().qualified();
+    var subresource = write.subject().subresource();
+    return resource.equals("services") || subresource.equals("resize")
+        || (resource.equals("persistentvolumeclaims") && subresource.isEmpty());
+  }
+
+  private static boolean isCurrent(Write write, ObjectRegistry objects, ObjectNode old) {
+    return objects.find(write.subject().namespace(), write.subject().name()).map(Metadata::resourceVersion)
+        .equals(Optional.of(Metadata.resourceVersion(old)));
   }
 
   /** An update that changes nothing still renews what is stored: so objects are brought to a new storage version. */
@@ -95,12 +142,11 @@ public final class Update {
 
   /** @return empty when another write came first */
   private Optional<ObjectNode> once(Write write, ObjectRegistry objects, Change change, ObjectNode old) {
-    var desired = change.of(Optional.of(old));
-    UpdateChecks.identity(write, desired, old, kinds.release());
-    var object = prepare(write, desired, old);
-    if (Unchanged.is(object, old)) {
-      return Optional.of(old);
-    }
+    var object = prepare(write, change, old);
+    return Unchanged.is(object, old) ? Optional.of(old) : store(write, objects, object, old);
+  }
+
+  private Optional<ObjectNode> store(Write write, ObjectRegistry objects, ObjectNode object, ObjectNode old) {
     if (write.dryRun()) {
       claims.update(write.resource(), object, old, true);
       return Optional.of(object);
@@ -124,10 +170,16 @@ public final class Update {
     return stored;
   }
 
+  private ObjectNode prepare(Write write, Change change, ObjectNode old) {
+    var desired = change.of(Optional.of(old));
+    UpdateChecks.identity(write, desired, old, kinds.release());
+    return prepare(write, desired, old);
+  }
+
   private ObjectNode prepare(Write write, Desired desired, ObjectNode old) {
     var resource = write.resource();
-    var object = desired.object().deepCopy();
     var subresource = write.subject().subresource();
+    var object = Split.workingCopy(resource, subresource, desired.object());
     boolean exact = kinds.release().atLeast(Release.V1_33);
     if (exact && !resource.isCustom()) {
       keepEmptyLists(object, old);

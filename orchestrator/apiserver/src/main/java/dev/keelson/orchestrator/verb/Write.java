@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.orchestrator.value.Trees;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -46,7 +47,9 @@ public record Write(
     var requested = subject.requested();
     var seen = kinds.asRequested(requested, resource(), object);
     ownership.update(requested, old.map(stored -> kinds.asRequested(requested, resource(), stored)), seen, manager);
-    Metadata.keep(object, seen, "managedFields");
+    if (!Trees.isShared(seen, object)) {
+      Metadata.keep(object, seen, "managedFields");
+    }
   }
 
   /** Events are served in two groups. */

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.Author;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.value.frozen.FrozenTrees;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,22 @@ final class MemoryObjects implements ObjectRegistry {
   private long revision;
   private Runnable rival = () -> { };
   private boolean stale;
+  private Optional<ObjectNode> cached = Optional.empty();
+  private int reads;
+
+  /** From now on, the cache has this version, whatever is stored. */
+  void cache(ObjectNode object) {
+    cached = Optional.of(FrozenTrees.freeze(object));
+  }
+
+  int reads() {
+    return reads;
+  }
+
+  @Override
+  public Optional<ObjectNode> cached(String namespace, String name) {
+    return cached;
+  }
 
   /** Runs once, right before the next object is created or replaced. */
   void beforeNextWrite(Runnable once) {
@@ -33,6 +50,7 @@ final class MemoryObjects implements ObjectRegistry {
 
   @Override
   public Optional<ObjectNode> find(String namespace, String name) {
+    reads++;
     return Optional.ofNullable(stored.get(namespace + "/" + name)).map(ObjectNode::deepCopy);
   }
 

@@ -139,7 +139,7 @@ public final class LiveApi implements AutoCloseable {
         "10.96.0.0/12", "30000-32767", Choice.USUAL, new AccessSettings("https://kubernetes.default.svc.cluster.local",
             Optional.empty(), true, List.of("Node", "RBAC"), Optional.empty(), true, ProxyHeaders.USUAL),
         RuntimeConfig.USUAL, FlowSettings.USUAL, NodeTrust.USUAL, addressPolicy, AuditSettings.NONE,
-        RecordedObjects.OFF, Map::of);
+        RecordedObjects.OFF, true, Map::of);
   }
 
   /** The port stands in the service {@code kubernetes}, so it has to be known before it is opened. */

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.informer.Informer;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
@@ -21,6 +23,7 @@ import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -60,6 +63,33 @@ final class LiveApiTest {
       assertEquals(Optional.empty(), client.find(ResourceTypes.CONFIG_MAPS, key));
       assertEquals(Reason.NOT_FOUND,
           assertThrows(Refusal.class, () -> client.get(ResourceTypes.CONFIG_MAPS, key)).reason());
+    }
+  }
+
+  @Test
+  void informers_share_the_frozen_objects_of_the_watch_cache() throws InterruptedException {
+    try (var api = LiveApi.start(directory)) {
+      var client = api.admin();
+      var maps = ResourceTypes.CONFIG_MAPS;
+      var selection = Selection.ofFields("metadata.name=c");
+      var version = client.list(maps, selection).resourceVersion();
+      try (var informer = Informer.start(client, maps, selection, new SplittableRandom(1));
+          var watch = client.watch(maps, selection, version)) {
+        var seen = new LinkedBlockingQueue<ObjectNode>();
+        informer.listen((_, after) -> after.ifPresent(seen::add));
+        informer.synced().join();
+        client.create(maps, "default", configMap("other"));
+        var created = client.create(maps, "default", configMap("c"));
+        var shared = seen.poll(LONG_SECONDS, TimeUnit.SECONDS);
+
+        assertSame(shared, watch.next().orElseThrow().object());
+        assertThrows(UnsupportedOperationException.class, () -> Metadata.of(shared).put("name", "d"));
+        Metadata.of(created).remove("managedFields");
+        assertEquals(created, shared);
+        assertEquals(Metadata.uid(shared), Metadata.uid(client.update(maps, shared)));
+      }
+      assertEquals(Reason.FORBIDDEN,
+          assertThrows(Refusal.class, () -> api.account("ttl-controller").watch(maps, selection, version)).reason());
     }
   }
 

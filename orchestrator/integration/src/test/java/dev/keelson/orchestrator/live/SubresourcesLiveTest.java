@@ -58,6 +58,27 @@ final class SubresourcesLiveTest {
         assertThrows(Refusal.class, () -> admin.post(ResourceTypes.SERVICE_ACCOUNTS, key, "token", request)).reason());
   }
 
+  @Test
+  void a_patch_of_the_status_alone_keeps_the_rest_and_its_preconditions() {
+    var key = ObjectKey.of(admin.create(ResourceTypes.PODS, "default",
+        Yaml.object("{metadata: {generateName: t, labels: {a: b}, finalizers: [a.io/b]}, spec: " + POD + "}")));
+    var before = admin.get(ResourceTypes.PODS, key);
+    var seen = "{metadata: {resourceVersion: '" + Metadata.resourceVersion(before) + "'}, status: {podIP: 10.0.0.1}}";
+
+    var after = patch(ResourceTypes.PODS, key, "status", seen);
+
+    assertEquals("10.0.0.1", after.at("/status/podIPs/0/ip").asText());
+    for (var kept : new String[] {"/spec", "/metadata/labels", "/metadata/finalizers", "/status/qosClass"}) {
+      assertEquals(before.at(kept), after.at(kept), kept);
+    }
+    assertEquals(after, admin.get(ResourceTypes.PODS, key));
+    Function<String, Reason> refused =
+        body -> assertThrows(Refusal.class, () -> patch(ResourceTypes.PODS, key, "status", body)).reason();
+    assertEquals(Reason.CONFLICT, refused.apply(seen));
+    assertEquals(Reason.INVALID, refused.apply("{metadata: {uid: other}, status: {phase: Running}}"));
+    assertEquals(Reason.INVALID, refused.apply("{status: {phase: 1}}"));
+  }
+
   private static ObjectKey create(ResourceType type, String namespace, String spec) {
     var object = Yaml.object("{metadata: {generateName: t}, spec: " + spec + "}");
     return ObjectKey.of(admin.create(type, namespace, object));

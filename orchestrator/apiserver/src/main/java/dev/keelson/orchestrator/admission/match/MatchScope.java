@@ -73,7 +73,7 @@ public record MatchScope(
       return has(review.object().or(review::old), namespace);
     }
     var name = review.subject().namespace();
-    return name.isEmpty() || has(lookup.sure("", "namespaces", "", name), namespace);
+    return name.isEmpty() || has(lookup.sureView("", "namespaces", "", name), namespace);
   }
 
   private static boolean has(Optional<? extends JsonNode> object, LabelSelector selector) {

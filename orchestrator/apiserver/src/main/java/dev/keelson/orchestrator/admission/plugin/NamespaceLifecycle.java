@@ -43,7 +43,7 @@ final class NamespaceLifecycle implements Mutator {
   }
 
   private void check(Review review, String namespace) {
-    var found = lookup.sure("", "namespaces", "", namespace)
+    var found = lookup.sureView("", "namespaces", "", namespace)
         .orElseThrow(() -> Refusals.notFound("", "namespaces", namespace));
     if (review.operation() != Operation.CREATE || !isGoing(found)) {
       return;

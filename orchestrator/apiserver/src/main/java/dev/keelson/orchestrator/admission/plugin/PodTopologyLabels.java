@@ -36,7 +36,7 @@ final class PodTopologyLabels implements Mutator {
     if (nodeName.isEmpty()) {
       return;
     }
-    lookup.find("", "nodes", "", nodeName).map(node -> node.path("metadata").path("labels")).ifPresent(labels ->
+    lookup.view("", "nodes", "", nodeName).map(node -> node.path("metadata").path("labels")).ifPresent(labels ->
         LABELS.stream().filter(labels::has).forEach(label ->
             Metadata.of(object).withObjectProperty("labels").set(label, labels.path(label))));
   }

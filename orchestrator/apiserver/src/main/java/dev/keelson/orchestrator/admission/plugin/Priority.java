@@ -90,10 +90,10 @@ final class Priority implements Mutator, Checker {
     }
     var name = spec.path("priorityClassName").asText("");
     if (!name.isEmpty()) {
-      return Optional.of(lookup.sure(GROUP, CLASSES, "", name)
+      return Optional.of(lookup.sureView(GROUP, CLASSES, "", name)
           .orElseThrow(() -> review.forbidden("no PriorityClass with name " + name + " was found")));
     }
-    return lookup.list(GROUP, CLASSES, "").stream().filter(Priority::isDefault)
+    return lookup.views(GROUP, CLASSES, "").stream().filter(Priority::isDefault)
         .min(Comparator.comparingInt(each -> each.path("value").asInt(0)));
   }
 

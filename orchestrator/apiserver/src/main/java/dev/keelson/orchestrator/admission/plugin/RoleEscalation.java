@@ -28,7 +28,8 @@ public final class RoleEscalation implements Checker {
 
   @Override
   public void check(Review review) {
-    if (review.operation() != Operation.DELETE && review.object().isPresent()) {
+    if (review.subject().resource().group().equals(RbacKind.GROUP) && review.operation() != Operation.DELETE
+        && review.object().isPresent()) {
       var object = review.object().get();
       kind(review).filter(_ -> !isHousekeeping(review.old(), object)).ifPresent(kind -> check(review, kind, object));
     }

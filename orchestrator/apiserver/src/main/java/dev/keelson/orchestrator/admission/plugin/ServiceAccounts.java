@@ -51,7 +51,7 @@ final class ServiceAccounts implements Mutator, Checker {
     if (name.isEmpty()) {
       return;
     }
-    var account = lookup.sure("", "serviceaccounts", review.subject().namespace(), name);
+    var account = lookup.sureView("", "serviceaccounts", review.subject().namespace(), name);
     if (begins) {
       account.ifPresent(there -> MountableSecrets.check(review, there, spec));
     } else {
@@ -96,7 +96,7 @@ final class ServiceAccounts implements Mutator, Checker {
 
   private ObjectNode account(Review review, String name) {
     var namespace = review.subject().namespace();
-    var account = lookup.sure("", "serviceaccounts", namespace, name);
+    var account = lookup.sureView("", "serviceaccounts", namespace, name);
     int pauses = name.equals(DEFAULT) ? PAUSES : 0;
     for (int i = 0; i < pauses && account.isEmpty() && pause(FIRST_PAUSE.multipliedBy(1L << i)); i++) {
       account = lookup.read("", "serviceaccounts", namespace, name);

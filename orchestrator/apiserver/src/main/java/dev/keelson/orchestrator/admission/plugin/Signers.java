@@ -16,8 +16,8 @@ final class Signers {
   }
 
   static boolean allows(Permission permission, User user, String verb, String signer) {
-    return permission.allows(user, verb, GROUP, "signers", signer)
-        || permission.allows(user, verb, GROUP, "signers", domain(signer) + "/*");
+    return permission.allows(user, verb, GROUP, "signers", "", signer)
+        || permission.allows(user, verb, GROUP, "signers", "", domain(signer) + "/*");
   }
 
   private static String domain(String signer) {

@@ -92,7 +92,7 @@ public final class PodSecurity implements Checker {
 
   private Policy policy(Review review) {
     var namespace = review.subject().namespace();
-    return Policy.of(lookup.sure("", "namespaces", "", namespace).orElseThrow(() ->
+    return Policy.of(lookup.sureView("", "namespaces", "", namespace).orElseThrow(() ->
         Refusals.internal("failed to lookup namespace \"" + namespace + "\"")));
   }
 

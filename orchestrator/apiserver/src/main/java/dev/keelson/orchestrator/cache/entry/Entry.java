@@ -2,18 +2,22 @@ package dev.keelson.orchestrator.cache.entry;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.codec.ManagedFieldsCut;
+import dev.keelson.orchestrator.value.frozen.FrozenTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ref.SoftReference;
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One version of one object: its JSON including {@code metadata.resourceVersion}, and the values that selectors need. A
- * tree would take ten times the memory.
+ * One version of one object: its JSON including {@code metadata.resourceVersion}, and the values that selectors need.
+ * It shares a tree among its readers in this process, but does not keep that alive.
  */
 public final class Entry {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -25,9 +29,12 @@ public final class Entry {
   private final Map<String, String> labels;
   private final Map<String, String> fields;
 
-  /** The JSON; once it is {@link Cold}, fewer bytes than {@code length}. */
+  /** If present, {@code text} is a delta against it. Other entries share it. */
+  private final byte @Nullable [] base;
+  /** The JSON; as a delta or once it is {@link Cold}, fewer bytes than {@code length}. */
   private volatile byte[] text;
 
+  private volatile @Nullable WeakReference<ObjectNode> shared;
   private volatile @Nullable SoftReference<byte[]> message;
 
   /** Stays known when the message itself is forgotten; 0 until then. */
@@ -43,6 +50,19 @@ public final class Entry {
     this.revisionAt = revisionAt;
     this.labels = labels;
     this.fields = fields;
+    this.base = null;
+  }
+
+  private Entry(Entry whole, byte[] base, byte[] delta) {
+    this.key = whole.key;
+    this.revision = whole.revision;
+    this.text = delta;
+    this.length = whole.length;
+    this.revisionAt = whole.revisionAt;
+    this.labels = whole.labels;
+    this.fields = whole.fields;
+    this.base = base;
+    this.shared = whole.shared;
   }
 
   /** The store's key. */
@@ -62,6 +82,9 @@ public final class Entry {
   /** The object's JSON. For reading only. */
   public byte[] bytes() {
     byte[] held = text;
+    if (base != null) {
+      return DeltaBase.restored(base, held, length);
+    }
     return held.length == length ? held : Cold.unpacked(held, length);
   }
 
@@ -109,7 +132,35 @@ public final class Entry {
     return fields;
   }
 
-  /** A tree of the caller's own, parsed now. */
+  /** The same entry with the fields that {@code reader} finds in it. */
+  Entry withFields(FieldReader reader) {
+    var entry = new Entry(key, revision, bytes(), revisionAt, labels, Map.copyOf(reader.fields(shared())));
+    entry.shared = shared;
+    return entry;
+  }
+
+  /** The same entry as a delta; empty if it is not similar to {@code other}. */
+  Optional<Entry> against(DeltaBase other) {
+    return other.delta(bytes()).map(delta -> new Entry(this, other.bytes(), delta));
+  }
+
+  /** The object as a frozen tree without its managedFields. It is parsed only if no other reader still has it. */
+  public ObjectNode shared() {
+    WeakReference<ObjectNode> kept = shared;
+    ObjectNode known = kept == null ? null : kept.get();
+    if (known == null) {
+      known = FrozenTrees.parse(ManagedFieldsCut.ofObject(bytes()));
+      shared = new WeakReference<>(known); // a race parses twice, nothing else
+    }
+    return known;
+  }
+
+  /** The complete object as a frozen tree, parsed now. */
+  public ObjectNode whole() {
+    return FrozenTrees.parse(bytes());
+  }
+
+  /** The complete object as a tree of the caller's own. */
   public ObjectNode tree() {
     try {
       return (ObjectNode) JSON.readTree(bytes());

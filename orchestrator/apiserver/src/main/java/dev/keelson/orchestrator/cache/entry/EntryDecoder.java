@@ -1,21 +1,21 @@
 package dev.keelson.orchestrator.cache.entry;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.codec.ManagedFieldsCut;
 import dev.keelson.orchestrator.storage.Stored;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Creates entries from stored objects, once for each change, without encoding the JSON again. Any thread. */
 public final class EntryDecoder {
-  private static final ObjectReader TREES = new ObjectMapper().readerFor(ObjectNode.class);
+  private static final int BASES = 64;
+  private static final int SAMPLED_ONE_IN = 16;
 
   private final FieldReader fields;
   private final UnaryOperator<byte[]> toJson;
+  /** By the hash of {@code generateName}, which the objects of a template share. */
+  private final AtomicReferenceArray<@Nullable DeltaBase> bases = new AtomicReferenceArray<>(BASES);
 
   /**
    * For one kind.
@@ -35,15 +35,29 @@ public final class EntryDecoder {
   /** Throws {@link UnreadableObjectException} when the bytes are not an object of Kubernetes. */
   public Entry decode(Stored stored) {
     try {
-      byte[] json = toJson.apply(stored.value());
-      MetadataScan scan = MetadataScan.of(json);
-      return scan.entry(stored.key(), stored.revision(), fieldsOf(json));
-    } catch (IOException | UncheckedIOException | IllegalArgumentException broken) {
+      MetadataScan scan = MetadataScan.of(toJson.apply(stored.value()));
+      Entry entry = scan.entry(stored.key(), stored.revision());
+      return smallest(fields.equals(FieldReader.NONE) ? entry : entry.withFields(fields), scan.generateName());
+    } catch (UncheckedIOException | IllegalArgumentException broken) {
       throw new UnreadableObjectException(stored.toString(), broken);
     }
   }
 
-  private Map<String, String> fieldsOf(byte[] json) throws IOException {
-    return fields.equals(FieldReader.NONE) ? Map.of() : fields.fields(TREES.readValue(ManagedFieldsCut.ofObject(json)));
+  /** A delta against an earlier object of the same template. An object that is not similar may be the next base. */
+  private Entry smallest(Entry entry, String generateName) {
+    if (entry.length() < DeltaBase.BYTES_MIN || entry.length() > DeltaBase.BYTES_MAX) {
+      return entry;
+    }
+    int slot = Math.floorMod(generateName.hashCode(), BASES);
+    Optional<Entry> delta = Optional.ofNullable(bases.get(slot)).flatMap(entry::against);
+    if (delta.isEmpty() && (!generateName.isEmpty() || isSampled(entry))) {
+      bases.set(slot, new DeltaBase(entry.bytes()));
+    }
+    return delta.orElse(entry);
+  }
+
+  /** Objects without a template are often all different, and then indexing each as a base would be wasted. */
+  private static boolean isSampled(Entry entry) {
+    return (entry.key().hashCode() + entry.revision()) % SAMPLED_ONE_IN == 0;
   }
 }

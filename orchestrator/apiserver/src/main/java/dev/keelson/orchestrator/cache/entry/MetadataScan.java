@@ -1,13 +1,10 @@
 package dev.keelson.orchestrator.cache.entry;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.value.frozen.JsonCursor;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
@@ -18,14 +15,12 @@ import java.util.Set;
  * writes before it, so the result is identical to kube-apiserver's.
  */
 final class MetadataScan {
-  private static final JsonFactory JSON = new JsonFactoryBuilder()
-      .disable(JsonFactory.Feature.INTERN_FIELD_NAMES) // names of data keys are as many as there are objects
-      .build();
   private static final Set<String> BEFORE_REVISION = Set.of("name", "generateName", "namespace", "selfLink", "uid");
   private static final String NAME = "\"resourceVersion\":\"";
 
   private final byte[] json;
   private Map<String, String> labels = Map.of();
+  private String generateName = "";
   private int metadataAt = -1;
   private boolean metadataEmpty;
   private int predecessorEnd = -1;
@@ -36,93 +31,80 @@ final class MetadataScan {
     this.json = json;
   }
 
-  static MetadataScan of(byte[] json) throws IOException {
+  /** Throws {@link IllegalArgumentException} unless the text is a JSON object with metadata. */
+  static MetadataScan of(byte[] json) {
     var scan = new MetadataScan(json);
-    try (JsonParser parser = JSON.createParser(json)) {
-      scan.object(parser);
-    }
+    scan.object(new JsonCursor(json));
     if (scan.metadataAt < 0) {
       throw new IllegalArgumentException("no metadata");
     }
     return scan;
   }
 
-  Entry entry(String key, long revision, Map<String, String> fields) {
-    var out = new ByteArrayOutputStream(json.length + NAME.length() + 24);
-    int revisionAt = splice(out, Long.toString(revision));
-    return new Entry(key, revision, out.toByteArray(), revisionAt, labels, Map.copyOf(fields));
+  /** Empty if the object has none. */
+  String generateName() {
+    return generateName;
   }
 
-  /** Writes the JSON with {@code revision} in it; returns where its digits begin. */
-  private int splice(ByteArrayOutputStream out, String revision) {
+  Entry entry(String key, long revision) {
     if (valueStart >= 0) {
-      return write(out, valueStart, "\"", revision, "\"", valueEnd);
+      return spliced(key, revision, valueStart, "\"", "\"", valueEnd);
     }
     if (predecessorEnd >= 0) {
-      return write(out, predecessorEnd, "," + NAME, revision, "\"", predecessorEnd);
+      return spliced(key, revision, predecessorEnd, "," + NAME, "\"", predecessorEnd);
     }
-    return write(out, metadataAt, NAME, revision, metadataEmpty ? "\"" : "\",", metadataAt);
+    return spliced(key, revision, metadataAt, NAME, metadataEmpty ? "\"" : "\",", metadataAt);
   }
 
-  private int write(ByteArrayOutputStream out, int headEnd, String before, String revision, String after, int tail) {
-    out.write(json, 0, headEnd);
-    out.writeBytes(ascii(before));
-    int revisionAt = out.size();
-    out.writeBytes(ascii(revision));
-    out.writeBytes(ascii(after));
-    out.write(json, tail, json.length - tail);
-    return revisionAt;
+  /** With the revision, between {@code before} and {@code after}, in place of the bytes from headEnd to tail. */
+  private Entry spliced(String key, long revision, int headEnd, String before, String after, int tail) {
+    byte[] middle = ascii(before + revision + after);
+    byte[] bytes = Arrays.copyOf(json, headEnd + middle.length + json.length - tail);
+    System.arraycopy(middle, 0, bytes, headEnd, middle.length);
+    System.arraycopy(json, tail, bytes, headEnd + middle.length, json.length - tail);
+    return new Entry(key, revision, bytes, headEnd + before.length(), labels, Map.of());
   }
 
-  private void object(JsonParser parser) throws IOException {
-    if (parser.nextToken() != JsonToken.START_OBJECT) {
-      throw new IllegalArgumentException("not a JSON object");
-    }
-    while (parser.nextToken() == JsonToken.FIELD_NAME) {
-      boolean metadata = parser.currentName().equals("metadata");
-      if (parser.nextToken() == JsonToken.START_OBJECT && metadata) {
-        metadataAt = offset(parser);
-        metadata(parser);
+  private void object(JsonCursor cursor) {
+    for (boolean more = cursor.firstMember(); more; more = cursor.nextMember()) {
+      if (cursor.name().equals("metadata") && cursor.peek() == '{') {
+        metadataAt = cursor.position() + 1;
+        metadata(cursor);
       } else {
-        parser.skipChildren();
+        cursor.skipValue();
       }
     }
+    cursor.finish();
   }
 
-  private void metadata(JsonParser parser) throws IOException {
+  private void metadata(JsonCursor cursor) {
     metadataEmpty = true;
-    while (parser.nextToken() == JsonToken.FIELD_NAME) {
+    for (boolean more = cursor.firstMember(); more; more = cursor.nextMember()) {
       metadataEmpty = false;
-      String name = parser.currentName();
-      JsonToken value = parser.nextToken();
-      if (name.equals("labels") && value == JsonToken.START_OBJECT) {
-        labels = labels(parser);
-      } else if (name.equals("resourceVersion")) {
-        valueStart = (int) parser.currentTokenLocation().getByteOffset();
-        parser.finishToken();
-        valueEnd = offset(parser);
-      } else if (BEFORE_REVISION.contains(name)) {
-        parser.finishToken();
-        predecessorEnd = offset(parser);
+      String name = cursor.name();
+      if (cursor.peek() == '{' && name.equals("labels")) {
+        labels = labels(cursor.value());
+        continue;
+      }
+      int start = cursor.position();
+      if (name.equals("generateName")) {
+        generateName = cursor.value().asText("");
       } else {
-        parser.skipChildren();
+        cursor.skipValue();
+      }
+      if (name.equals("resourceVersion")) {
+        valueStart = start;
+        valueEnd = cursor.position();
+      } else if (BEFORE_REVISION.contains(name)) {
+        predecessorEnd = cursor.position();
       }
     }
   }
 
-  private static Map<String, String> labels(JsonParser parser) throws IOException {
-    var read = new LinkedHashMap<String, String>();
-    while (parser.nextToken() == JsonToken.FIELD_NAME) {
-      String name = parser.currentName();
-      parser.nextToken();
-      read.put(name, parser.getValueAsString(""));
-      parser.skipChildren();
-    }
+  private static Map<String, String> labels(JsonNode labels) {
+    var read = new HashMap<String, String>();
+    labels.forEachEntry((name, value) -> read.put(name, value.asText("")));
     return Map.copyOf(read);
-  }
-
-  private static int offset(JsonParser parser) {
-    return (int) parser.currentLocation().getByteOffset();
   }
 
   private static byte[] ascii(String text) {

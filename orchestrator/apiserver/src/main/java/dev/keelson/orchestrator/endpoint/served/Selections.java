@@ -82,7 +82,7 @@ public final class Selections {
    */
   private static boolean matches(Served served, FieldSelector fields, SelectableFields selectable, Entry entry) {
     try {
-      return fields.matches(selectable, served.fromStored(entry.tree()));
+      return fields.matches(selectable, served.versions().fromStored(entry.tree()));
     } catch (Refusal unconverted) {
       return true;
     }

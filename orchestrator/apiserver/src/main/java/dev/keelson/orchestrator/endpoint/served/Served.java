@@ -35,8 +35,9 @@ public record Served(Resource resource, Resource stored, Versions versions, Obje
     return resource.isCustom() ? object : versions.toStored(object);
   }
 
+  /** Does not change the object, but may return it. */
   public ObjectNode fromStored(ObjectNode object) {
-    return versions.fromStored(object);
+    return versions.fromStored(isConverted() || resource.isCustom() ? object.deepCopy() : object);
   }
 
   /** For the lists and watches of a user. */

@@ -83,7 +83,7 @@ public final class Applies {
     }
     boolean force = call.query().flag("force");
     return old -> {
-      var before = old.map(stored -> served.fromStored(stored.deepCopy()));
+      var before = old.map(stored -> served.versions().fromStored(stored.deepCopy()));
       var object = ownership.apply(served.resource(), before, desired.deepCopy(), write.manager(), force);
       Writer.checkPlace(call, served, object);
       old.ifPresent(there -> Writer.checkUid(call, served, desired, there));

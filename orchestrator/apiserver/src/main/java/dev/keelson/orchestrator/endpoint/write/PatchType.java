@@ -30,7 +30,7 @@ public enum PatchType {
     return Stream.of(values()).map(type -> type.mediaType).toList();
   }
 
-  /** May change {@code before}. */
+  /** Returns a new tree. */
   public ObjectNode apply(ObjectNode before, JsonNode patch, StructShape shape) {
     return switch (this) {
       case JSON -> JsonPatch.apply(before, patch);

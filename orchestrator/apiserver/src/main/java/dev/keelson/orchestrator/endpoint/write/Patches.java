@@ -1,23 +1,32 @@
 package dev.keelson.orchestrator.endpoint.write;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.codec.Codec;
 import dev.keelson.orchestrator.codec.Decoded;
 import dev.keelson.orchestrator.codec.Format;
 import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.value.Trees;
 import dev.keelson.orchestrator.verb.Change;
 import dev.keelson.orchestrator.verb.Change.Desired;
 import dev.keelson.orchestrator.verb.Kinds;
 import dev.keelson.orchestrator.verb.WriteOptions.FieldValidation;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Converts the body of a PATCH to a change, except for server-side apply. */
 public final class Patches {
+  private static final Set<String> NODES_WRITE = Set.of("pods", "nodes");
+  private static final Set<String> PARTS = Set.of("metadata", "status");
+  private static final Set<String> PRECONDITIONS = Set.of("uid", "resourceVersion");
+
   private final Codec codec;
   private final Kinds kinds;
 
@@ -29,16 +38,55 @@ public final class Patches {
   /** A change of the object as the client sees it. */
   public Change of(PatchType type, ApiCall call, Served served, FieldValidation validation) {
     var document = Codec.parse(call.http().body(), Format.JSON);
+    boolean statusAlone = isOfStatusAlone(type, call, served, document.root());
     return old -> {
-      var before = served.fromStored(old.orElseThrow().deepCopy());
-      var patched = type.apply(before, document.root(), served.resource().shape());
-      var decoded = decoded(patched, served);
-      Problems.reportProblems(call, decoded, validation, text -> Refusals.invalid("", "", "",
-          List.of(FieldError.invalid("patch", decoded.object().toString(), text))));
-      Writer.checkPlace(call, served, decoded.object());
-      Writer.checkUid(call, served, decoded.object(), old.orElseThrow());
-      return desired(served, decoded.object());
+      var quick = statusAlone ? status(type, served, document.root(), old.orElseThrow()) : Optional.<ObjectNode>empty();
+      var object = quick.orElseGet(() -> {
+        var patched = type.apply(served.fromStored(old.orElseThrow()), document.root(), served.resource().shape());
+        var decoded = decoded(patched, served);
+        Problems.reportProblems(call, decoded, validation, text ->
+            Refusals.invalid("", "", "", List.of(FieldError.invalid("patch", decoded.object().toString(), text))));
+        return decoded.object();
+      });
+      Writer.checkPlace(call, served, object);
+      Writer.checkUid(call, served, object, old.orElseThrow());
+      return desired(served, object);
     };
+  }
+
+  /** As nodes send it. The defaults of the status of other kinds may depend on their spec. */
+  private static boolean isOfStatusAlone(PatchType type, ApiCall call, Served served, JsonNode patch) {
+    return type != PatchType.JSON && call.target().subresource().equals("status") && !served.isConverted()
+        && NODES_WRITE.contains(served.resource().qualified()) && patch.path("status").isObject()
+        && hasOnly(patch, PARTS) && (!patch.has("metadata") || hasOnly(patch.path("metadata"), PRECONDITIONS));
+  }
+
+  private static boolean hasOnly(JsonNode node, Set<String> names) {
+    int found = 0;
+    for (var name : names) {
+      found += node.has(name) ? 1 : 0;
+    }
+    return node.isObject() && found == node.size();
+  }
+
+  /**
+   * Patches and decodes the status without the rest of the object, which a write of the status discards.
+   *
+   * @return without a spec; empty if there is anything to report, because the messages quote the whole object
+   */
+  private Optional<ObjectNode> status(PatchType type, Served served, JsonNode patch, ObjectNode old) {
+    var part = Metadata.shallowCopy(old).retain("kind", "apiVersion", "metadata", "status");
+    Metadata.of(part).retain(PRECONDITIONS);
+    Decoded decoded;
+    try {
+      decoded = codec.decode(type.apply(part, patch, served.resource().shape()), BodyReader.target(served.resource()));
+    } catch (Refusal _) {
+      return Optional.empty();
+    }
+    var metadata = Trees.shallowCopy(old.path("metadata")).remove(PRECONDITIONS);
+    metadata.setAll(Metadata.of(decoded.object()).retain(PRECONDITIONS));
+    decoded.object().set("metadata", metadata);
+    return decoded.problems().isEmpty() ? Optional.of(decoded.object()) : Optional.empty();
   }
 
   /** What a patch has made unreadable is the patch's fault, and not that of the request's form. */

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,8 +60,28 @@ public final class Follower implements AutoCloseable {
 
     void remove(ObjectNode object);
 
+    /** The tree that this observer gets of an entry. */
+    default ObjectNode tree(Entry entry) {
+      return entry.tree();
+    }
+
     static Observer of(Consumer<ObjectNode> put, Consumer<ObjectNode> remove) {
+      return of(put, remove, Entry::tree);
+    }
+
+    /** One that only reads, and gets the {@linkplain Entry#shared shared trees}. */
+    static Observer reading(Consumer<ObjectNode> put, Consumer<ObjectNode> remove) {
+      return of(put, remove, Entry::shared);
+    }
+
+    private static Observer of(
+        Consumer<ObjectNode> put, Consumer<ObjectNode> remove, Function<Entry, ObjectNode> trees) {
       return new Observer() {
+        @Override
+        public ObjectNode tree(Entry entry) {
+          return trees.apply(entry);
+        }
+
         @Override
         public void put(ObjectNode object) {
           put.accept(object);
@@ -131,7 +152,7 @@ public final class Follower implements AutoCloseable {
   }
 
   private void put(Entry entry) {
-    if (takes(entry.key(), () -> observer.put(entry.tree()))) {
+    if (takes(entry.key(), () -> observer.put(observer.tree(entry)))) {
       owed.remove(entry.key());
     } else {
       owed.add(entry.key());
@@ -153,7 +174,7 @@ public final class Follower implements AutoCloseable {
     owed.remove(key);
     var entry = known.remove(key);
     if (entry != null) {
-      var _ = takes(key, () -> observer.remove(entry.tree()));
+      var _ = takes(key, () -> observer.remove(observer.tree(entry)));
     }
   }
 

@@ -32,11 +32,11 @@ public final class Housekeeping implements AutoCloseable {
 
   public Housekeeping(
       FirstObjects first, ServiceCidrKeeper serviceCidr, ServiceAllocator allocator, LocalServices services,
-      CatalogLookup lookup, InstantSource clock) {
+      CatalogLookup lookup, InstantSource clock, boolean reservesDnsAddress) {
     this.first = first;
     this.serviceCidr = serviceCidr;
     this.repair = allocator.repair();
-    this.dnsAddress = allocator.dnsAddress();
+    this.dnsAddress = reservesDnsAddress ? allocator.dnsAddress() : Optional.empty();
     this.services = services;
     this.lookup = lookup;
     this.clock = clock;

@@ -103,7 +103,7 @@ final class DeviceAccessTest {
   @Test
   void a_node_writes_only_its_own_slices() {
     var north = slices.by(new User("system:node:north", "", List.of("system:nodes"), Map.of()));
-    var plugin = new NodeRestriction(lookup, Release.LATEST);
+    var plugin = new NodeRestriction(lookup, (_, _, _, _, _, _) -> false, Release.LATEST);
     plugin.mutate(north.create("{'spec':{'nodeName':'north'}}"));
     plugin.mutate(north.delete("{'spec':{'nodeName':'north'}}"));
     assertThrows(Refusal.class, () -> plugin.mutate(north.create("{'spec':{'allNodes':true}}")));

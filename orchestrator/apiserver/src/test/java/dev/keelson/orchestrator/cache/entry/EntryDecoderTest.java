@@ -1,6 +1,8 @@
 package dev.keelson.orchestrator.cache.entry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.keelson.orchestrator.storage.Stored;
@@ -40,6 +42,33 @@ class EntryDecoderTest {
     var decoder = new EntryDecoder(pod -> Map.of("spec.nodeName", pod.path("spec").path("nodeName").asText()));
     Entry entry = decoder.decode(stored("{'metadata':{'name':'a'},'spec':{'nodeName':'n1'}}"));
     assertEquals(Map.of("spec.nodeName", "n1"), entry.fields());
+  }
+
+  @Test
+  void readers_share_one_tree_which_lacks_the_managed_fields() {
+    Entry entry = decode("{'metadata':{'name':'a','managedFields':[{'manager':'m'}]}}");
+    var shared = entry.shared();
+
+    assertSame(shared, entry.shared());
+    assertEquals("{\"name\":\"a\",\"resourceVersion\":\"7\"}", shared.path("metadata").toString());
+    assertEquals(text(entry), entry.whole().toString());
+  }
+
+  @Test
+  void objects_of_a_template_read_the_same_although_they_are_held_as_deltas() {
+    var decoder = new EntryDecoder(object -> Map.of("node", object.path("node").asText()));
+    var json = "{'metadata':{'generateName':'a-','resourceVersion':'7'},'node':'%s','spec':'" + "x".repeat(20_000)
+        + "'}";
+    Entry first = decoder.decode(stored(json.formatted("n1")));
+    Entry second = decoder.decode(stored(json.formatted("n22")));
+    assertNotSame(second.bytes(), second.bytes());
+    first.cool();
+    second.cool();
+
+    assertEquals(json.formatted("n1").replace('\'', '"'), text(first));
+    assertEquals(json.formatted("n22").replace('\'', '"'), text(second));
+    assertEquals(Map.of("node", "n22"), second.fields());
+    assertEquals("10", second.at(10).shared().at("/metadata/resourceVersion").asText());
   }
 
   @Test

@@ -49,6 +49,8 @@ final class FollowerTest {
           for (int i = 0; i < LARGE_CHANGES; i++) {
             put("b", large + i);
           }
+          var _ = cache.list(ListQuery.whole(new ReadPoint.Latest()), Selection.all(PREFIX));
+          // Lists see changes before watches do. Once a list sees this one, the earlier ones have filled the ring.
           put("b", "last");
           var _ = cache.list(ListQuery.whole(new ReadPoint.Latest()), Selection.all(PREFIX));
         }

@@ -1,0 +1,14 @@
+package dev.keelson.orchestrator.call;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ChangeStream;
+import dev.keelson.serving.http.HttpCall;
+
+/** A request from this process. Its client takes trees, so a response need not be encoded and parsed again. */
+public interface InProcessCall extends HttpCall {
+  /** The client does not change the document, and the server must not change it any more. */
+  void respond(int code, ObjectNode document);
+
+  /** Responds to a watch. The client reads the changes on its own thread, and closes them. */
+  void respond(ChangeStream changes);
+}
