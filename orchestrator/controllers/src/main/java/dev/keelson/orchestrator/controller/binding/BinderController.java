@@ -12,8 +12,10 @@ import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.object.DefaultClass;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.volume.AttributesClasses;
+import dev.keelson.orchestrator.volume.AzureVolumes;
 import dev.keelson.orchestrator.volume.ClaimView;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.VolumeView;
@@ -86,9 +88,25 @@ public final class BinderController implements Controller {
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    return key.namespace().isEmpty()
-        ? volumes.get(key).map(this::volume).orElse(Outcome.SETTLED)
-        : claims.get(key).map(this::claim).orElse(Outcome.SETTLED);
+    if (key.namespace().isEmpty()) {
+      return volumes.get(key)
+          .map(volume -> volume(migrated(ResourceTypes.PERSISTENT_VOLUMES, volume, VolumeAnnotations.PROVISIONED_BY)))
+          .orElse(Outcome.SETTLED);
+    }
+    return claims.get(key)
+        .map(claim -> claim(migrated(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, claim, VolumeAnnotations.PROVISIONER)))
+        .orElse(Outcome.SETTLED);
+  }
+
+  /** A CSI driver takes over the objects of the provisioner that it replaces only if they have its name too. */
+  private ObjectNode migrated(ResourceType type, ObjectNode object, String provisionerAnnotation) {
+    var driver = AzureVolumes.driverReplacing(VolumeAnnotations.get(object, provisionerAnnotation));
+    if (driver.isEmpty() || driver.get().equals(VolumeAnnotations.get(object, VolumeAnnotations.MIGRATED_TO))) {
+      return object;
+    }
+    var changed = object.deepCopy();
+    VolumeAnnotations.put(changed, VolumeAnnotations.MIGRATED_TO, driver.get());
+    return client.update(type, changed);
   }
 
   private Outcome claim(ObjectNode claim) {
@@ -97,6 +115,9 @@ public final class BinderController implements Controller {
     if (step instanceof ClaimStep.Lose) {
       // The informer may have received the claim before its volume.
       step = ClaimPlan.of(view, newest(view.volume()), Optional.empty());
+    }
+    if (step instanceof ClaimStep.Report && assignDefaultClass(claim)) {
+      return Outcome.SETTLED;
     }
     switch (step) {
       case ClaimStep.Bind(var volume) -> {
@@ -113,6 +134,19 @@ public final class BinderController implements Controller {
       case ClaimStep.Provision(var provisioner) -> ask(claim, provisioner);
     }
     return Outcome.checkAgainAfter(PATIENCE);
+  }
+
+  /** For a claim that was created before there was a default class; returns whether it got one. */
+  private boolean assignDefaultClass(ObjectNode claim) {
+    var view = new ClaimView(claim);
+    var name = DefaultClass.of(classes.all(), VolumeAnnotations.DEFAULT_CLASS);
+    if (name.isEmpty() || !view.wantsDefaultClass() || !view.volume().isEmpty()) {
+      return false;
+    }
+    var changed = claim.deepCopy();
+    changed.withObjectProperty("spec").put("storageClassName", name.get());
+    client.update(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, changed);
+    return true;
   }
 
   /** Only the resizer of a CSI driver changes attributes. For other volumes, nobody else would respond. */

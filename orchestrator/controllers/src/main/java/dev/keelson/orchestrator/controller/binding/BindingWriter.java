@@ -4,9 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.value.InvalidValue;
+import dev.keelson.orchestrator.value.Quantity;
 import dev.keelson.orchestrator.volume.AttributesClasses;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.VolumeView;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -82,10 +85,21 @@ final class BindingWriter {
       phase(claim, "Bound", status -> {
         status.set("accessModes", volume.path("spec").path("accessModes").deepCopy());
         status.set("capacity", volume.path("spec").path("capacity").deepCopy());
+        fileSystemSize(volume).ifPresent(size -> status.withObjectProperty("capacity").put("storage", size));
         if (!AttributesClasses.wanted(volume).isEmpty()) {
           status.put("currentVolumeAttributesClassName", AttributesClasses.wanted(volume));
         }
       });
+    }
+  }
+
+  /** A claim that is smaller than its volume makes the next node that mounts it finish the expansion. */
+  private static Optional<String> fileSystemSize(ObjectNode volume) {
+    var size = VolumeAnnotations.get(volume, VolumeAnnotations.PRE_RESIZE_CAPACITY);
+    try {
+      return size.isEmpty() ? Optional.empty() : Optional.of(Quantity.canonical(size));
+    } catch (InvalidValue _) {
+      return Optional.empty();
     }
   }
 

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.controller.binding;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.volume.AzureVolumes;
 import dev.keelson.orchestrator.volume.ClaimView;
 import dev.keelson.orchestrator.volume.VolumeMatch;
 import dev.keelson.orchestrator.volume.VolumeView;
@@ -100,7 +101,8 @@ final class ClaimPlan {
     if (storageClass.isEmpty()) {
       return failed("storageclass.storage.k8s.io \"" + name + "\" not found");
     }
-    var provisioner = storageClass.get().path("provisioner").asText("");
+    var named = storageClass.get().path("provisioner").asText("");
+    var provisioner = AzureVolumes.driverReplacing(named).orElse(named);
     // Names of this kind meant plugins inside the controller, of which there are none.
     return provisioner.startsWith("kubernetes.io/")
         ? failed("no volume plugin matched name: " + provisioner) : new ClaimStep.Provision(provisioner);

@@ -44,8 +44,8 @@ final class VolumePlan {
     return switch (volume.object().path("spec").path("persistentVolumeReclaimPolicy").asText("Retain")) {
       case "Recycle" ->
           new VolumeStep.Fail("VolumeFailedRecycle", "No recycler plugin found for the volume!");
-      case "Delete" -> isProvisioned(volume)
-          // Its provisioner sees the phase, and deletes it.
+      case "Delete" -> isProvisioned(volume) || volume.object().path("spec").has("csi")
+          // Its provisioner, or its driver's, sees the phase and deletes it.
           ? new VolumeStep.Phase("Released")
           : new VolumeStep.Fail("VolumeFailedDelete", "error getting deleter volume plugin for volume \""
               + volume.name() + "\": no deletable volume plugin matched");

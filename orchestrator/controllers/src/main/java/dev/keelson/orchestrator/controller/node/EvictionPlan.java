@@ -34,6 +34,9 @@ final class EvictionPlan {
 
   /** The taints by which pods have to go. A node that is ready again is not down, though it may still be called so. */
   static List<Taint> taints(JsonNode node) {
+    if (node.path("spec").path("taints").isEmpty()) {
+      return List.of();
+    }
     boolean ready = Conditions.isTrue(node, "Ready");
     return Taint.all(node).stream()
         .filter(taint -> taint.effect().equals(Taint.NO_EXECUTE) && !(ready && taint.isOfNodeDown()))

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Sets the conditions of silent nodes to Unknown, and taints nodes according to their conditions. */
 public final class NodeLifecycleController implements Controller {
@@ -50,7 +51,15 @@ public final class NodeLifecycleController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.onEach(ResourceTypes.NODES);
-    sources.every(Limits.MONITOR_PERIOD, () -> nodes.all().stream().map(ObjectKey::of));
+    sources.every(Limits.MONITOR_PERIOD, this::suspects);
+  }
+
+  /** Time alone changes nothing for a node that is ready and sends heartbeats; its own changes wake it anyway. */
+  private Stream<ObjectKey> suspects() {
+    var now = clock.instant();
+    var _ = heartbeats.zones(now); // also notices that this process is running
+    return nodes.all().stream().filter(node -> heartbeats.isSilent(node, now) || !Conditions.isTrue(node, "Ready"))
+        .map(ObjectKey::of);
   }
 
   @Override

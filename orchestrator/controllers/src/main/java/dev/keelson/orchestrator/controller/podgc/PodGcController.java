@@ -26,11 +26,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks all pods regularly. There is one key and one worker. */
+/** Checks all pods regularly, unless no change could have made garbage. There is one key and one worker. */
 public final class PodGcController implements Controller {
   private static final Duration PERIOD = Duration.ofSeconds(20);
 
@@ -48,6 +49,7 @@ public final class PodGcController implements Controller {
   private final Indexer nodes;
   private final Duration quarantine;
   private final Map<String, Instant> missingSince = new HashMap<>();
+  private final AtomicBoolean due = new AtomicBoolean(true);
 
   public PodGcController(ControllerContext context) {
     this(context, QUARANTINE);
@@ -68,7 +70,18 @@ public final class PodGcController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.every(PERIOD, () -> Stream.of(ALL));
+    sources.on(ResourceTypes.PODS, (_, after) -> after.filter(this::mayBeGarbage).ifPresent(_ -> due.set(true)));
+    sources.on(ResourceTypes.NODES, (_, after) -> {
+      if (after.map(PodGcPlan::isOutOfService).orElse(true)) {
+        due.set(true);
+      }
+    });
+    sources.every(PERIOD, () -> due.getAndSet(false) ? Stream.of(ALL) : Stream.empty());
+  }
+
+  private boolean mayBeGarbage(ObjectNode pod) {
+    var node = Pods.nodeName(pod);
+    return !Pods.isActive(pod) || (!node.isEmpty() && nodes.get(ObjectKey.of(node)).isEmpty());
   }
 
   @Override
@@ -81,6 +94,9 @@ public final class PodGcController implements Controller {
     var all = pods.all();
     var named = all.stream().map(Pods::nodeName).filter(name -> !name.isEmpty()).collect(Collectors.toSet());
     var gone = gone(named);
+    if (!missingSince.isEmpty()) {
+      due.set(true); // a quarantine ends without an event
+    }
     var failures = Stream.of(
         PodGcPlan.ended(all, ENDED_MAX).stream().map(pod -> attempt(() -> delete(pod))),
         PodGcPlan.outOfService(all, nodes.all()).stream()

@@ -43,7 +43,7 @@ final class PodGcPlan {
         : pods.stream().filter(pod -> Metadata.isDeleting(pod) && down.contains(Pods.nodeName(pod))).toList();
   }
 
-  private static boolean isOutOfService(JsonNode node) {
+  static boolean isOutOfService(JsonNode node) {
     return !Conditions.isTrue(node, "Ready") && node.path("spec").path("taints").valueStream()
         .anyMatch(taint -> taint.path("key").asText().equals(OUT_OF_SERVICE));
   }

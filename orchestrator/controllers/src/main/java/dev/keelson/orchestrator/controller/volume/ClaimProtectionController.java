@@ -13,6 +13,8 @@ import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.volume.ClaimView;
+import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import java.util.Collection;
 import java.util.stream.Stream;
 
@@ -41,30 +43,38 @@ public final class ClaimProtectionController implements Controller {
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    claims.get(key).flatMap(claim -> Protection.OF_CLAIMS.change(claim, () -> isUsed(key)))
+    claims.get(key).flatMap(claim -> Protection.OF_CLAIMS.change(claim, () -> isUsed(claim)))
         .ifPresent(changed -> client.update(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, changed));
     return Outcome.SETTLED;
   }
 
   /** A pod that is not in the cache yet must not lose its claim, so the server is asked. */
-  private boolean isUsed(ObjectKey key) {
-    return isUsed(key.name(), pods.inNamespace(key.namespace()))
-        || isUsed(key.name(), client.list(ResourceTypes.PODS, Selection.of(key.namespace())).items());
+  private boolean isUsed(ObjectNode claim) {
+    var namespace = Metadata.namespace(claim);
+    return isUsed(claim, pods.inNamespace(namespace))
+        || isUsed(claim, client.list(ResourceTypes.PODS, Selection.of(namespace)).items());
   }
 
   /** A pod without a node cannot start any more once the claim is being deleted. */
-  static boolean isUsed(String claim, Collection<ObjectNode> pods) {
-    return pods.stream().anyMatch(pod -> !PodPhase.isEnded(pod) && !Pods.nodeName(pod).isEmpty()
-        && claims(pod).anyMatch(claim::equals));
+  static boolean isUsed(ObjectNode claim, Collection<ObjectNode> pods) {
+    return pods.stream().anyMatch(pod -> !Pods.nodeName(pod).isEmpty()
+        && claims(pod).anyMatch(Metadata.name(claim)::equals) && mayBeMounted(claim, pod));
+  }
+
+  /**
+   * A node unmounts volumes after their pod has ended, and a driver cannot unmount one that it has deleted. The node
+   * reports the unmount only for a deleted pod, by setting its grace period to 0.
+   */
+  private static boolean mayBeMounted(ObjectNode claim, ObjectNode pod) {
+    if (!PodPhase.isEnded(pod)) {
+      return true;
+    }
+    var provisioner = VolumeAnnotations.get(claim, VolumeAnnotations.PROVISIONER);
+    return Metadata.isDeleting(pod) ? pod.at("/metadata/deletionGracePeriodSeconds").asLong() > 0
+        : !provisioner.isEmpty() && !provisioner.equals(VolumeAnnotations.LOCAL_PROVISIONER);
   }
 
   private static Stream<String> claims(ObjectNode pod) {
-    return pod.path("spec").path("volumes").valueStream().flatMap(volume -> {
-      if (volume.has("ephemeral")) {
-        return Stream.of(Metadata.name(pod) + "-" + volume.path("name").asText());
-      }
-      var name = volume.path("persistentVolumeClaim").path("claimName").asText("");
-      return name.isEmpty() ? Stream.empty() : Stream.of(name);
-    });
+    return pod.path("spec").path("volumes").valueStream().flatMap(volume -> ClaimView.nameIn(pod, volume).stream());
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Protects volumes, claims and VolumeAttributesClasses from deletion while they are used, and creates the claims of
- * ephemeral volumes.
+ * Protects volumes, claims and VolumeAttributesClasses from deletion while they are used, creates the claims of
+ * ephemeral volumes, and passes claims that have to grow to their drivers.
  *
  * <p>Enter at the controllers; they have no state.
  *

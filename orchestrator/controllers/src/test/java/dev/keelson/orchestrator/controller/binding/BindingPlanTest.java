@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.volume.ClaimView;
 import dev.keelson.orchestrator.volume.VolumeView;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -120,5 +121,12 @@ final class BindingPlanTest {
             words[0], words[1].equals("-") ? "" : words[1])));
     var actual = VolumePlan.of(new VolumeView(volume), named);
     assertEquals(step, actual instanceof VolumeStep.Fail(var reason, var _) ? "Fail " + reason : actual.toString());
+  }
+
+  @Test
+  void a_csi_volume_that_a_user_created_is_left_to_its_driver_for_deletion() {
+    var volume = Yaml.object("""
+        spec: {persistentVolumeReclaimPolicy: Delete, claimRef: {name: c, uid: u1}, csi: {driver: example.com}}""");
+    assertEquals(new VolumeStep.Phase("Released"), VolumePlan.of(new VolumeView(volume), Optional.empty()));
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.object.Metadata;
 import java.util.List;
@@ -34,10 +35,30 @@ class ProtectionTest {
         spec: {nodeName: n, volumes: [{name: v, persistentVolumeClaim: {claimName: c}}, {name: e, ephemeral: {}}]}
         status: {phase: Running}
         """);
-    assertTrue(ClaimProtectionController.isUsed("c", List.of(pod)));
-    assertTrue(ClaimProtectionController.isUsed("p-e", List.of(pod)));
-    assertFalse(ClaimProtectionController.isUsed("d", List.of(pod)));
+    assertTrue(ClaimProtectionController.isUsed(claim("c", ""), List.of(pod)));
+    assertTrue(ClaimProtectionController.isUsed(claim("p-e", ""), List.of(pod)));
+    assertFalse(ClaimProtectionController.isUsed(claim("d", ""), List.of(pod)));
     pod.withObjectProperty("status").put("phase", "Failed");
-    assertFalse(ClaimProtectionController.isUsed("c", List.of(pod)));
+    assertFalse(ClaimProtectionController.isUsed(claim("c", ""), List.of(pod)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+      "local.keelson.dev, '', false",
+      "csi.example.com, '', true",
+      "'', 'deletionTimestamp: now, deletionGracePeriodSeconds: 30', true",
+      "csi.example.com, 'deletionTimestamp: now, deletionGracePeriodSeconds: 0', false"})
+  void a_pod_that_has_ended_uses_its_claims_until_they_are_unmounted(String provisioner, String deleted, boolean used) {
+    var pod = Yaml.object("""
+        metadata: {%s}
+        spec: {nodeName: n, volumes: [{name: v, persistentVolumeClaim: {claimName: c}}]}
+        status: {phase: Failed}
+        """.formatted(deleted));
+    assertEquals(used, ClaimProtectionController.isUsed(claim("c", provisioner), List.of(pod)));
+  }
+
+  private static ObjectNode claim(String name, String provisioner) {
+    return Yaml.object("metadata: {name: %s, annotations: {volume.kubernetes.io/storage-provisioner: '%s'}}"
+        .formatted(name, provisioner));
   }
 }

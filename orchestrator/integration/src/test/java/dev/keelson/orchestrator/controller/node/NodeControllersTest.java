@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
+import dev.keelson.orchestrator.controller.Rounds;
 import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Eventually;
@@ -94,6 +95,20 @@ class NodeControllersTest {
     return Taint.all(client.get(ResourceTypes.NODES, node)).stream()
         .map(taint -> taint.key().replace("node.kubernetes.io/", "") + ":" + taint.effect())
         .collect(Collectors.joining(" "));
+  }
+
+  @Test
+  void the_regular_check_finds_a_silent_node_and_spares_the_others() {
+    node("sick");
+    node("well");
+    var rounds = new Rounds(new NodeLifecycleController(context), context.informers());
+    for (int seconds = 0; seconds <= 50; seconds += 10) {
+      report("well");
+      receive(ResourceTypes.NODES, ResourceTypes.LEASES);
+      assertEquals(List.of(), rounds.next());
+      now = now.plusSeconds(10);
+    }
+    assertEquals(List.of(SICK), rounds.next());
   }
 
   @Test
@@ -203,11 +218,11 @@ class NodeControllersTest {
     node("n");
     receive(ResourceTypes.NODES);
     var key = ObjectKey.of("n");
-    var first = new ClusterNetwork(ClusterNetwork.Mode.WIREGUARD, true, false);
+    var first = new ClusterNetwork(ClusterNetwork.Mode.WIREGUARD, true, false, false);
     new NodeAddressesController(context, "10.244.0.0/16", "", first).reconcile(key);
     assertEquals(first, ClusterNetwork.of(client.get(ResourceTypes.NODES, key)));
     receive(ResourceTypes.NODES);
-    var second = new ClusterNetwork(ClusterNetwork.Mode.AUTO, false, true);
+    var second = new ClusterNetwork(ClusterNetwork.Mode.AUTO, false, true, true);
     new NodeNetworkController(context, second).reconcile(key);
     assertEquals(Yaml.object("{keelson.dev/cluster-cidr: 10.244.0.0/16, keelson.dev/disable-network-policy: 'true'}"),
         client.get(ResourceTypes.NODES, key).at("/metadata/annotations"));

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.controller.Rounds;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
@@ -50,6 +51,22 @@ class PodGcControllerTest {
       api.run("pod-garbage-collector", 1, PodGcController::new);
       new Eventually(api, ResourceTypes.PODS).that(() -> "never failed",
           () -> client.get(ResourceTypes.PODS, key).at("/status/phase").asText().equals("Failed"));
+    }
+  }
+
+  @Test
+  void all_pods_are_checked_again_only_after_a_change_that_can_make_garbage() {
+    try (var api = LiveApi.start(directory)) {
+      api.admin().create(ResourceTypes.NODES, "", Yaml.object("metadata: {name: there}"));
+      var context = api.context("pod-garbage-collector", 1);
+      var rounds = new Rounds(new PodGcController(context), context.informers());
+      context.informers().synced().join();
+      assertEquals(1, rounds.next().size());
+      assertEquals(List.of(), rounds.next());
+
+      api.admin().delete(ResourceTypes.NODES, ObjectKey.of("there"), Deletion.usual());
+
+      new Eventually(api, ResourceTypes.NODES).that(() -> "not due", () -> !rounds.next().isEmpty());
     }
   }
 

@@ -1,0 +1,231 @@
+package dev.keelson.orchestrator.controller.attach;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.Deletion;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.event.EventRecorder;
+import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.controller.Controller;
+import dev.keelson.orchestrator.controller.ControllerContext;
+import dev.keelson.orchestrator.controller.Outcome;
+import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.status.Refusal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the VolumeAttachments of each node in line with its pods. Its keys are the names of nodes. */
+public final class AttachDetachController implements Controller {
+  private static final Logger LOG = LoggerFactory.getLogger(AttachDetachController.class);
+
+  /** An attachment on another node may come and go without the cache ever showing it. */
+  private static final Duration CONFLICT_RECHECK = Duration.ofMinutes(1);
+
+  private final ApiClient client;
+  private final EventRecorder events;
+  private final InstantSource clock;
+  private final boolean forceOnTimeout;
+  private final Indexer nodes;
+  private final Indexer attachments;
+  private final Demands demands;
+  private final Attacher attacher;
+  /** Only for nodes that have or need attachments. */
+  private final Map<String, Memory> memories = new ConcurrentHashMap<>();
+  /** Nodes that wait for a claim, a volume, or a detachment from another node. */
+  private final Set<ObjectKey> waiting = ConcurrentHashMap.newKeySet();
+  private BiConsumer<ObjectKey, Duration> wakeAfter = (_, _) -> { };
+
+  private record Memory(Map<String, Instant> unneededSince, Set<String> inUse, Set<Warnings.Warning> warnings) {
+    static final Memory NONE = new Memory(Map.of(), Set.of(), Set.of());
+  }
+
+  /** One view of a node, from the caches or from the server, and the plan for it. */
+  private record Pass(Optional<ObjectNode> object, NodeVolumes node, List<Attachment> attachments, AttachPlan plan) {
+    boolean changesStatus() {
+      return !plan.attached().equals(node.attached());
+    }
+  }
+
+  /**
+   * Creates the controller.
+   *
+   * @param forceOnTimeout whether a node that is not ready loses a mounted volume six minutes after its last pod
+   */
+  public AttachDetachController(ControllerContext context, boolean forceOnTimeout) {
+    this.forceOnTimeout = forceOnTimeout;
+    client = context.client();
+    events = context.events();
+    clock = context.clock();
+    nodes = context.informers().of(ResourceTypes.NODES);
+    attachments = context.informers().of(ResourceTypes.VOLUME_ATTACHMENTS);
+    demands = new Demands(context.informers());
+    attacher = new Attacher(client, attachments, demands);
+  }
+
+  @Override
+  public String name() {
+    return "persistentvolume-attach-detach";
+  }
+
+  @Override
+  public void watch(Sources sources) {
+    wakeAfter = sources::wakeAfter;
+    sources.on(ResourceTypes.PODS, (before, after) -> {
+      var was = before.flatMap(Demands::nodeOf);
+      var is = after.flatMap(Demands::nodeOf);
+      if (!was.equals(is)) {
+        is.or(() -> was).map(ObjectKey::of).ifPresent(sources::wake);
+      }
+    });
+    sources.on(ResourceTypes.NODES, (before, after) -> {
+      if (!before.map(NodeVolumes::of).equals(after.map(NodeVolumes::of))) {
+        after.or(() -> before).map(ObjectKey::of).ifPresent(sources::wake);
+      }
+    });
+    sources.on(ResourceTypes.VOLUME_ATTACHMENTS, (before, after) -> {
+      after.or(() -> before).ifPresent(attachment -> sources.wake(ObjectKey.of(new Attachment(attachment).node())));
+      if (after.isEmpty()) {
+        waiting.forEach(sources::wake);
+      }
+    });
+    sources.on(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, (_, _) -> waiting.forEach(sources::wake));
+    sources.on(ResourceTypes.PERSISTENT_VOLUMES, (_, _) -> waiting.forEach(sources::wake));
+    sources.on(ResourceTypes.CSI_DRIVERS, (before, after) -> {
+      if (Demands.requiresAttachment(before) != Demands.requiresAttachment(after)) {
+        nodes.all().stream().map(ObjectKey::of).forEach(sources::wake);
+      }
+    });
+  }
+
+  @Override
+  public Outcome reconcile(ObjectKey key) {
+    var name = key.name();
+    // Before the caches are read, so that no change gets lost in between.
+    waiting.add(key);
+    var needed = demands.on(name);
+    var existing = attachments.onNode(name).stream().map(Attachment::new).filter(Attachment::isManaged)
+        .sorted(Comparator.comparing(Attachment::name)).toList();
+    var pass = plan(name, nodes.get(key), needed, existing);
+    if (pass.changesStatus() || !pass.plan().detach().isEmpty()) {
+      // The node may have begun to mount, or a detachment may have begun, since the caches were updated.
+      var current = client.find(ResourceTypes.NODES, key);
+      pass = plan(name, current, needed, current.map(node -> confirmed(existing, node)).orElse(existing));
+    }
+    var warnings = new Warnings(events, memories.getOrDefault(name, Memory.NONE).warnings());
+    if (pass.attachments().isEmpty() && needed.byAttachment().isEmpty()) {
+      memories.remove(name);
+    } else {
+      memories.put(name, new Memory(pass.plan().unneededSince(), pass.node().inUse(), warnings.recorded()));
+    }
+    var now = clock.instant();
+    pass.plan().deadline().ifPresent(deadline -> wakeAfter.accept(key, Duration.between(now, deadline)));
+    for (var attachment : pass.attachments()) {
+      warnings.check(attachment, Optional.ofNullable(needed.byAttachment().get(attachment.name())), now)
+          .ifPresent(delay -> wakeAfter.accept(key, delay));
+    }
+    if (pass.changesStatus()) {
+      writeStatus(pass, needed.byAttachment().values());
+    }
+    return execute(key, pass, needed.complete(), warnings);
+  }
+
+  private Pass plan(String name, Optional<ObjectNode> object, Demands.OnNode needed, List<Attachment> existing) {
+    var memory = memories.getOrDefault(name, Memory.NONE);
+    var node = object.map(NodeVolumes::of).orElseGet(() -> NodeVolumes.deleted(name, memory.inUse()));
+    return new Pass(object, node, existing,
+        AttachPlan.of(node, needed.byAttachment(), existing, memory.unneededSince(), clock.instant(), forceOnTimeout));
+  }
+
+  /** Reads again those attachments that the node does not list yet, or no longer. */
+  private List<Attachment> confirmed(List<Attachment> cached, ObjectNode object) {
+    var node = NodeVolumes.of(object);
+    var listed = node.byAttachment(node.attached());
+    return cached.stream().flatMap(each -> !each.isAttached() || listed.containsKey(each.name()) ? Stream.of(each)
+        : client.find(ResourceTypes.VOLUME_ATTACHMENTS, ObjectKey.of(each.name())).map(Attachment::new).stream())
+        .toList();
+  }
+
+  /**
+   * A node reports a volume as in use, and mounts it only if the volume is listed as attached afterwards. So once a
+   * volume is removed from the list in a version in which it is not in use, it is safe to detach.
+   */
+  private void writeStatus(Pass pass, Collection<Demand> needed) {
+    var node = pass.object().orElseThrow();
+    var patch = JsonNodeFactory.instance.objectNode();
+    patch.putObject("metadata").put("resourceVersion", Metadata.resourceVersion(node));
+    var listed = patch.putObject("status").putArray("volumesAttached");
+    node.path("status").path("volumesAttached").valueStream()
+        .filter(volume -> !NodeVolumes.isCsi(volume.path("name").asText())).forEach(listed::add);
+    pass.plan().attached().stream().sorted()
+        .forEach(name -> listed.addObject().put("name", name).put("devicePath", ""));
+    client.patch(ResourceTypes.NODES, ObjectKey.of(node), Patch.merge(patch).status());
+    for (var demand : needed) {
+      var volume = demand.volume().uniqueName();
+      if (pass.plan().attached().contains(volume) && !pass.node().attached().contains(volume)) {
+        demand.pods().forEach(pod -> events.record(
+            pod, EventType.NORMAL, "SuccessfulAttachVolume", demand.message("AttachVolume.Attach succeeded", "")));
+      }
+    }
+  }
+
+  /** A request that is refused for one volume does not hold up the others. */
+  private Outcome execute(ObjectKey key, Pass pass, boolean complete, Warnings warnings) {
+    var failures = new ArrayList<Refusal>();
+    for (var attachment : pass.plan().detach()) {
+      try {
+        detach(attachment, pass.node());
+      } catch (Refusal refusal) {
+        failures.add(refusal);
+      }
+    }
+    boolean blocked = false;
+    for (var demand : pass.plan().attach()) {
+      try {
+        var conflict = attacher.attach(demand, key.name());
+        conflict.ifPresent(message -> warnings.cannotAttach(demand, message));
+        blocked |= conflict.isPresent();
+      } catch (Refusal refusal) {
+        warnings.attachFailed(demand, refusal.text(), "");
+        failures.add(refusal);
+      }
+    }
+    if (complete && !blocked) {
+      waiting.remove(key);
+    }
+    if (!failures.isEmpty()) {
+      return new Outcome.RetryWithBackoff(failures.getFirst());
+    }
+    return blocked ? Outcome.checkAgainAfter(CONFLICT_RECHECK) : Outcome.SETTLED;
+  }
+
+  private void detach(Attachment attachment, NodeVolumes node) {
+    boolean deleted = client.deleteIfThere(ResourceTypes.VOLUME_ATTACHMENTS, ObjectKey.of(attachment.name()),
+        Deletion.usual().ifUid(Metadata.uid(attachment.object())));
+    var mounted = node.byAttachment(node.inUse()).get(attachment.name());
+    if (deleted && mounted != null) {
+      var message = "Detaching volume " + mounted + " from node " + node.name() + " by force: the node is "
+          + node.state().name().toLowerCase(Locale.ROOT).replace('_', ' ') + " and has not unmounted it";
+      LOG.warn("{}", message);
+      events.record(attachment.object(), EventType.WARNING, "ForceDetachVolume", message);
+    }
+  }
+}

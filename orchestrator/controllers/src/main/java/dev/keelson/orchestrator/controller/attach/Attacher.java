@@ -1,0 +1,115 @@
+package dev.keelson.orchestrator.controller.attach;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.volume.CsiVolume;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Creates VolumeAttachments, but never a second one for a volume that only one node may have. Any thread. */
+final class Attacher {
+  /** The same on all attachments of a volume, so that the server can select them. */
+  private static final String VOLUME_LABEL = "keelson.dev/volume";
+
+  private static final int LABEL_LENGTH = 44;
+
+  private final ApiClient client;
+  private final Indexer attachments;
+  private final Demands demands;
+  /** Held from the search for other attachments until the creation. */
+  private final ReentrantLock exclusive = new ReentrantLock();
+
+  Attacher(ApiClient client, Indexer attachments, Demands demands) {
+    this.client = client;
+    this.attachments = attachments;
+    this.demands = demands;
+  }
+
+  /** Returns why the volume has to wait, or nothing if its attachment now exists. */
+  Optional<String> attach(Demand demand, String node) {
+    var volume = demand.volume();
+    if (!demand.isExclusive()) {
+      client.createIfAbsent(ResourceTypes.VOLUME_ATTACHMENTS, "", attachment(volume, node));
+      return Optional.empty();
+    }
+    var holders = otherNodes(attachments.all().stream().filter(each -> isOf(each, volume)), node);
+    if (holders.isEmpty()) {
+      holders = attachIfFree(volume, node);
+    }
+    return holders.isEmpty() ? Optional.empty() : Optional.of(conflict(demand, holders));
+  }
+
+  private boolean isOf(ObjectNode attachment, CsiVolume volume) {
+    return attachment.path("spec").path("attacher").asText().equals(volume.driver()) && demands
+        .volumeOf(new Attachment(attachment)).filter(other -> other.handle().equals(volume.handle())).isPresent();
+  }
+
+  /** The cache may lack an attachment that this controller or its predecessor has just created. */
+  private List<String> attachIfFree(CsiVolume volume, String node) {
+    exclusive.lock();
+    try {
+      var selection = new Selection("", VOLUME_LABEL + "=" + label(volume), "");
+      var holders = otherNodes(client.list(ResourceTypes.VOLUME_ATTACHMENTS, selection).items().stream(), node);
+      if (holders.isEmpty()) {
+        client.createIfAbsent(ResourceTypes.VOLUME_ATTACHMENTS, "", attachment(volume, node));
+      }
+      return holders;
+    } finally {
+      exclusive.unlock();
+    }
+  }
+
+  /** An attachment that has failed or is being deleted counts too: the disk may be attached until it is gone. */
+  private static List<String> otherNodes(Stream<ObjectNode> attachments, String node) {
+    return attachments.map(each -> new Attachment(each).node()).filter(other -> !other.equals(node)).distinct()
+        .toList();
+  }
+
+  private static String label(CsiVolume volume) {
+    return volume.attachmentName("").substring(0, LABEL_LENGTH);
+  }
+
+  private static ObjectNode attachment(CsiVolume volume, String node) {
+    var attachment = JsonNodeFactory.instance.objectNode();
+    attachment.putObject("metadata").put("name", volume.attachmentName(node))
+        .putObject("labels").put(VOLUME_LABEL, label(volume));
+    var source = attachment.putObject("spec").put("attacher", volume.driver()).put("nodeName", node)
+        .putObject("source");
+    if (volume.origin() == CsiVolume.Origin.INLINE) {
+      source.set("inlineVolumeSpec", volume.spec());
+    } else {
+      source.put("persistentVolumeName", volume.name());
+    }
+    return attachment;
+  }
+
+  /** Pods are named only to readers in their own namespace. */
+  private String conflict(Demand demand, List<String> holders) {
+    var users = holders.stream().map(node -> demands.on(node).byAttachment().get(demand.volume().attachmentName(node)))
+        .filter(Objects::nonNull).flatMap(other -> other.pods().stream()).toList();
+    var namespaces = demand.pods().stream().map(Metadata::namespace).collect(Collectors.toSet());
+    var named = users.stream().filter(pod -> namespaces.equals(Set.of(Metadata.namespace(pod)))).map(Metadata::name)
+        .sorted().toList();
+    var parts = new ArrayList<String>();
+    if (!named.isEmpty()) {
+      parts.add("pod(s) " + String.join(", ", named));
+    }
+    if (users.size() > named.size()) {
+      parts.add((users.size() - named.size()) + " pod(s) in different namespaces");
+    }
+    return demand.message("Multi-Attach error", parts.isEmpty()
+        ? "Volume is already exclusively attached to one node and can't be attached to another"
+        : "Volume is already used by " + String.join(" and ", parts));
+  }
+}

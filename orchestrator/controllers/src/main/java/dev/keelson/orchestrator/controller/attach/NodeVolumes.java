@@ -1,0 +1,65 @@
+package dev.keelson.orchestrator.controller.attach;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.controller.pods.Conditions;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.volume.CsiVolume;
+import dev.keelson.orchestrator.volume.VolumeAnnotations;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a Node object says about its volumes, each by its unique name.
+ *
+ * @param inUse what the node has mounted, or is about to mount
+ * @param attached {@code status.volumesAttached}, without the volumes that are not CSI's
+ */
+record NodeVolumes(String name, State state, boolean managed, Set<String> inUse, Set<String> attached) {
+  private static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
+
+  enum State { READY, NOT_READY, OUT_OF_SERVICE, DELETED }
+
+  static NodeVolumes of(ObjectNode node) {
+    var status = node.path("status");
+    return new NodeVolumes(Metadata.name(node), state(node),
+        node.path("metadata").path("annotations").has(VolumeAnnotations.MANAGED_ATTACH),
+        ofCsi(status.path("volumesInUse").valueStream()),
+        ofCsi(status.path("volumesAttached").valueStream().map(volume -> volume.path("name"))));
+  }
+
+  /** The machine may still run, and have mounted what it last reported. */
+  static NodeVolumes deleted(String name, Set<String> lastInUse) {
+    return new NodeVolumes(name, State.DELETED, false, lastInUse, Set.of());
+  }
+
+  private static State state(ObjectNode node) {
+    if (node.path("spec").path("taints").valueStream()
+        .anyMatch(taint -> taint.path("key").asText().equals(OUT_OF_SERVICE))) {
+      return State.OUT_OF_SERVICE;
+    }
+    return Conditions.isTrue(node, "Ready") ? State.READY : State.NOT_READY;
+  }
+
+  private static Set<String> ofCsi(Stream<JsonNode> names) {
+    return names.map(JsonNode::asText).filter(NodeVolumes::isCsi).collect(Collectors.toUnmodifiableSet());
+  }
+
+  static boolean isCsi(String uniqueName) {
+    return uniqueName.startsWith(CsiVolume.NAME_PREFIX) && uniqueName.contains("^");
+  }
+
+  /** These volumes by the names of their attachments. That works even when their PersistentVolumes are gone. */
+  Map<String, String> byAttachment(Set<String> uniqueNames) {
+    var found = new HashMap<String, String>();
+    for (var volume : uniqueNames) {
+      int separator = volume.indexOf('^');
+      var driver = volume.substring(CsiVolume.NAME_PREFIX.length(), separator);
+      found.put(CsiVolume.attachmentName(driver, volume.substring(separator + 1), name), volume);
+    }
+    return found;
+  }
+}

@@ -1,0 +1,80 @@
+package dev.keelson.orchestrator.controller.attach;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.event.EventRecorder;
+import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.controller.pods.Pods;
+import dev.keelson.orchestrator.object.Metadata;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/** The warnings of one pass over a node. Those that the previous pass has recorded are not recorded again. */
+final class Warnings {
+  /** After so long without a result from the driver, pods get a warning. Kubernetes gives up an attempt then. */
+  private static final Duration ATTACH_TIMEOUT = Duration.ofMinutes(2);
+
+  private final EventRecorder events;
+  private final Set<Warning> previous;
+  private final Set<Warning> current = new HashSet<>();
+
+  /** {@code attempt} tells apart the failures that have the same message. */
+  record Warning(String uid, String message, String attempt) {}
+
+  Warnings(EventRecorder events, Set<Warning> previous) {
+    this.events = events;
+    this.previous = previous;
+  }
+
+  Set<Warning> recorded() {
+    return current;
+  }
+
+  void cannotAttach(Demand demand, String message) {
+    cannotAttach(demand, message, "");
+  }
+
+  private void cannotAttach(Demand demand, String message, String attempt) {
+    demand.pods().forEach(pod -> warn(pod, "FailedAttachVolume", message, attempt));
+  }
+
+  void attachFailed(Demand demand, String cause, String attempt) {
+    cannotAttach(demand, demand.message("AttachVolume.Attach failed", ": " + cause), attempt);
+  }
+
+  /** Reports the driver's error, or its silence. Returns how long until that has to be checked again. */
+  Optional<Duration> check(Attachment attachment, Optional<Demand> demand, Instant now) {
+    var error = attachment.error().path("message").asText("");
+    var time = attachment.error().path("time").asText("");
+    if (attachment.isDetaching() && !error.isEmpty()) {
+      warn(attachment.object(), "FailedDetachVolume",
+          "DetachVolume.Detach failed on node \"" + attachment.node() + "\" : " + error, time);
+    }
+    if (demand.isEmpty() || attachment.isAttached()) {
+      return Optional.empty();
+    }
+    if (!error.isEmpty()) {
+      attachFailed(demand.get(), attachment.isDetaching() ? "volume attachment is being deleted: " + error : error,
+          time);
+      return Optional.empty();
+    }
+    var began = Pods.time(attachment.object().path("metadata").path("deletionTimestamp"))
+        .or(() -> Pods.created(attachment.object())).orElse(now);
+    long timeouts = Duration.between(began, now).dividedBy(ATTACH_TIMEOUT);
+    if (timeouts > 0) {
+      var volume = demand.get().volume();
+      attachFailed(demand.get(), "timed out waiting for external-attacher of " + volume.driver() + " CSI driver to "
+          + (attachment.isDetaching() ? "detach" : "attach") + " volume " + volume.handle(), Long.toString(timeouts));
+    }
+    return Optional.of(Duration.between(now, began.plus(ATTACH_TIMEOUT.multipliedBy(timeouts + 1))));
+  }
+
+  private void warn(ObjectNode about, String reason, String message, String attempt) {
+    var warning = new Warning(Metadata.uid(about), message, attempt);
+    if (current.add(warning) && !previous.contains(warning)) {
+      events.record(about, EventType.WARNING, reason, message);
+    }
+  }
+}
