@@ -23,6 +23,10 @@ public final class AddressPool {
     this.ranges = ranges;
   }
 
+  boolean isEmpty() {
+    return ranges.isEmpty();
+  }
+
   /**
    * From {@code 10.0.0.200-10.0.0.250}, {@code fd00::100/120} or a single address each.
    *

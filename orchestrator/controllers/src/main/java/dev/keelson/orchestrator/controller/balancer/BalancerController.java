@@ -45,6 +45,7 @@ public final class BalancerController implements Controller {
   /** What each service has, as this has decided: the informer may not know it yet. There is one worker. */
   private final Map<ObjectKey, List<String>> given = new HashMap<>();
 
+  /** @param pool without addresses, all services are left to another load balancer */
   public BalancerController(ControllerContext context, AddressPool pool) {
     this.client = context.client();
     this.events = context.events();
@@ -72,7 +73,7 @@ public final class BalancerController implements Controller {
   @Override
   public Outcome reconcile(ObjectKey key) {
     var found = services.get(key);
-    if (found.isEmpty() || !wantsAddress(found.get())) {
+    if (found.isEmpty() || !wantsAddress(found.get()) || pool.isEmpty()) {
       given.remove(key);
       found.filter(service -> Conditions.isTrue(service, ANNOUNCED)).ifPresent(service -> write(service, List.of()));
       return Outcome.SETTLED;

@@ -84,6 +84,15 @@ class BalancerControllerTest {
   }
 
   @Test
+  void a_disabled_load_balancer_takes_its_addresses_back_and_gives_none() {
+    service("one", "");
+    controller = new BalancerController(api.context("service-controller", 1), AddressPool.parse(List.of()));
+    assertEquals(Outcome.SETTLED, reconcile("one"));
+    assertEquals(Outcome.SETTLED, service("two", ""));
+    assertEquals("", addresses("one") + addresses("two"));
+  }
+
+  @Test
   void a_service_may_ask_for_its_address_and_for_another_balancer() {
     service("asking", ", loadBalancerIP: 10.0.0.9");
     assertEquals("10.0.0.9", addresses("asking"));

@@ -1,0 +1,11 @@
+/**
+ * The Services of cluster DNS: hands kube-dns over to DNS pods, and leads nodes without an agent to the agents.
+ *
+ * <p>Enter at {@link dev.keelson.orchestrator.controller.dns.ClusterDnsController}. All state is in the API.
+ *
+ * <p>Must not know: the DNS protocol, and the rules on nodes.
+ */
+@NullMarked
+package dev.keelson.orchestrator.controller.dns;
+
+import org.jspecify.annotations.NullMarked;
