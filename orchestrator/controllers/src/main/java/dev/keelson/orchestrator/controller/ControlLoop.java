@@ -15,11 +15,12 @@ import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -77,8 +78,20 @@ public final class ControlLoop implements AutoCloseable {
     return new Sources() {
       @Override
       public void on(ResourceType type, Function<ObjectNode, Stream<ObjectKey>> keys) {
-        on(type, (before, after) ->
-            Stream.of(before, after).flatMap(Optional::stream).flatMap(keys).distinct().forEach(queue::add));
+        on(type, (before, after) -> {
+          // Some twenty of these run for each change of a pod, and nearly all find no key.
+          var woken = new LinkedHashSet<ObjectKey>();
+          Consumer<ObjectKey> add = woken::add;
+          if (before.isPresent()) {
+            keys.apply(before.get()).forEach(add);
+          }
+          if (after.isPresent()) {
+            keys.apply(after.get()).forEach(add);
+          }
+          for (var key : woken) {
+            queue.add(key);
+          }
+        });
       }
 
       @Override

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.controller.pods;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
 import java.util.Optional;
@@ -31,10 +32,10 @@ public final class OwnerReferences {
    * @param group empty for the core group
    */
   public static Optional<String> controllerName(JsonNode object, String group, String kind) {
-    return controller(object)
-        .filter(reference -> reference.path("kind").asText().equals(kind))
-        .filter(reference -> group(reference.path("apiVersion").asText()).equals(group))
-        .map(reference -> reference.path("name").asText());
+    var reference = controller(object).orElse(MissingNode.getInstance());
+    return reference.path("kind").asText().equals(kind) && group(reference.path("apiVersion").asText()).equals(group)
+        ? Optional.of(reference.path("name").asText())
+        : Optional.empty();
   }
 
   private static String group(String apiVersion) {

@@ -19,6 +19,7 @@ import dev.keelson.orchestrator.quota.QuotaCount;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -83,9 +84,9 @@ public final class QuotaController implements Controller {
 
   private void follow(Sources sources, ResourceType type) {
     sources.on(type, (before, after) -> {
-      if (countsOtherwise(before, after)) {
-        before.or(() -> after).ifPresent(object -> quotas.inNamespace(Metadata.namespace(object)).stream()
-            .map(ObjectKey::of).forEach(quota -> sources.wakeAfter(quota, GATHERING)));
+      var concerned = before.or(() -> after).map(Metadata::namespace).map(quotas::inNamespace).orElse(List.of());
+      if (!concerned.isEmpty() && countsOtherwise(before, after)) {
+        concerned.forEach(quota -> sources.wakeAfter(ObjectKey.of(quota), GATHERING));
       }
     });
   }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** The controller of ReplicaSets, or of ReplicationControllers. */
 public final class ReplicaController implements Controller {
   /** A hundred times what it costs to look at one. */
-  private static final Duration REST_PER_POD = Duration.ofMillis(1);
+  private static final long REST_MILLIS_PER_POD = 1;
 
   /** After a pod has only changed, which mostly concerns the status. */
   private static final int RESTS_AFTER_UPDATE = 3;
@@ -60,18 +60,42 @@ public final class ReplicaController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(kind.type());
+    sources.on(kind.type(), (before, after) -> after.or(() -> before).map(ObjectKey::of).ifPresent(key -> {
+      if (before.isPresent() && after.filter(owner -> isEcho(before.get(), owner)).isPresent()) {
+        sources.wakeAfter(key, rest(key, RESTS_AFTER_UPDATE));
+      } else {
+        sources.wake(key);
+      }
+    }));
     sources.on(ResourceTypes.PODS, (before, after) -> {
       int rests = before.isPresent() && after.filter(Pods::isActive).isPresent() ? RESTS_AFTER_UPDATE : 1;
-      Stream.of(before, after).flatMap(Optional::stream).flatMap(this::ownersOf).distinct()
-          .forEach(key -> sources.wakeAfter(key, rest(key).multipliedBy(rests)));
+      // The new version names the same controller, unless the references have changed.
+      before.filter(old -> after.filter(pod -> hasSameController(old, pod)).isEmpty())
+          .ifPresent(old -> ownersOf(old).forEach(key -> sources.wakeAfter(key, rest(key, rests))));
+      after.ifPresent(pod -> ownersOf(pod).forEach(key -> sources.wakeAfter(key, rest(key, rests))));
     });
   }
 
+  private static boolean hasSameController(ObjectNode old, ObjectNode pod) {
+    var controller = OwnerReferences.controller(pod);
+    return controller.isPresent() && controller.equals(OwnerReferences.controller(old));
+  }
+
+  /**
+   * Whether only the status has changed, of a set that has all its pods. To look again at once would find more pods
+   * ready, and write the status again, for as long as the rollout lasts.
+   */
+  private static boolean isEcho(ObjectNode before, ObjectNode after) {
+    return Metadata.generation(before) == Metadata.generation(after)
+        && after.path("status").path("observedGeneration").asLong() == Metadata.generation(after)
+        && after.path("status").path("replicas").asInt() == ReplicaStatus.wanted(after)
+        && !before.path("status").equals(after.path("status"));
+  }
+
   /** The status of a large set is not updated for each pod that becomes ready, but for several at once. */
-  private Duration rest(ObjectKey key) {
+  private Duration rest(ObjectKey key, int times) {
     int pods = owners.get(key).map(ReplicaStatus::wanted).orElse(0);
-    return REST_PER_POD.multipliedBy(Math.min(pods, RESTING_PODS_MAX));
+    return Duration.ofMillis(REST_MILLIS_PER_POD * times * Math.min(pods, RESTING_PODS_MAX));
   }
 
   /** The pod's controller, or without one those that may adopt it. */
@@ -102,12 +126,13 @@ public final class ReplicaController implements Controller {
 
   private Outcome reconcile(ObjectKey key, ObjectNode owner) {
     boolean current = expectations.areMet(key);
-    var active = active(owner);
+    var controlled = pods.controlledBy(Metadata.uid(owner));
+    var active = active(owner, controlled);
     var failure = current && !Metadata.isDeleting(owner)
         ? actions.carryOut(step(owner, active), owner)
         : Optional.<RuntimeException>empty();
     var status = new ReplicaStatus(owner, active, context.clock().instant());
-    report(owner, current ? status.after(failure.map(Throwable::getMessage)) : status.counted());
+    report(owner, controlled, current ? status.after(failure.map(Throwable::getMessage)) : status.counted());
     if (failure.isPresent()) {
       return new Outcome.RetryWithBackoff(failure.get());
     }
@@ -118,8 +143,8 @@ public final class ReplicaController implements Controller {
         .orElse(Outcome.SETTLED);
   }
 
-  private List<ObjectNode> active(ObjectNode owner) {
-    var candidates = new ArrayList<>(pods.controlledBy(Metadata.uid(owner)));
+  private List<ObjectNode> active(ObjectNode owner, List<ObjectNode> controlled) {
+    var candidates = new ArrayList<>(controlled);
     candidates.addAll(orphans.in(Metadata.namespace(owner)));
     candidates.removeIf(pod -> !Pods.isActive(pod));
     return adoption.claim(owner, kind.selector(owner), candidates);
@@ -138,12 +163,11 @@ public final class ReplicaController implements Controller {
     return siblings.stream().flatMap(sibling -> pods.controlledBy(Metadata.uid(sibling)).stream()).toList();
   }
 
-  private void report(ObjectNode owner, ObjectNode status) {
+  private void report(ObjectNode owner, List<ObjectNode> controlled, ObjectNode status) {
     boolean changed = !Trees.same(owner.path("status"), status);
     if (kind == ReplicaKind.REPLICA_SET) {
       // A missing count equals 0, because servers before 1.35 drop the field and would get the same write each time.
-      long terminating = pods.controlledBy(Metadata.uid(owner)).stream()
-          .filter(pod -> Metadata.isDeleting(pod) && !PodPhase.isEnded(pod)).count();
+      long terminating = controlled.stream().filter(pod -> Metadata.isDeleting(pod) && !PodPhase.isEnded(pod)).count();
       changed |= terminating != owner.path("status").path(TERMINATING).asLong(0);
       status.put(TERMINATING, terminating);
     }

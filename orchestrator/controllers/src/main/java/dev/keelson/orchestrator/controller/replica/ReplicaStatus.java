@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Computes the status (kubernetes' calculateStatus). Numbers that are 0 are left out, except for replicas. */
 final class ReplicaStatus {
@@ -33,10 +32,20 @@ final class ReplicaStatus {
     var status = owner.path("status") instanceof ObjectNode last ? last.deepCopy() : owner.objectNode();
     var labels = LabelSelector.ofLabels(owner.path("spec").path("template").path("metadata").path("labels"));
     long minReady = minReadySeconds(owner);
+    int labeled = 0;
+    int ready = 0;
+    int available = 0;
+    for (var pod : active) {
+      labeled += labels.matches(pod.path("metadata").path("labels")) ? 1 : 0;
+      if (Pods.isReady(pod)) {
+        ready++;
+        available += minReady == 0 || Pods.isAvailable(pod, minReady, now) ? 1 : 0;
+      }
+    }
     status.put("replicas", active.size());
-    put(status, "fullyLabeledReplicas", count(pod -> labels.matches(pod.path("metadata").path("labels"))));
-    put(status, "readyReplicas", count(Pods::isReady));
-    put(status, "availableReplicas", count(pod -> Pods.isAvailable(pod, minReady, now)));
+    put(status, "fullyLabeledReplicas", labeled);
+    put(status, "readyReplicas", ready);
+    put(status, "availableReplicas", available);
     put(status, "observedGeneration", Metadata.generation(owner));
     return status;
   }
@@ -59,7 +68,7 @@ final class ReplicaStatus {
 
   /** When the next ready pod becomes available by mere waiting. */
   Optional<Duration> nextAvailable() {
-    return active.stream()
+    return minReadySeconds(owner) == 0 ? Optional.empty() : active.stream()
         .flatMap(pod -> Pods.untilAvailable(pod, minReadySeconds(owner), now).stream())
         .min(Duration::compareTo);
   }
@@ -70,10 +79,6 @@ final class ReplicaStatus {
 
   private static long minReadySeconds(JsonNode owner) {
     return owner.path("spec").path("minReadySeconds").asLong(0);
-  }
-
-  private long count(Predicate<JsonNode> counts) {
-    return active.stream().filter(counts).count();
   }
 
   private static void put(ObjectNode status, String field, long number) {
