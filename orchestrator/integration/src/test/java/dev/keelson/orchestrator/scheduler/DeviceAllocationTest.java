@@ -1,11 +1,13 @@
 package dev.keelson.orchestrator.scheduler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
@@ -101,6 +103,30 @@ final class DeviceAllocationTest {
       assertEquals("", cluster.nodeOf("p"));
       report(cluster, "b", "Attached");
       cluster.await("bound", () -> cluster.nodeOf("p").equals("n1"));
+    }
+  }
+
+  @Test
+  void an_extended_resource_comes_from_a_claim_only_on_a_node_that_lacks_it() throws InterruptedException {
+    try (var cluster = new SmallCluster(directory)) {
+      cluster.admin().create(ResourceTypes.DEVICE_CLASSES, "",
+          Yaml.object("{metadata: {name: gpu}, spec: {extendedResourceName: example.com/gpu}}"));
+      node(cluster, "n1", "{name: a}");
+      var names = List.of("p", "q");
+      names.forEach(name -> cluster.admin().create(ResourceTypes.PODS, "default", Yaml.object("""
+          {metadata: {name: %s}, spec: {containers: [{name: c, image: i, resources: {limits: {example.com/gpu: 1}}}]}}
+          """.formatted(name))));
+      cluster.startScheduler(1);
+      cluster.await("one bound", () -> names.stream().anyMatch(name -> cluster.nodeOf(name).equals("n1")));
+      var order = cluster.nodeOf("p").isEmpty() ? names.reversed() : names;
+      var claim = cluster.pod(order.getFirst()).at("/status/extendedResourceClaimStatus/resourceClaimName").asText();
+      assertEquals("a", claim(cluster, claim).findPath("device").asText());
+
+      cluster.node("n2", "cpu: 2, memory: 4Gi, pods: 20, example.com/gpu: 1");
+      cluster.await("both bound", () -> cluster.nodeOf(order.getLast()).equals("n2"));
+      assertFalse(cluster.pod(order.getLast()).path("status").has("extendedResourceClaimStatus"));
+      cluster.await("one claim",
+          () -> cluster.admin().list(ResourceTypes.RESOURCE_CLAIMS, Selection.ALL).items().size() == 1);
     }
   }
 

@@ -25,10 +25,14 @@ final class Binder {
     this.events = events;
   }
 
-  /** Returns false if the pod was not bound and has to be scheduled again. */
-  boolean bind(ObjectNode pod, String node) {
+  /**
+   * Returns false if the pod was not bound and has to be scheduled again.
+   *
+   * @param ifUnchanged whether only this version of the pod may be bound
+   */
+  boolean bind(ObjectNode pod, String node, boolean ifUnchanged) {
     try {
-      client.post(ResourceTypes.PODS, ObjectKey.of(pod), "binding", binding(pod, node));
+      client.post(ResourceTypes.PODS, ObjectKey.of(pod), "binding", binding(pod, node, ifUnchanged));
       events.record(pod, EventType.NORMAL, "Scheduled",
           "Successfully assigned " + ObjectKey.of(pod) + " to " + node);
       return true;
@@ -38,10 +42,13 @@ final class Binder {
     }
   }
 
-  private static ObjectNode binding(ObjectNode pod, String node) {
+  private static ObjectNode binding(ObjectNode pod, String node, boolean ifUnchanged) {
     var binding = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Binding");
     binding.putObject("metadata").put("name", Metadata.name(pod)).put("namespace", Metadata.namespace(pod))
         .put("uid", Metadata.uid(pod));
+    if (ifUnchanged) {
+      Metadata.of(binding).put("resourceVersion", Metadata.resourceVersion(pod));
+    }
     binding.putObject("target").put("kind", "Node").put("name", node);
     return binding;
   }

@@ -14,7 +14,9 @@ import dev.keelson.orchestrator.scheduler.place.Scheduler;
 import dev.keelson.orchestrator.scheduler.plugin.Change;
 import dev.keelson.orchestrator.scheduler.plugin.Profile;
 import dev.keelson.orchestrator.scheduler.plugin.device.DynamicResources;
+import dev.keelson.orchestrator.scheduler.plugin.device.ExtendedClaim;
 import dev.keelson.orchestrator.scheduler.plugin.device.PodClaims;
+import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeBinding;
 import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeChoice;
 import dev.keelson.orchestrator.scheduler.preempt.Preemption;
 import dev.keelson.orchestrator.scheduler.preempt.PreemptionPlan;
@@ -61,7 +63,7 @@ final class Cycle implements AutoCloseable {
     deviceObjects = new InformedDevices(informers, dependencies.clock());
     devices = new DeviceBinder(dependencies.client(), dependencies.clock(), deviceObjects);
     clusterObjects = new InformedCluster(informers, known, deviceObjects);
-    volumes = new VolumeBinder(dependencies.client(), known);
+    volumes = new VolumeBinder(dependencies.client(), known, informers.of(ResourceTypes.NODES));
     this.profiles = Map.copyOf(profiles);
     budgets = informers.of(ResourceTypes.POD_DISRUPTION_BUDGETS);
     reporter = new Reporter(dependencies.client(), dependencies.clock());
@@ -81,7 +83,8 @@ final class Cycle implements AutoCloseable {
       queue.remove(pod.uid());
       return;
     }
-    var allocates = pod.demand().devices().isEmpty() ? Optional.<DynamicResources>empty()
+    var classes = ExtendedClaim.classes(pod, deviceObjects);
+    var allocates = pod.demand().devices().isEmpty() && classes.isEmpty() ? Optional.<DynamicResources>empty()
         : profile.filters().stream().filter(DynamicResources.class::isInstance).map(DynamicResources.class::cast)
             .findFirst();
     if (allocates.isPresent() && !devices.isCurrent()) {
@@ -96,7 +99,10 @@ final class Cycle implements AutoCloseable {
     switch (placement) {
       case Placement.On(var node, var _, var looked) -> {
         start = (start + looked) % snapshot.size();
-        if (allocates.isPresent()) {
+        var claim = ExtendedClaim.on(node.facts(), pod, classes);
+        if (!ExtendedClaimWriter.isWritten(object, claim, deviceObjects)) {
+          writeClaim(pod, object, claim);
+        } else if (allocates.isPresent()) {
           allocate(new DeviceBinder.Assignment(pod, object, node), allocates.get().bindingTimeout());
         } else {
           go(pod, object, node);
@@ -109,6 +115,14 @@ final class Cycle implements AutoCloseable {
         refuse(pod, object, snapshot, profile, diagnosis, randomChoice);
       }
     }
+  }
+
+  /** The pod's next attempt allocates the claim like any other. */
+  private void writeClaim(PodInfo pod, ObjectNode object, Optional<ExtendedClaim> claim) throws InterruptedException {
+    ended(queue.handedOut(pod.uid()), object, Result.UNSCHEDULABLE);
+    queue.retry(pod.uid(), dependencies.clock().instant());
+    var writer = new ExtendedClaimWriter(dependencies.client(), dependencies.events());
+    asyncRequests.send(() -> writer.write(object, claim));
   }
 
   private void allocate(DeviceBinder.Assignment assignment, Duration timeout) throws InterruptedException {
@@ -140,7 +154,8 @@ final class Cycle implements AutoCloseable {
   }
 
   Optional<Instant> nextTimeout() {
-    return devices.nextTimeout();
+    var ofDevices = devices.nextTimeout();
+    return volumes.nextTimeout().filter(end -> ofDevices.filter(end::isAfter).isEmpty()).or(() -> ofDevices);
   }
 
   void slicesChanged() {
@@ -182,32 +197,40 @@ final class Cycle implements AutoCloseable {
       return;
     }
     state.assume(pod, node.name());
-    var writes = volumes.order(pod, choice.get(), node.name());
+    var order = volumes.order(pod, object, node.name(), choice.get());
     asyncRequests.send(() -> {
-      boolean written = AsyncRequests.succeed(writes);
-      inbox.put(new Inbox.Item.Returned(() -> ordered(pod, object, node.name(), written)));
+      boolean written = AsyncRequests.succeed(order.writes());
+      inbox.put(new Inbox.Item.Returned(() -> ordered(order, written)));
     });
   }
 
-  private void ordered(PodInfo pod, ObjectNode object, String node, boolean written) {
+  private void ordered(VolumeBinder.Order order, boolean written) {
     if (written) {
-      volumes.await(pod, object, node, dependencies.clock().instant());
+      volumes.await(order, dependencies.clock().instant().plus(bindTimeout(order.object())));
     } else {
-      volumes.settle(pod);
-      failed(pod, object, node);
+      volumes.settle(order.pod());
+      failed(order.pod(), order.object(), order.node());
     }
+  }
+
+  private Duration bindTimeout(ObjectNode pod) {
+    return Optional.ofNullable(profiles.get(Observation.schedulerName(pod))).stream()
+        .flatMap(profile -> profile.filters().stream()).filter(VolumeBinding.class::isInstance)
+        .map(filter -> ((VolumeBinding) filter).bindTimeout()).findFirst().orElse(VolumeBinding.USUAL_TIMEOUT);
   }
 
   /** Continues with pods whose volumes are bound or have failed. */
   void lookAtVolumes() throws InterruptedException {
     for (var ended : volumes.look(dependencies.clock().instant())) {
-      if (!queue.contains(ended.pod().uid())) {
-        continue;
-      }
-      if (ended.bound()) {
-        bind(ended.pod(), ended.object(), ended.node());
+      var order = ended.order();
+      if (!queue.contains(order.pod().uid())) {
+        settle(order.pod(), order.node(), false);
+      } else if (ended.failure().isEmpty()) {
+        bind(order.pod(), order.object(), order.node());
       } else {
-        failed(ended.pod(), ended.object(), ended.node());
+        dependencies.events().record(order.object(), EventType.WARNING, "FailedScheduling",
+            "running PreBind plugin \"VolumeBinding\": binding volumes: " + ended.failure().get());
+        failed(order.pod(), order.object(), order.node());
       }
     }
   }
@@ -215,8 +238,10 @@ final class Cycle implements AutoCloseable {
   private void bind(PodInfo pod, ObjectNode object, String node) throws InterruptedException {
     // The watch may report the binding before the response arrives, and then the queue no longer has the pod.
     var queued = queue.handedOut(pod.uid());
+    // An earlier attempt may still be changing the claim in the pod's status.
+    boolean ifUnchanged = !ExtendedClaim.classes(pod, deviceObjects).isEmpty();
     asyncRequests.send(() -> {
-      var bound = binder.bind(object, node);
+      var bound = binder.bind(object, node, ifUnchanged);
       inbox.put(new Inbox.Item.Returned(() -> {
         ended(queued, object, bound ? Result.SCHEDULED : Result.ERROR);
         queued.filter(_ -> bound).ifPresent(done -> dependencies.metrics()

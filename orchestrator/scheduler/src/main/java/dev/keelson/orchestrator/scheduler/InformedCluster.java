@@ -9,6 +9,8 @@ import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.PodId;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
+import dev.keelson.orchestrator.scheduler.snapshot.VolumeFacts.Attachment;
+import dev.keelson.orchestrator.scheduler.snapshot.VolumeTopology;
 import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.selector.Requirement;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads services, owners, namespaces, volumes and devices from informers. */
 final class InformedCluster implements ClusterObjects {
@@ -105,5 +108,15 @@ final class InformedCluster implements ClusterObjects {
   @Override
   public Map<String, Integer> attachmentsMax(String node) {
     return volumes.attachmentsMax(node);
+  }
+
+  @Override
+  public Set<Attachment> attachedTo(String node) {
+    return volumes.attachedTo(node);
+  }
+
+  @Override
+  public VolumeTopology capacityFor(String namespace, String claim) {
+    return volumes.capacityFor(new ObjectKey(namespace, claim));
   }
 }

@@ -8,11 +8,16 @@ import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects.Claim;
+import dev.keelson.orchestrator.scheduler.snapshot.VolumeFacts.Attachment;
+import dev.keelson.orchestrator.scheduler.snapshot.VolumeTopology;
 import dev.keelson.orchestrator.volume.ClaimView;
+import dev.keelson.orchestrator.volume.CsiVolume;
 import dev.keelson.orchestrator.volume.VolumeMatch;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Reads volumes, claims and classes from informers, without volumes that were assigned recently. For the scheduling
@@ -22,7 +27,10 @@ final class InformedVolumes {
   private final Indexer claims;
   private final Indexer volumes;
   private final Indexer classes;
+  private final Indexer csiNodes;
   private final Indexer drivers;
+  private final Indexer capacities;
+  private final Indexer attachments;
 
   /** Volumes that were promised to claims, until that is seen in them. */
   private final Map<String, ObjectKey> promised = new HashMap<>();
@@ -31,7 +39,10 @@ final class InformedVolumes {
     claims = informers.of(ResourceTypes.PERSISTENT_VOLUME_CLAIMS);
     volumes = informers.of(ResourceTypes.PERSISTENT_VOLUMES);
     classes = informers.of(ResourceTypes.STORAGE_CLASSES);
-    drivers = informers.of(ResourceTypes.CSI_NODES);
+    csiNodes = informers.of(ResourceTypes.CSI_NODES);
+    drivers = informers.of(ResourceTypes.CSI_DRIVERS);
+    capacities = informers.of(ResourceTypes.CSI_STORAGE_CAPACITIES);
+    attachments = informers.of(ResourceTypes.VOLUME_ATTACHMENTS);
   }
 
   Optional<ObjectNode> claimObject(ObjectKey key) {
@@ -76,7 +87,7 @@ final class InformedVolumes {
     var suitable = setAside.isPresent() ? setAside.stream().toList() : VolumeMatch.free(claim, volumes.all());
     var free = suitable.stream().filter(volume -> isFor(key, Metadata.name(volume))).map(VolumeReader::read).toList();
     return new Claim.Waiting(free, VolumeReader.topologies(storageClass),
-        storageClass.path("provisioner").asText(""), claim.requested().value(), claim.selectedNode());
+        VolumeReader.provisioner(storageClass), claim.requested().value(), claim.selectedNode());
   }
 
   private boolean isFor(ObjectKey claim, String volume) {
@@ -90,11 +101,26 @@ final class InformedVolumes {
 
   Map<String, Integer> attachmentsMax(String node) {
     var most = new HashMap<String, Integer>();
-    drivers.get(ObjectKey.of(node)).ifPresent(object -> object.path("spec").path("drivers").forEach(driver -> {
+    csiNodes.get(ObjectKey.of(node)).ifPresent(object -> object.path("spec").path("drivers").forEach(driver -> {
       if (driver.path("allocatable").has("count")) {
         most.put(driver.path("name").asText(), driver.path("allocatable").path("count").asInt());
       }
     }));
     return most;
+  }
+
+  Set<Attachment> attachedTo(String node) {
+    return attachments.onNode(node).stream()
+        .flatMap(attachment -> CsiVolume.attached(attachment, this::volumeObject).stream()).map(Attachment::of)
+        .collect(Collectors.toSet());
+  }
+
+  /** Drivers publish capacities only for the classes that name them, so the provisioner is not translated here. */
+  VolumeTopology capacityFor(ObjectKey key) {
+    return claims.get(key).map(ClaimView::new)
+        .filter(claim -> classes.get(ObjectKey.of(claim.storageClass()))
+            .flatMap(storageClass -> drivers.get(ObjectKey.of(storageClass.path("provisioner").asText(""))))
+            .filter(driver -> driver.path("spec").path("storageCapacity").asBoolean()).isPresent())
+        .map(claim -> VolumeReader.capacity(claim, capacities.all())).orElse(VolumeTopology.EVERYWHERE);
   }
 }

@@ -24,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +32,8 @@ public final class LiveScheduler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LiveScheduler.class);
 
   private static final List<ResourceType> VOLUME_TYPES = List.of(ResourceTypes.PERSISTENT_VOLUME_CLAIMS,
-      ResourceTypes.PERSISTENT_VOLUMES, ResourceTypes.STORAGE_CLASSES, ResourceTypes.CSI_NODES);
+      ResourceTypes.PERSISTENT_VOLUMES, ResourceTypes.STORAGE_CLASSES, ResourceTypes.CSI_NODES,
+      ResourceTypes.CSI_DRIVERS, ResourceTypes.CSI_STORAGE_CAPACITIES);
   private static final Change.DevicesChanged ANY_DEVICES = new Change.DevicesChanged(Optional.empty());
 
   private final Inbox inbox = new Inbox();
@@ -78,6 +78,11 @@ public final class LiveScheduler implements AutoCloseable {
     for (var type : VOLUME_TYPES) {
       informers.listen(type, (_, _) -> inbox.put(new Inbox.Item.Volumes()));
     }
+    informers.listen(ResourceTypes.VOLUME_ATTACHMENTS, (_, after) -> {
+      if (after.isEmpty()) {
+        inbox.put(new Inbox.Item.Volumes());
+      }
+    });
     informers.listen(ResourceTypes.RESOURCE_SLICES, (_, _) -> inbox.put(new Inbox.Item.Slices()));
     informers.listen(ResourceTypes.DEVICE_CLASSES, (_, _) -> inbox.put(new Inbox.Item.Devices(ANY_DEVICES)));
     informers.listen(ResourceTypes.RESOURCE_CLAIMS,
@@ -92,7 +97,7 @@ public final class LiveScheduler implements AutoCloseable {
   }
 
   private void enqueue(Optional<ObjectNode> before, Optional<ObjectNode> after, Function<ObjectKey, Inbox.Item> item) {
-    Stream.of(before, after).flatMap(Optional::stream).map(ObjectKey::of).distinct().map(item).forEach(inbox::put);
+    after.or(() -> before).map(ObjectKey::of).map(item).ifPresent(inbox::put);
   }
 
   /** Afterwards nothing is decided any more, and what was decided has been carried out. */

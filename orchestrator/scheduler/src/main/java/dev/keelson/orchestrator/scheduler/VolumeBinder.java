@@ -4,59 +4,69 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeChoice;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects.Claim;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
+import dev.keelson.orchestrator.scheduler.snapshot.read.NodeReader;
+import dev.keelson.orchestrator.volume.ClaimView;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
-import java.time.Duration;
+import dev.keelson.orchestrator.volume.VolumeView;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 
 /**
  * Binds the claims of a pod to the chosen volumes before the pod is bound: reserves existing volumes, tells
  * provisioners the node, and waits until the binder has finished. Owned by the scheduling thread, except for writing.
  */
 final class VolumeBinder {
-  /** kube-scheduler's bindTimeoutSeconds. */
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
-
   private final ApiClient client;
   private final InformedVolumes volumes;
+  private final Indexer nodes;
   private final Map<String, Wait> waits = new HashMap<>();
 
   /**
-   * A pod whose claims are not bound yet.
+   * The volumes chosen for a pod on a node.
    *
-   * @param seen claims that were seen to have been given a node
+   * @param before by the claim's name, the claim or the volume that is written, as it was before
    */
-  private record Wait(PodInfo pod, ObjectNode object, String node, Instant end, Set<String> seen) {}
+  record Order(PodInfo pod, ObjectNode object, String node, VolumeChoice choice, Map<String, ObjectNode> before,
+      List<Runnable> writes) {}
 
-  /** A pod that waits no more, and whether its claims are bound. */
-  record Ended(PodInfo pod, ObjectNode object, String node, boolean bound) {}
+  private record Wait(Order order, Instant end) {}
 
-  VolumeBinder(ApiClient client, InformedVolumes volumes) {
+  /** A pod that waits no more, and why its claims are not bound if they are not. */
+  record Ended(Order order, Optional<String> failure) {}
+
+  VolumeBinder(ApiClient client, InformedVolumes volumes, Indexer nodes) {
     this.client = client;
     this.volumes = volumes;
+    this.nodes = nodes;
   }
 
   /** What has to be written for a choice; other claims cannot get these volumes from now on. */
-  List<Runnable> order(PodInfo pod, VolumeChoice choice, String node) {
+  Order order(PodInfo pod, ObjectNode object, String node, VolumeChoice choice) {
     var writes = new ArrayList<Runnable>();
-    choice.taken().forEach((name, volume) -> {
+    var before = new HashMap<String, ObjectNode>();
+    choice.taken().forEach((name, volumeName) -> {
       var key = new ObjectKey(pod.id().namespace(), name);
-      volumes.reserve(volume, key);
-      volumes.claimObject(key).ifPresent(claim -> volumes.volumeObject(volume)
-          .ifPresent(object -> writes.add(() -> setAside(object, claim))));
+      volumes.reserve(volumeName, key);
+      volumes.claimObject(key).ifPresent(claim -> volumes.volumeObject(volumeName).ifPresent(volume -> {
+        before.put(name, volume);
+        writes.add(() -> setAside(volume, claim));
+      }));
     });
-    choice.made().forEach(name -> volumes.claimObject(new ObjectKey(pod.id().namespace(), name))
-        .ifPresent(claim -> writes.add(() -> selectNode(claim, node))));
-    return writes;
+    choice.made().forEach(name -> volumes.claimObject(new ObjectKey(pod.id().namespace(), name)).ifPresent(claim -> {
+      before.put(name, claim);
+      writes.add(() -> selectNode(claim, node));
+    }));
+    return new Order(pod, object, node, choice, before, writes);
   }
 
   private void setAside(ObjectNode volume, ObjectNode claim) {
@@ -80,8 +90,13 @@ final class VolumeBinder {
   }
 
   /** Everything has been written; {@link #look} checks the result. */
-  void await(PodInfo pod, ObjectNode object, String node, Instant now) {
-    waits.put(pod.uid(), new Wait(pod, object, node, now.plus(PATIENCE), new HashSet<>()));
+  void await(Order order, Instant end) {
+    waits.put(order.pod().uid(), new Wait(order, end));
+  }
+
+  /** When the first wait times out. */
+  Optional<Instant> nextTimeout() {
+    return waits.values().stream().map(Wait::end).min(Comparator.naturalOrder());
   }
 
   /** The pods that need not wait any longer, because volumes have changed or time has passed. */
@@ -91,11 +106,22 @@ final class VolumeBinder {
     }
     var ended = new ArrayList<Ended>();
     for (var wait : List.copyOf(waits.values())) {
-      boolean bound = isBound(wait);
-      if (bound || now.isAfter(wait.end()) || isGivenUp(wait)) {
-        waits.remove(wait.pod().uid());
-        settle(wait.pod());
-        ended.add(new Ended(wait.pod(), wait.object(), wait.node(), bound));
+      var order = wait.order();
+      var failure = Optional.<String>empty();
+      boolean bound = true;
+      for (var wanted : order.pod().demand().claims()) {
+        var key = new ObjectKey(order.pod().id().namespace(), wanted.name());
+        var claim = volumes.claim(key);
+        bound &= claim instanceof Claim.Bound;
+        failure = failure.or(() -> failure(order, key, claim));
+      }
+      if (failure.isEmpty() && !bound && !now.isBefore(wait.end())) {
+        failure = Optional.of("context deadline exceeded");
+      }
+      if (bound || failure.isPresent()) {
+        waits.remove(order.pod().uid());
+        settle(order.pod());
+        ended.add(new Ended(order, failure));
       }
     }
     return List.copyOf(ended);
@@ -106,26 +132,43 @@ final class VolumeBinder {
     pod.demand().claims().forEach(claim -> volumes.settle(new ObjectKey(pod.id().namespace(), claim.name())));
   }
 
-  private boolean isBound(Wait wait) {
-    return wait.pod().demand().claims().stream()
-        .allMatch(claim -> placement(wait, claim.name()) instanceof Claim.Bound);
-  }
-
-  /** A provisioner that cannot make a volume on the node takes the node's name away again. */
-  private boolean isGivenUp(Wait wait) {
-    var over = false;
-    for (var claim : wait.pod().demand().claims()) {
-      switch (placement(wait, claim.name())) {
-        case Claim.Waiting waiting when waiting.selectedNode().isEmpty() -> over |= wait.seen().contains(claim.name());
-        case Claim.Waiting _ -> wait.seen().add(claim.name());
-        case Claim.Missing _, Claim.Deleting _, Claim.Lost _ -> over = true;
-        case Claim.Unbound _, Claim.Bound _ -> { }
-      }
+  private Optional<String> failure(Order order, ObjectKey key, Claim claim) {
+    // The node's labels may have changed since it was chosen: a driver adds its topology when it registers.
+    var node = nodes.get(ObjectKey.of(order.node()));
+    if (node.isEmpty()) {
+      return Optional.of("node \"" + order.node() + "\" was deleted");
     }
-    return over;
+    var name = "PVC \"" + key.name() + "\"";
+    return switch (claim) {
+      case Claim.Bound(var volume) when !volume.reach().includes(NodeReader.read(node.get())) -> Optional.of(
+          "pv \"" + volume.name() + "\" node affinity doesn't match node \"" + order.node() + "\"");
+      case Claim.Waiting _ -> withdrawn(order, key);
+      case Claim.Missing _, Claim.Deleting _ -> Optional.of(name + " was deleted");
+      // A bound claim may reach the cache before its new volume does.
+      case Claim.Lost _ -> volumes.claimObject(key).filter(object -> new ClaimView(object).phase().equals("Lost"))
+          .map(_ -> name + " has lost its volume");
+      case Claim.Bound _, Claim.Unbound _ -> Optional.empty();
+    };
   }
 
-  private Claim placement(Wait wait, String claim) {
-    return volumes.claim(new ObjectKey(wait.pod().id().namespace(), claim));
+  /**
+   * Checks whether a write was undone; a provisioner that cannot use the node removes the node's name. The write was
+   * conditional, so every other version that the cache shows from then on is at least as new.
+   */
+  private Optional<String> withdrawn(Order order, ObjectKey key) {
+    var before = order.before().get(key.name());
+    var taken = order.choice().taken().get(key.name());
+    var now = taken == null ? volumes.claimObject(key) : volumes.volumeObject(taken);
+    if (before != null && now.map(Metadata::resourceVersion).equals(Optional.of(Metadata.resourceVersion(before)))) {
+      return Optional.empty();
+    }
+    if (taken == null) {
+      boolean selected = now.filter(claim -> new ClaimView(claim).selectedNode().equals(order.node()))
+          .isPresent();
+      return selected ? Optional.empty() : Optional.of("provisioning failed for PVC \"" + key.name() + "\"");
+    }
+    boolean reserved = now.flatMap(volume -> volumes.claimObject(key).map(ClaimView::new)
+        .filter(new VolumeView(volume)::isFor)).isPresent();
+    return reserved ? Optional.empty() : Optional.of("pv \"" + taken + "\" is no longer reserved for the claim");
   }
 }

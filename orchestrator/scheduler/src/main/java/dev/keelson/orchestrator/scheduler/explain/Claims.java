@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.scheduler.explain;
 import dev.keelson.orchestrator.scheduler.explain.Verdict.Objection;
 import dev.keelson.orchestrator.scheduler.plugin.Preparation;
 import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeBinding;
+import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeChoice;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects.Claim;
 import dev.keelson.orchestrator.scheduler.snapshot.PodDemand.VolumeClaim;
@@ -31,6 +32,16 @@ final class Claims {
         .limit(Limits.REASONS_MAX).toList();
     return (remedies.isEmpty() ? List.of(Remedy.of("Wait for the scheduler's next attempt.")) : remedies).stream()
         .map(remedy -> new Obstacle(PROBLEM, objection.reason(), remedy)).toList();
+  }
+
+  /** What to check for each claim whose provisioner has been given a node. */
+  static List<Remedy> provisioning(PodInfo pod, ClusterObjects cluster) {
+    return VolumeChoice.waiting(pod, cluster).entrySet().stream()
+        .filter(claim -> !claim.getValue().selectedNode().isEmpty()).limit(Limits.REASONS_MAX)
+        .map(claim -> Remedy.of("If this lasts, read the events of the claim " + claim.getKey() + ", and check that "
+            + claim.getValue().driver() + " is running.",
+            new Target("PersistentVolumeClaim", pod.id().namespace(), claim.getKey())))
+        .toList();
   }
 
   private static Stream<Remedy> remedy(VolumeClaim wanted, PodInfo pod, ClusterObjects cluster) {

@@ -32,7 +32,7 @@ public final class Explainer {
     }
     var verdicts = new Verdicts(pod, snapshot, profile.filters());
     if (verdicts.all().getFirst().objections().isEmpty()) {
-      return fits(verdicts.matrix(), false);
+      return fits(pod, snapshot, verdicts.matrix(), false);
     }
     var counts = count(verdicts.all().stream().flatMap(verdict -> verdict.objections().stream()));
     return blocked(pod, snapshot, counts, verdicts.options(), verdicts.matrix());
@@ -47,7 +47,7 @@ public final class Explainer {
     var rejections = snapshot.nodes().stream()
         .flatMap(node -> feasibility.rejection(node, pod, snapshot.nominatedOn(node.name())).stream()).toList();
     if (rejections.size() < snapshot.size()) {
-      return fits(Matrix.NONE, true);
+      return fits(pod, snapshot, Matrix.NONE, true);
     }
     var counts = count(rejections.stream().flatMap(rejection ->
         rejection.objection().reasons().stream().map(reason -> new Objection(rejection.by().getFirst(), reason))));
@@ -61,7 +61,13 @@ public final class Explainer {
         List.of(Remedy.of("Add a node with \"keelson join\".")));
   }
 
-  private static Explanation fits(Matrix matrix, boolean restricted) {
+  private static Explanation fits(PodInfo pod, Snapshot snapshot, Matrix matrix, boolean restricted) {
+    var provisioning = Claims.provisioning(pod, snapshot.cluster());
+    if (!provisioning.isEmpty()) {
+      return new Explanation(State.WAITING, "A volume is being provisioned for this pod",
+          List.of("The scheduler has chosen a node, and binds the pod when its claims are bound."), List.of(),
+          List.of(new Option("", provisioning)), matrix, restricted);
+    }
     return new Explanation(State.WAITING, "A node can run this pod", List.of("The pod is waiting for the scheduler's"
         + " next attempt, or for its volumes to be provisioned. If this lasts, check that a scheduler is running."),
         List.of(), List.of(), matrix, restricted);

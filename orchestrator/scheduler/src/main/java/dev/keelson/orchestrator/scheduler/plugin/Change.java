@@ -21,7 +21,7 @@ public sealed interface Change {
   /** A pod has left its node: deleted, ended, or never arrived. */
   record PodGone(PodInfo pod) implements Change {}
 
-  /** A claim, volume or class of volumes is new or different. */
+  /** A claim, volume, class, driver or capacity has changed, or a volume was detached. */
   record VolumesChanged() implements Change {}
 
   /**

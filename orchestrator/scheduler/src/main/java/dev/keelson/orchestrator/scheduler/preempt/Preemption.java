@@ -51,8 +51,15 @@ public final class Preemption {
     return rejection != null && !rejection.objection().unresolvable();
   }
 
-  /** The evicted pods are still terminating. Pods that are deleted for other reasons may take forever. */
+  /**
+   * The evicted pods are still terminating, or their volumes are being detached. Pods that are deleted for other
+   * reasons may take forever.
+   */
   private static boolean isRoomBeingMade(PodInfo pod, Snapshot snapshot, Diagnosis diagnosis) {
+    var rejection = diagnosis.byNode().get(pod.placement().nominatedNode());
+    if (rejection != null && rejection.objection().temporary()) {
+      return true;
+    }
     var node = snapshot.node(pod.placement().nominatedNode());
     return node.isPresent() && isPromising(node.get(), diagnosis) && node.get().pods().stream()
         .anyMatch(other -> other.placement().preempted() && other.priority() < pod.priority());

@@ -2,7 +2,6 @@ package dev.keelson.orchestrator.scheduler.profile;
 
 import dev.keelson.orchestrator.scheduler.plugin.Filter;
 import dev.keelson.orchestrator.scheduler.plugin.Score;
-import dev.keelson.orchestrator.scheduler.plugin.device.DynamicResources;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodeAffinity;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodeDeclaredFeatures;
 import dev.keelson.orchestrator.scheduler.plugin.node.NodeName;
@@ -13,7 +12,6 @@ import dev.keelson.orchestrator.scheduler.plugin.resource.BalancedAllocation;
 import dev.keelson.orchestrator.scheduler.plugin.resource.ImageLocality;
 import dev.keelson.orchestrator.scheduler.plugin.topology.InterPodAffinity;
 import dev.keelson.orchestrator.scheduler.plugin.volume.NodeVolumeLimits;
-import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeBinding;
 import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeRestrictions;
 import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeZone;
 import java.util.Comparator;
@@ -43,7 +41,7 @@ record Plugin(
       both("NodeResourcesFit", PluginArguments::fit, 1, PluginArguments::fit),
       filter("VolumeRestrictions", _ -> new VolumeRestrictions()),
       filter("NodeVolumeLimits", _ -> new NodeVolumeLimits()),
-      filter("VolumeBinding", _ -> new VolumeBinding()),
+      filter("VolumeBinding", PluginArguments::volumeBinding),
       filter("VolumeZone", _ -> new VolumeZone()),
       both("PodTopologySpread", PluginArguments::spread, 2, PluginArguments::spread),
       both("InterPodAffinity", Plugin::interPodAffinity, 2, Plugin::interPodAffinity),

@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.scheduler.plugin.resource.NodeResourcesFit;
 import dev.keelson.orchestrator.scheduler.plugin.resource.WeightedResource;
 import dev.keelson.orchestrator.scheduler.plugin.topology.InterPodAffinity;
 import dev.keelson.orchestrator.scheduler.plugin.topology.PodTopologySpread;
+import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeBinding;
 import dev.keelson.orchestrator.scheduler.snapshot.SpreadRule;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeAffinityTerms;
 import dev.keelson.orchestrator.scheduler.snapshot.read.ConstraintReader;
@@ -100,6 +101,22 @@ final class PluginArguments {
           rule.path("whenUnsatisfiable").asText("").equals("DoNotSchedule"), Optional.empty(), 1, true, false));
     }
     return new PodTopologySpread(rules, false);
+  }
+
+  boolean scoresStorageCapacity() {
+    return !of("VolumeBinding").path("shape").isEmpty();
+  }
+
+  VolumeBinding volumeBinding() {
+    var seconds = of("VolumeBinding").path("bindTimeoutSeconds");
+    if (seconds.isMissingNode() || seconds.isNull()) {
+      return new VolumeBinding(VolumeBinding.USUAL_TIMEOUT);
+    }
+    if (!seconds.isIntegralNumber() || !seconds.canConvertToInt() || seconds.asInt() < 0) {
+      throw new BadConfiguration("bindTimeoutSeconds",
+          "Invalid value: " + seconds + ": must be a number of seconds from 0 to " + Integer.MAX_VALUE);
+    }
+    return new VolumeBinding(Duration.ofSeconds(seconds.asInt()));
   }
 
   DynamicResources devices() {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A {@code KubeSchedulerConfiguration} of kubescheduler.config.k8s.io/v1.
@@ -38,9 +39,14 @@ public record SchedulerConfiguration(SequencedMap<String, Profile> profiles, Dur
     return read(USUAL);
   }
 
-  /** The fields at the top of a file that this kind does not have. */
-  public static List<String> unknownFields(JsonNode file) {
-    return file.propertyStream().map(Map.Entry::getKey).filter(name -> !FIELDS.contains(name)).toList();
+  /** What a file asks for in vain. Earlier releases accepted these fields, so they are no errors. */
+  public static List<String> warnings(JsonNode file) {
+    var unknown = file.propertyStream().map(Map.Entry::getKey).filter(name -> !FIELDS.contains(name))
+        .map(name -> "the unknown field \"" + name + "\" is ignored");
+    var shape = file.path("profiles").valueStream()
+        .filter(profile -> PluginArguments.of(profile.path("pluginConfig")).scoresStorageCapacity()).limit(1)
+        .map(_ -> "the argument \"shape\" of VolumeBinding is ignored: nodes are not scored by storage capacity");
+    return Stream.concat(unknown, shape).toList();
   }
 
   /** Throws {@link BadConfiguration}. */

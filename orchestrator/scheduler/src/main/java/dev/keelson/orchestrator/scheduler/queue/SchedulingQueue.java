@@ -124,6 +124,9 @@ public final class SchedulingQueue {
 
   /** Something happened: those that it may help are tried again. */
   public void changed(Change change, Instant now) {
+    if (parked.isEmpty()) {
+      return;
+    }
     var helped = parked.values().stream().filter(queued -> queued.mayBeHelpedBy(change)).toList();
     for (var queued : helped) {
       take(queued);

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.selector.LabelSelector;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Provides other objects that the scheduler needs, besides pods and nodes, in their current state. */
 public interface ClusterObjects {
@@ -23,6 +24,12 @@ public interface ClusterObjects {
 
   /** How many volumes a node takes, by driver; a driver that is missing has no limit. */
   Map<String, Integer> attachmentsMax(String node);
+
+  /** The volumes that have a VolumeAttachment for a node, whether or not a pod still uses them. */
+  Set<VolumeFacts.Attachment> attachedTo(String node);
+
+  /** Where the driver of an unbound claim has room for its volume; everywhere if it does not publish its capacity. */
+  VolumeTopology capacityFor(String namespace, String claim);
 
   /** Empty for a cluster without dynamic resource allocation. */
   Optional<DeviceObjects> devices();

@@ -73,10 +73,16 @@ public final class ClusterState {
   public Optional<PodInfo> put(PodInfo pod) {
     assumed.remove(pod.uid());
     nominations.remove(pod.uid());
-    var before = take(pod.uid());
     var id = pod.id();
     var shared = new PodInfo(new PodId(id.namespace(), id.name(), id.uid(), labels.of(id.labels()), id.owner()),
         pod.demand(), constraints.of(pod.constraints()), pod.placement());
+    var renewed = Optional.ofNullable(nodes.get(shared.placement().node())).filter(_ -> holds(shared.uid()))
+        .flatMap(row -> row.renewed(shared));
+    if (renewed.isPresent()) {
+      replace(renewed.get());
+      return Optional.ofNullable(pods.put(shared.uid(), shared));
+    }
+    var before = take(pod.uid());
     pods.put(shared.uid(), shared);
     replaceNode(shared.placement().node(), shared, true);
     return before;

@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Resources;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -47,6 +48,26 @@ public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested,
     return new NodeInfo(facts, pods.stream().filter(stays).toList(), requested.minus(demand.requests()),
         reckoned.minus(demand.reckoned()), demand.ports().isEmpty() ? ports : without(ports, demand.ports()),
         opinionated.stream().filter(stays).toList(), new Tallies());
+  }
+
+  /**
+   * With a newer version of one of its pods. Empty if that could change a sum or a tally, which the confirmation of a
+   * binding and most changes of the status cannot.
+   */
+  Optional<NodeInfo> renewed(PodInfo pod) {
+    var index = indexOf(pod);
+    if (index < 0) {
+      return Optional.empty();
+    }
+    var before = pods.get(index);
+    if (!before.id().equals(pod.id()) || before.placement().deleting() != pod.placement().deleting()
+        || !before.demand().equals(pod.demand())
+        || !before.constraints().pods().isNothing() || !pod.constraints().pods().isNothing()) {
+      return Optional.empty();
+    }
+    var now = new ArrayList<>(pods);
+    now.set(index, pod);
+    return Optional.of(new NodeInfo(facts, List.copyOf(now), requested, reckoned, ports, opinionated, tallies));
   }
 
   private int indexOf(PodInfo pod) {

@@ -11,12 +11,14 @@ import java.util.List;
  * @param images of its containers, with their tags
  * @param claims persistent volume claims that it mounts, by name
  * @param disks that it mounts without a claim
+ * @param attachments its volumes without a claim that are translated to a CSI driver
  * @param features of the node's agent that it depends on
  * @param devices its ResourceClaims, each once
  */
 public record PodDemand(
     Resources requests, Resources reckoned, List<HostPort> ports, List<String> images, List<VolumeClaim> claims,
-    List<Disk> disks, List<String> features, List<DeviceClaim> devices) {
+    List<Disk> disks, List<VolumeFacts.Attachment> attachments, List<String> features, List<DeviceClaim> devices,
+    ExtendedRequests extended) {
   /**
    * A ResourceClaim of the pod's namespace.
    *

@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A cluster that has nothing but pods and nodes. Tests and benchmarks override what they need. */
 public class PodsOnly implements ClusterObjects {
@@ -35,5 +36,15 @@ public class PodsOnly implements ClusterObjects {
   @Override
   public Map<String, Integer> attachmentsMax(String node) {
     return Map.of();
+  }
+
+  @Override
+  public Set<VolumeFacts.Attachment> attachedTo(String node) {
+    return Set.of();
+  }
+
+  @Override
+  public VolumeTopology capacityFor(String namespace, String claim) {
+    return VolumeTopology.EVERYWHERE;
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.scheduler.snapshot;
 
+import dev.keelson.orchestrator.volume.CsiVolume;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,5 +22,9 @@ public record VolumeFacts(String name, VolumeTopology reach, Map<String, Set<Str
    *
    * @param handle the same for all who share it on a node
    */
-  public record Attachment(String driver, String handle) {}
+  public record Attachment(String driver, String handle) {
+    public static Attachment of(CsiVolume volume) {
+      return new Attachment(volume.driver(), volume.handle());
+    }
+  }
 }

@@ -18,7 +18,9 @@ import dev.keelson.orchestrator.scheduler.place.Placement;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
+import dev.keelson.orchestrator.scheduler.snapshot.PodsOnly;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
+import dev.keelson.orchestrator.scheduler.snapshot.VolumeTopology;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Taint;
 import dev.keelson.orchestrator.status.Remedy;
@@ -26,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -111,6 +114,27 @@ final class ExplainerTest {
     assertEquals(create, remedies(explain(pod, node("n", ""))));
     assertEquals(create, remedies(Explainer.restricted(pod, cluster(node("n", "")), USUAL)));
     assertEquals("The cluster has no nodes", explain(pod).headline());
+  }
+
+  @Test
+  void a_claim_that_waits_for_its_provisioner_or_for_storage_is_named() {
+    var pod = pod("p", "", "volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]");
+    Function<VolumeTopology, Explanation> withCapacity = capacity -> Explainer.inFull(pod,
+        Given.snapshot(List.of(node("n", "")), new PodsOnly() {
+          @Override
+          public ClusterObjects.Claim claim(String namespace, String name) {
+            return new ClusterObjects.Claim.Waiting(List.of(), VolumeTopology.EVERYWHERE, "example.com", 1, "n");
+          }
+
+          @Override
+          public VolumeTopology capacityFor(String namespace, String claim) {
+            return capacity;
+          }
+        }), USUAL);
+    assertEquals(List.of("If this lasts, read the events of the claim data, and check that example.com is running."),
+        remedies(withCapacity.apply(VolumeTopology.EVERYWHERE)));
+    assertEquals("No node can run this pod: not enough free storage",
+        withCapacity.apply(VolumeTopology.NOWHERE).headline());
   }
 
   @Test

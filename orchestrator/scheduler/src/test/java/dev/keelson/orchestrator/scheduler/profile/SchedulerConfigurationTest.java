@@ -103,6 +103,18 @@ final class SchedulerConfigurationTest {
         arguments.formatted("bindingTimeout: soon"));
   }
 
+  @Test
+  void the_arguments_for_volumes_are_checked() {
+    var arguments = "profiles: [{pluginConfig: [{name: VolumeBinding, args: {%s}}]}]";
+    assertRefused("bindTimeoutSeconds: Invalid value: -1: must be a number of seconds from 0 to 2147483647",
+        arguments.formatted("bindTimeoutSeconds: -1"));
+    var shape = arguments.formatted("shape: [{utilization: 0, score: 0}]");
+    assertTrue(read(shape).profiles().containsKey("default-scheduler"));
+    assertEquals(
+        List.of("the argument \"shape\" of VolumeBinding is ignored: nodes are not scored by storage capacity"),
+        SchedulerConfiguration.warnings(Yaml.node(HEAD + shape)));
+  }
+
   private static void assertRefused(String expected, String yaml) {
     var refused = assertThrows(BadConfiguration.class, () -> read(yaml));
     assertEquals(expected, refused.getMessage());

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.scheduler.plugin.device;
 
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.scheduler.plugin.Change;
 import dev.keelson.orchestrator.scheduler.plugin.Filter;
 import dev.keelson.orchestrator.scheduler.plugin.FilterFailure;
@@ -8,11 +7,15 @@ import dev.keelson.orchestrator.scheduler.plugin.Preparation;
 import dev.keelson.orchestrator.scheduler.plugin.Score;
 import dev.keelson.orchestrator.scheduler.plugin.Scores;
 import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
+import dev.keelson.orchestrator.scheduler.snapshot.PodDemand.DeviceClaim;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
-import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
+import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Accepts only nodes where the pod's allocated claims are available and the others can be allocated. Prefers those
@@ -22,8 +25,6 @@ import java.util.List;
  * @param bindingTimeout how long a pod waits for the binding conditions of its devices
  */
 public record DynamicResources(Duration filterTimeout, Duration bindingTimeout) implements Filter, Score {
-  private static final String CLASS_PREFIX = "deviceclass.resource.kubernetes.io/";
-
   @Override
   public String name() {
     return "DynamicResources";
@@ -37,41 +38,31 @@ public record DynamicResources(Duration filterTimeout, Duration bindingTimeout) 
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     var objects = concerns(pod) ? snapshot.cluster().devices().orElse(null) : null;
-    if (objects == null) {
+    if (objects == null || (pod.demand().devices().isEmpty() && ExtendedClaim.classes(pod, objects).isEmpty())) {
       return new Preparation.Content();
     }
     try {
-      checkExtendedResources(pod, snapshot, objects);
-      if (pod.demand().devices().isEmpty()) {
-        return new Preparation.Content();
-      }
-      var claims = new PodClaims(pod, objects, filterTimeout);
-      return new Preparation.Ask(node -> claims.objection(node.facts()).map(FilterFailure::unresolvable));
+      var claims = PodClaims.byNode(pod, objects, filterTimeout);
+      return new Preparation.Ask(node -> objection(claims, node.facts()).map(FilterFailure::unresolvable));
     } catch (Unallocatable waits) {
       return new Preparation.Refuse(waits.reason());
     }
   }
 
-  /** Such a pod would wait for an insufficient resource, although a driver has free devices. */
-  private static void checkExtendedResources(PodInfo pod, Snapshot snapshot, DeviceObjects objects) {
-    for (var deviceClass : objects.classes()) {
-      var name = Metadata.name(deviceClass);
-      var explicit = deviceClass.path("spec").path("extendedResourceName").asText();
-      for (var resource : List.of(CLASS_PREFIX + name, explicit)) {
-        if (pod.demand().requests().amount(resource) > 0
-            && snapshot.nodes().stream().allMatch(node -> node.facts().allocatable().amount(resource) == 0)) {
-          throw new Unallocatable("allocating devices for the extended resource " + resource
-              + " is not supported: request the device class " + name + " in a ResourceClaim");
-        }
-      }
+  private static Optional<String> objection(Function<NodeFacts, PodClaims> claims, NodeFacts node) {
+    try {
+      return claims.apply(node).objection(node);
+    } catch (Unallocatable waits) {
+      return Optional.of(waits.reason());
     }
   }
 
   @Override
   public boolean mayHelp(PodInfo pod, Change change) {
     return switch (change) {
-      case Change.DevicesChanged(var onlyClaim) -> onlyClaim.isEmpty() || pod.demand().devices().stream()
-          .anyMatch(claim -> onlyClaim.get().equals(pod.id().namespace() + "/" + claim.name()));
+      case Change.DevicesChanged(var onlyClaim) -> onlyClaim.isEmpty() || Stream.concat(
+              pod.demand().devices().stream().map(DeviceClaim::name), Stream.of(pod.demand().extended().claim()))
+          .anyMatch(name -> onlyClaim.get().equals(pod.id().namespace() + "/" + name));
       case Change.NodeAdded _, Change.PodItselfChanged _ -> true;
       case Change.NodeChanged(var before, var after) ->
           !before.labels().equals(after.labels()) || !before.allocatable().equals(after.allocatable());

@@ -10,8 +10,12 @@ import dev.keelson.orchestrator.scheduler.snapshot.device.Reach;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The ResourceClaims of a pod, as they are during one attempt to schedule it. */
 public final class PodClaims {
@@ -41,9 +45,17 @@ public final class PodClaims {
     }
   }
 
-  /** Throws an {@link Unallocatable} if the pod has to wait, whatever the node. */
+  /** For the nodes that have all extended resources of the pod. Throws like {@link #byNode}. */
   PodClaims(PodInfo pod, DeviceObjects objects, Duration filterTimeout) {
-    for (var wanted : pod.demand().devices()) {
+    this(pod, objects, filterTimeout, Optional.empty());
+  }
+
+  private PodClaims(PodInfo pod, DeviceObjects objects, Duration filterTimeout, Optional<ExtendedClaim> extended) {
+    var stored = extended.map(ExtendedClaim::name)
+        .filter(name -> objects.resourceClaim(pod.id().namespace(), name).isPresent())
+        .map(name -> new PodDemand.DeviceClaim(name, true));
+    extended.filter(_ -> stored.isEmpty()).map(ExtendedClaim::object).ifPresent(pending::add);
+    for (var wanted : Stream.concat(pod.demand().devices().stream(), stored.stream()).toList()) {
       var claim = claim(pod, wanted, objects);
       var status = claim.path("status");
       if (status.has("allocation")) {
@@ -60,6 +72,18 @@ public final class PodClaims {
       }
     }
     allocator = pending.isEmpty() ? Optional.empty() : Optional.of(new Allocator(pending, objects, filterTimeout));
+  }
+
+  /**
+   * Nodes differ in the extended resources for which the pod needs an {@link ExtendedClaim}. This method throws an
+   * {@link Unallocatable} if the pod has to wait, whatever the node; the function does if it has to on that node.
+   */
+  static Function<NodeFacts, PodClaims> byNode(PodInfo pod, DeviceObjects objects, Duration filterTimeout) {
+    var classes = ExtendedClaim.classes(pod, objects);
+    var own = new PodClaims(pod, objects, filterTimeout);
+    var variants = new HashMap<Map<String, String>, PodClaims>(Map.of(Map.of(), own));
+    return node -> classes.isEmpty() ? own : variants.computeIfAbsent(ExtendedClaim.neededOn(node, classes),
+        needed -> new PodClaims(pod, objects, filterTimeout, ExtendedClaim.of(pod, needed)));
   }
 
   private static ObjectNode claim(PodInfo pod, PodDemand.DeviceClaim wanted, DeviceObjects objects) {
@@ -92,7 +116,7 @@ public final class PodClaims {
   /** What has to be written before the pod is bound to the node; empty if it does not fit there (any more). */
   public static Optional<List<Reservation>> reservations(PodInfo pod, DeviceObjects objects, NodeFacts node) {
     try {
-      return new PodClaims(pod, objects, Duration.ZERO).reservations(node);
+      return byNode(pod, objects, Duration.ZERO).apply(node).reservations(node);
     } catch (Unallocatable _) {
       return Optional.empty();
     }
@@ -117,8 +141,9 @@ public final class PodClaims {
    */
   public static Optional<ObjectNode> inTheWay(PodInfo pod, DeviceObjects objects, List<NodeFacts> nodes) {
     try {
-      return new PodClaims(pod, objects, Duration.ZERO).allocated.stream()
-          .filter(each -> isOnlyFor(each.claim(), pod) && !nodes.stream().allMatch(each::isAvailableOn))
+      var claims = byNode(pod, objects, Duration.ZERO);
+      return nodes.stream().flatMap(node -> claims.apply(node).allocated.stream()
+              .filter(each -> isOnlyFor(each.claim(), pod) && !each.isAvailableOn(node)))
           .map(Allocated::claim).findFirst();
     } catch (Unallocatable _) {
       return Optional.empty();

@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.scheduler.plugin.Scores;
 import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
+import dev.keelson.orchestrator.scheduler.snapshot.device.ClassResources;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Resources;
 import java.util.ArrayList;
@@ -37,10 +38,13 @@ public final class NodeResourcesFit implements Filter, Score {
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     var requests = pod.demand().requests();
-    return new Preparation.Ask(node -> objection(requests, node));
+    var ofClasses = requests.extended().isEmpty() ? Set.<String>of() : snapshot.cluster().devices()
+        .map(objects -> ClassResources.among(requests.extended().keySet(), objects).keySet()).orElse(Set.of());
+    return new Preparation.Ask(node -> objection(requests, node, ofClasses));
   }
 
-  private Optional<FilterFailure> objection(Resources asked, NodeInfo node) {
+  /** @param ofClasses the resources that a ResourceClaim provides on a node that has none of them */
+  private Optional<FilterFailure> objection(Resources asked, NodeInfo node, Set<String> ofClasses) {
     var all = node.facts().allocatable();
     var taken = node.requested();
     // The usual case first, without a list.
@@ -58,6 +62,7 @@ public final class NodeResourcesFit implements Filter, Score {
       compare(name, asked, taken, all, reasons);
     }
     asked.extended().keySet().stream().filter(name -> !isIgnored(name))
+        .filter(name -> all.amount(name) > 0 || !ofClasses.contains(name))
         .forEach(name -> compare(name, asked, taken, all, reasons));
     return reasons.isEmpty() ? Optional.empty() : Optional.of(new FilterFailure(reasons, false));
   }
@@ -90,12 +95,14 @@ public final class NodeResourcesFit implements Filter, Score {
       case Change.PodChanged(var before, var after) ->
           !before.demand().requests().equals(after.demand().requests());
       case Change.PodItselfChanged _ -> true;
-      case Change.NodeRemoved _, Change.PodPlaced _, Change.VolumesChanged _, Change.DevicesChanged _ -> false;
+      case Change.DevicesChanged(var onlyClaim) -> onlyClaim.isEmpty() && !pod.demand().extended().items().isEmpty();
+      case Change.NodeRemoved _, Change.PodPlaced _, Change.VolumesChanged _ -> false;
     };
   }
 
+  /** The DeviceClasses are not known here, so any extended resource may be of one. */
   private boolean couldHold(NodeFacts node, Resources asked) {
-    return objection(asked, NodeInfo.empty(node)).isEmpty();
+    return objection(asked, NodeInfo.empty(node), asked.extended().keySet()).isEmpty();
   }
 
   @Override

@@ -32,7 +32,7 @@ final class SpreadScore {
 
   long[] of(List<NodeInfo> feasible, Snapshot snapshot) {
     var sums = new double[feasible.size()];
-    var eligible = feasible.stream().filter(node -> isEligible(node.facts())).toList();
+    var eligible = needsAllKeys ? feasible.stream().filter(node -> isEligible(node.facts())).toList() : feasible;
     for (var rule : rules) {
       add(rule, feasible, eligible, snapshot, sums);
     }
@@ -52,6 +52,9 @@ final class SpreadScore {
     var counted = new Counted(rule, pod);
     var perNode = rule.topologyKey().equals(PodTopologySpread.HOSTNAME);
     var domains = perNode ? Map.<String, Integer>of() : domains(rule, counted, eligible, snapshot);
+    if (!perNode && domains.isEmpty()) {
+      return; // no eligible node has the label, as with zones in most small clusters
+    }
     var weight = Math.log((perNode ? eligible.size() : domains.size()) + 2);
     for (var i = 0; i < sums.length; i++) {
       var node = feasible.get(i);

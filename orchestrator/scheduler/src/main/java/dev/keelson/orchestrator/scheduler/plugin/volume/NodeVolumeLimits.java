@@ -11,6 +11,8 @@ import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 import dev.keelson.orchestrator.scheduler.snapshot.VolumeFacts.Attachment;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,8 +20,9 @@ import java.util.stream.Stream;
 
 /** Rejects nodes that cannot attach more volumes of a driver. */
 public final class NodeVolumeLimits implements Filter {
-  private static final Optional<FilterFailure> TOO_MANY =
-      Optional.of(FilterFailure.passing("node(s) exceed max volume count"));
+  private static final String REASON = "node(s) exceed max volume count";
+  private static final Optional<FilterFailure> TOO_MANY = Optional.of(FilterFailure.passing(REASON));
+  private static final Optional<FilterFailure> DETACHING = Optional.of(FilterFailure.temporary(REASON));
 
   @Override
   public String name() {
@@ -28,29 +31,55 @@ public final class NodeVolumeLimits implements Filter {
 
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
+    if (!hasVolumes(pod)) {
+      return new Preparation.Content();
+    }
     var wanted = attachments(pod, snapshot.cluster()).collect(Collectors.toUnmodifiableSet());
     return wanted.isEmpty()
-        ? new Preparation.Content()
-        : new Preparation.Ask(node -> fits(node, wanted, snapshot.cluster()) ? Optional.empty() : TOO_MANY);
+        ? new Preparation.Content() : new Preparation.Ask(node -> objection(node, wanted, snapshot));
+  }
+
+  private static boolean hasVolumes(PodInfo pod) {
+    return !pod.demand().claims().isEmpty() || !pod.demand().attachments().isEmpty();
   }
 
   private static Stream<Attachment> attachments(PodInfo pod, ClusterObjects cluster) {
-    return pod.demand().claims().stream().flatMap(claim ->
+    return Stream.concat(pod.demand().attachments().stream(), pod.demand().claims().stream().flatMap(claim ->
         switch (cluster.claim(pod.id().namespace(), claim.name())) {
           case Claim.Bound(var volume) -> volume.attachment().stream();
           // Which one it will be does not matter, if only it is counted once.
           case Claim.Waiting waiting ->
               Stream.of(new Attachment(waiting.driver(), pod.id().namespace() + "/" + claim.name()));
           case Claim.Missing _, Claim.Deleting _, Claim.Lost _, Claim.Unbound _ -> Stream.empty();
-        });
+        }));
   }
 
-  private static boolean fits(NodeInfo node, Set<Attachment> wanted, ClusterObjects cluster) {
+  /** During preemption, {@code node} lacks the victims. Their volumes will be detached, so they do not count. */
+  private static Optional<FilterFailure> objection(NodeInfo node, Set<Attachment> wanted, Snapshot snapshot) {
+    var cluster = snapshot.cluster();
     var most = cluster.attachmentsMax(node.name());
     if (wanted.stream().noneMatch(each -> most.containsKey(each.driver()))) {
-      return true;
+      return Optional.empty();
     }
-    var there = node.pods().stream().flatMap(pod -> attachments(pod, cluster)).collect(Collectors.toSet());
+    var there = used(node, cluster);
+    if (!fits(there, wanted, most)) {
+      return TOO_MANY;
+    }
+    var leftOver = new HashSet<>(cluster.attachedTo(node.name()));
+    leftOver.removeAll(there);
+    if (!leftOver.isEmpty()) {
+      leftOver.removeAll(used(snapshot.node(node.name()).orElse(node), cluster));
+      there.addAll(leftOver);
+    }
+    return fits(there, wanted, most) ? Optional.empty() : DETACHING;
+  }
+
+  private static Set<Attachment> used(NodeInfo node, ClusterObjects cluster) {
+    return node.pods().stream().flatMap(pod -> attachments(pod, cluster))
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private static boolean fits(Set<Attachment> there, Set<Attachment> wanted, Map<String, Integer> most) {
     var more = wanted.stream().filter(each -> !there.contains(each)).toList();
     return more.stream().map(Attachment::driver).distinct().allMatch(driver ->
         count(there, driver) + count(more, driver) <= most.getOrDefault(driver, Integer.MAX_VALUE));
@@ -64,7 +93,7 @@ public final class NodeVolumeLimits implements Filter {
   public boolean mayHelp(PodInfo pod, Change change) {
     return switch (change) {
       case Change.NodeAdded _, Change.PodItselfChanged _, Change.VolumesChanged _ -> true;
-      case Change.PodGone(var gone) -> !gone.demand().claims().isEmpty();
+      case Change.PodGone(var gone) -> hasVolumes(gone);
       case Change.NodeChanged _, Change.NodeRemoved _, Change.PodPlaced _, Change.PodChanged _,
           Change.DevicesChanged _ -> false;
     };

@@ -10,7 +10,9 @@ import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 import dev.keelson.orchestrator.scheduler.snapshot.VolumeTopology;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,10 +20,16 @@ import java.util.Optional;
 /**
  * Accepts only nodes where the pod's bound volumes are accessible, and where volumes for its unbound claims exist or
  * can be provisioned.
+ *
+ * @param bindTimeout how long a pod keeps its node while its claims are being bound
  */
-public final class VolumeBinding implements Filter {
+public record VolumeBinding(Duration bindTimeout) implements Filter {
+  public static final Duration USUAL_TIMEOUT = Duration.ofMinutes(10);
+  public static final String NO_CAPACITY = "node(s) did not have enough free storage";
+
+  private static final Optional<FilterFailure> FULL = Optional.of(FilterFailure.unresolvable(NO_CAPACITY));
   private static final Optional<FilterFailure> OUT_OF_REACH =
-      Optional.of(FilterFailure.unresolvable("node(s) had volume node affinity conflict"));
+      Optional.of(FilterFailure.unresolvable("node(s) didn't match PersistentVolume's node affinity"));
   private static final Optional<FilterFailure> NO_VOLUME =
       Optional.of(FilterFailure.unresolvable("node(s) didn't find available persistent volumes to bind"));
 
@@ -44,16 +52,28 @@ public final class VolumeBinding implements Filter {
       }
     }
     var waiting = VolumeChoice.waiting(pod, snapshot.cluster());
-    return reaches.isEmpty() && waiting.isEmpty()
-        ? new Preparation.Content() : new Preparation.Ask(node -> objection(node.facts(), reaches, waiting));
+    if (reaches.isEmpty() && waiting.isEmpty()) {
+      return new Preparation.Content();
+    }
+    var capacities = new HashMap<String, VolumeTopology>();
+    waiting.keySet().forEach(name -> capacities.put(name, snapshot.cluster().capacityFor(pod.id().namespace(), name)));
+    return new Preparation.Ask(node -> objection(node.facts(), reaches, waiting, capacities));
   }
 
-  private static Optional<FilterFailure> objection(
-      NodeFacts node, List<VolumeTopology> reaches, Map<String, Claim.Waiting> waiting) {
+  private static Optional<FilterFailure> objection(NodeFacts node, List<VolumeTopology> reaches,
+      Map<String, Claim.Waiting> waiting, Map<String, VolumeTopology> capacities) {
     if (!reaches.stream().allMatch(reach -> reach.includes(node))) {
       return OUT_OF_REACH;
     }
-    return waiting.isEmpty() || VolumeChoice.on(node, waiting).isPresent() ? Optional.empty() : NO_VOLUME;
+    if (waiting.isEmpty()) {
+      return Optional.empty();
+    }
+    var choice = VolumeChoice.on(node, waiting);
+    if (choice.isEmpty()) {
+      return NO_VOLUME;
+    }
+    return choice.get().made().stream().map(capacities::get).allMatch(room -> room.includes(node))
+        ? Optional.empty() : FULL;
   }
 
   private static Optional<String> refusal(VolumeClaim wanted, Claim claim) {

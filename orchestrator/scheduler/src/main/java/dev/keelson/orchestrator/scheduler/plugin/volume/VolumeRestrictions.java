@@ -18,7 +18,8 @@ public final class VolumeRestrictions implements Filter {
   private static final Optional<FilterFailure> DISK =
       Optional.of(FilterFailure.passing("node(s) had no available disk"));
   private static final Optional<FilterFailure> IN_USE = Optional.of(FilterFailure.passing(
-      "node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode"));
+      "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by"
+          + " another pod"));
 
   @Override
   public String name() {

@@ -40,9 +40,16 @@ public final class VolumeZone implements Filter {
 
   /** Nodes of a cluster without zones can use all. */
   private static boolean isThere(NodeFacts node, List<Map<String, Set<String>>> zones) {
-    boolean hasZone = zones.stream().flatMap(each -> each.keySet().stream()).anyMatch(node.labels()::containsKey);
+    boolean hasZone = zones.stream().flatMap(each -> each.keySet().stream())
+        .anyMatch(key -> !label(node, key).isEmpty());
     return !hasZone || zones.stream().flatMap(each -> each.entrySet().stream())
-        .allMatch(zone -> zone.getValue().contains(node.labels().getOrDefault(zone.getKey(), "")));
+        .allMatch(zone -> zone.getValue().contains(label(node, zone.getKey())));
+  }
+
+  /** Old volumes have the beta labels, which nodes no longer get. */
+  private static String label(NodeFacts node, String key) {
+    var current = key.replace("failure-domain.beta.kubernetes.io/", "topology.kubernetes.io/");
+    return node.labels().getOrDefault(key, node.labels().getOrDefault(current, ""));
   }
 
   @Override

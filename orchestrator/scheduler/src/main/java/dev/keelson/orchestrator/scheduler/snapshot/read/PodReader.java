@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.pod.NodeFeatures;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.pod.Resizing;
+import dev.keelson.orchestrator.scheduler.snapshot.ExtendedRequests;
 import dev.keelson.orchestrator.scheduler.snapshot.HostPort;
 import dev.keelson.orchestrator.scheduler.snapshot.PodDemand;
 import dev.keelson.orchestrator.scheduler.snapshot.PodId;
@@ -51,10 +52,12 @@ public final class PodReader {
   private static PodDemand demand(JsonNode pod) {
     var spec = Resizing.effectiveSpec(pod);
     var containers = Stream.concat(Containers.initial(spec).stream(), Containers.regular(spec).stream()).toList();
-    return new PodDemand(Resources.of(PodAmounts.requests(spec)), Resources.of(PodAmounts.requests(spec, LITTLE)),
+    var requests = Resources.of(PodAmounts.requests(spec));
+    return new PodDemand(requests, Resources.of(PodAmounts.requests(spec, LITTLE)),
         ports(spec), containers.stream().map(container -> image(container.path("image").asText(""))).toList(),
-        claims(pod), DiskReader.disks(spec), NodeFeatures.neededBy(spec),
-        spec.has("resourceClaims") ? deviceClaims(pod) : List.of());
+        claims(pod), DiskReader.disks(spec), DiskReader.attachments(pod), NodeFeatures.neededBy(spec),
+        spec.has("resourceClaims") ? deviceClaims(pod) : List.of(),
+        requests.extended().isEmpty() ? ExtendedRequests.NONE : ExtendedReader.read(pod));
   }
 
   /** An entry in the status without a name means that the pod needs no claim for it. */

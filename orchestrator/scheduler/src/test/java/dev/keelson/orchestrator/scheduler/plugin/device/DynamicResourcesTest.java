@@ -16,6 +16,7 @@ import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Inventory;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Selectors;
+import dev.keelson.orchestrator.scheduler.snapshot.read.PodReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -50,7 +51,7 @@ final class DynamicResourcesTest {
 
     @Override
     public Optional<ObjectNode> resourceClaim(String namespace, String name) {
-      return claim;
+      return claim.filter(_ -> name.equals("claim"));
     }
 
     @Override
@@ -246,12 +247,38 @@ final class DynamicResourcesTest {
         Given.outcome(Given.pod("q", "", "resourceClaims: [{name: c, resourceClaimTemplateName: t}]"), snapshot));
     assertEquals(NONE + "request r: device class other does not exist.",
         allocate("requests: [{name: r, exactly: {deviceClassName: other}}]"));
-    assertTrue(Given.outcome(Given.pod("q", "example.com/gpu: 1", ""), snapshot).contains("is not supported"));
+    assertEquals(TOO_FEW, Given.outcome(Given.pod("q", "example.com/gpu: 1", ""), snapshot));
     devices("n1", "{name: a}");
     assertTrue(one(selector("missing")).contains("1 request r: selector #0: CEL runtime error: "));
     assertEquals(TOO_FEW, one("count: 2"));
     assertEquals("No node can run this pod: not enough free devices",
         Explainer.inFull(POD, snapshot, Given.USUAL).headline());
+  }
+
+  @Test
+  void a_class_provides_an_extended_resource_under_both_of_its_names() {
+    devices("n2", "{name: a}, {name: b}");
+    assertEquals("n2", Given.outcome(Given.pod("q", "example.com/gpu: 2", ""), snapshot));
+    assertEquals(TOO_FEW,
+        Given.outcome(Given.pod("q", "example.com/gpu: 2, deviceclass.resource.kubernetes.io/gpu: 1", ""), snapshot));
+    assertTrue(Given.outcome(Given.pod("q", "example.com/nic: 1", ""), snapshot).contains("Insufficient example.com"));
+  }
+
+  @Test
+  void init_containers_use_the_extended_resources_of_later_containers() {
+    var pod = PodReader.read(Yaml.object("""
+        metadata: {namespace: shop, name: p, uid: u}
+        spec:
+          initContainers:
+          - {name: sidecar, restartPolicy: Always, resources: {requests: {example.com/gpu: 1}}}
+          - {name: init, resources: {requests: {example.com/gpu: 3}}}
+          containers: [{name: main, resources: {requests: {example.com/gpu: 2, example.com/nic: 1}}}]"""));
+    var claim = ExtendedClaim.of(pod, ExtendedClaim.classes(pod, world)).orElseThrow();
+    assertEquals(List.of("2", "1", "1"), claim.object().findValuesAsText("count"));
+    assertEquals(List.of("main", "init", "init", "sidecar"), claim.mappings().findValuesAsText("containerName"));
+    assertEquals(
+        List.of("container-2-request-0", "container-2-request-0", "container-1-request-1", "container-0-request-2"),
+        claim.mappings().findValuesAsText("requestName"));
   }
 
   @Test

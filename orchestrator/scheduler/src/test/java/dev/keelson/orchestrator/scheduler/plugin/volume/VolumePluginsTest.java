@@ -6,6 +6,10 @@ import static dev.keelson.orchestrator.scheduler.Given.pod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.orchestrator.scheduler.Given;
+import dev.keelson.orchestrator.scheduler.place.Placement;
+import dev.keelson.orchestrator.scheduler.place.RandomChoice;
+import dev.keelson.orchestrator.scheduler.preempt.Preemption;
+import dev.keelson.orchestrator.scheduler.preempt.PreemptionPlan;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects.Claim;
 import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
@@ -21,13 +25,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 final class VolumePluginsTest {
   private static final String NONE = "0/1 nodes are available: 1 ";
 
   /** Claims by name; one called {@code exclusive} is for one pod at a time. */
-  private record World(Map<String, Claim> claims, Map<String, Integer> attachmentsMax) implements ClusterObjects {
+  private record World(Map<String, Claim> claims, Map<String, Integer> attachmentsMax, Set<Attachment> attached)
+      implements ClusterObjects {
+    World(Map<String, Claim> claims, Map<String, Integer> attachmentsMax) {
+      this(claims, attachmentsMax, Set.of());
+    }
+
+    @Override
+    public Set<Attachment> attachedTo(String node) {
+      return attached;
+    }
+
+    /** A claim called {@code huge} has room only on the node {@code b}. */
+    @Override
+    public VolumeTopology capacityFor(String namespace, String claim) {
+      return claim.equals("huge") ? on("b") : VolumeTopology.EVERYWHERE;
+    }
+
     @Override
     public Optional<DeviceObjects> devices() {
       return Optional.empty();
@@ -116,8 +137,9 @@ final class VolumePluginsTest {
   void a_claim_for_one_pod_is_used_by_one_in_the_whole_cluster() {
     var claims = Map.<String, Claim>of("exclusive", new Claim.Bound(volume("v", VolumeTopology.EVERYWHERE)));
     var busy = node("busy", "").plus(user("first", "exclusive").on("busy"));
-    assertEquals("0/2 nodes are available: 2 node has pod using PersistentVolumeClaim with the same name and"
-        + " ReadWriteOncePod access mode.", outcome(user("second", "exclusive"), cluster(claims, busy, node("n", ""))));
+    assertEquals("0/2 nodes are available: 2 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod"
+        + " access mode already in-use by another pod.",
+        outcome(user("second", "exclusive"), cluster(claims, busy, node("n", ""))));
   }
 
   @Test
@@ -135,6 +157,56 @@ final class VolumePluginsTest {
     var busy = node("busy", "").plus(user("first", "a").on("busy"));
     assertEquals("busy", outcome(user("second", "a"), cluster(claims, busy)));
     assertEquals(NONE + "node(s) exceed max volume count.", outcome(user("second", "b"), cluster(claims, busy)));
+  }
+
+  @Test
+  void capacity_matters_only_for_volumes_that_have_to_be_provisioned() {
+    var claims = Map.of("huge", waiting(1, VolumeTopology.EVERYWHERE, ""));
+    assertEquals("b", outcome(user("p", "huge"), cluster(claims, node("a", ""), node("b", ""))));
+    assertEquals(NONE + "node(s) did not have enough free storage.",
+        outcome(user("p", "huge"), cluster(claims, node("a", ""))));
+    assertEquals("a", outcome(user("p", "huge"),
+        cluster(Map.of("huge", waiting(1, VolumeTopology.EVERYWHERE, "", volume("v", on("a")))), node("a", ""))));
+  }
+
+  @Test
+  void inline_azure_disks_count_towards_the_limit_of_their_driver() {
+    var disk = "volumes: [{name: d, azureDisk: {kind: Managed, diskURI: %s}}]";
+    var busy = Given.snapshot(List.of(node("n", "").plus(pod("first", "", disk.formatted("a")).on("n"))),
+        new World(Map.of(), Map.of("disk.csi.azure.com", 1)));
+    assertEquals("n", outcome(pod("second", "", disk.formatted("a")), busy));
+    assertEquals(NONE + "node(s) exceed max volume count.", outcome(pod("second", "", disk.formatted("b")), busy));
+  }
+
+  @Test
+  void preemption_frees_a_place_and_then_waits_until_the_volume_is_detached() {
+    var world = new World(Map.of("a", attached("1"), "b", attached("2")), Map.of("csi.example.com", 1),
+        Set.of(new Attachment("csi.example.com", "1")));
+    var high = pod("high", "", "priority: 9, volumes: [{name: v, persistentVolumeClaim: {claimName: b}}]");
+    var busy = Given.snapshot(List.of(node("n", "").plus(user("low", "a").on("n"))), world);
+    assertEquals("n", ((PreemptionPlan.Evict) preempt(high, busy)).node());
+
+    var detaching = Given.snapshot(List.of(node("n", "")), world);
+    assertEquals(NONE + "node(s) exceed max volume count.", outcome(high, detaching));
+    assertEquals(new PreemptionPlan.Nobody("not eligible due to a terminating pod on the nominated node.", true),
+        preempt(high.nominatedFor("n"), detaching));
+    assertEquals("n", outcome(user("again", "a"), detaching));
+  }
+
+  private static PreemptionPlan preempt(PodInfo pod, Snapshot snapshot) {
+    var diagnosis = ((Placement.Nowhere) Given.place(pod, snapshot)).diagnosis();
+    return Preemption.plan(pod, snapshot, Given.USUAL, diagnosis, List.of(),
+        new RandomChoice(0, new SplittableRandom(1)));
+  }
+
+  @Test
+  void the_beta_zone_label_of_a_volume_is_compared_with_the_current_label_of_a_node() {
+    var claims = Map.<String, Claim>of("c", new Claim.Bound(new VolumeFacts("v", VolumeTopology.EVERYWHERE,
+        Map.of("failure-domain.beta.kubernetes.io/zone", Set.of("a")), Optional.empty())));
+    var zone = "labels=topology.kubernetes.io/zone: ";
+    assertEquals("n", outcome(user("p", "c"), cluster(claims, node("n", zone + "a"))));
+    assertEquals(NONE + "node(s) had no available volume zone.",
+        outcome(user("p", "c"), cluster(claims, node("n", zone + "b"))));
   }
 
   private static Claim attached(String handle) {
