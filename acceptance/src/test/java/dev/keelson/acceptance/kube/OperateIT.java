@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Errors, {@code keelson status} and {@code keelson remove}, with real servers and hollow nodes. */
+/** Errors, manifests, {@code keelson status} and {@code keelson remove}, with real servers and hollow nodes. */
 final class OperateIT {
   private static final Duration LIMIT = Duration.ofMinutes(4);
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -61,6 +61,7 @@ final class OperateIT {
   void status_follows_the_cluster_while_its_machines_are_removed() throws Exception {
     try (var servers = new ThreeServers()) {
       var members = servers.members();
+      var manifests = new ThreeDirectories(members);
       try (var _ = HollowProcess.start(servers.kubeconfigs(), 2)) {
         var healthy = awaitStatus(members.getFirst(), 0);
         assertEquals(List.of("m1", "m2", "m3"), healthy.path("members").findValuesAsText("name"));
@@ -68,6 +69,7 @@ final class OperateIT {
         assertTrue(healthy.path("certificates").findValuesAsText("name").contains("apiserver"));
         removeNode(members.getFirst(), healthy.at("/nodes/0/name").asText());
       }
+      manifests.assertApplied(() -> keelson("status", "--timeout=50s", flag(members.getFirst())).output());
       members.get(2).kill();
       assertEquals("unreachable", awaitStatus(members.getFirst(), DEGRADED).at("/members/2/state").asText());
       awaitRefusal("start or remove m3 first", members.getFirst(), "m2");
@@ -75,6 +77,7 @@ final class OperateIT {
       assertEquals("no quorum", awaitStatus(members.getFirst(), DOWN).at("/members/0/state").asText());
       members.get(1).restart();
       awaitRemoved(members.getFirst(), "m3");
+      manifests.assertPrunedWithoutTheThird();
 
       // The leader is removed through its own API. That may be gone when the command is repeated.
       int leader = awaitStatus(members.getFirst(), -1).path("leader").asText().equals("m1") ? 0 : 1;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.value.ClusterNetwork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,6 +69,7 @@ public final class Report {
   public void nodes(Iterable<? extends JsonNode> nodes) {
     var notReady = new ArrayList<String>();
     var strained = new ArrayList<String>();
+    var withoutNetwork = new ArrayList<String>();
     for (var node : nodes) {
       var name = Metadata.name(node);
       var conditions = node.at("/status/conditions").valueStream()
@@ -85,13 +87,17 @@ public final class Report {
           .put("version", node.at("/status/nodeInfo/kubeletVersion").asText())
           .put("release", VersionFindings.ofAgent(node.at("/status/nodeInfo")).orElse(null));
       if (!ready) {
-        notReady.add(name);
+        (ClusterNetwork.awaitsPlugin(node) ? withoutNetwork : notReady).add(name);
       } else if (!pressures.isEmpty()) {
         strained.add(name);
       }
     }
     if (!notReady.isEmpty()) {
       problem(Health.DEGRADED, subject(notReady) + " not Ready; \"kubectl describe node\" says why.");
+    }
+    if (!withoutNetwork.isEmpty()) {
+      problem(Health.DEGRADED, subject(withoutNetwork) + " waiting for a pod network; the cluster has"
+          + " --pod-network=none, so install one, such as Flannel.");
     }
     if (!strained.isEmpty()) {
       problem(Health.DEGRADED, subject(strained) + " short of memory, disk or process ids.");

@@ -10,7 +10,8 @@ public interface Topic {
   static List<Topic> all() {
     return List.of(
         new BackupFindings(),
-        new VersionFindings());
+        new VersionFindings(),
+        new ManifestFindings());
   }
 
   /** Adds fields and problems to the report, which has the members and nodes already. */

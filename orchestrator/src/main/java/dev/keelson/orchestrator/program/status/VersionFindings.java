@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.program.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.value.KubeletNodes;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,16 +14,13 @@ import java.util.stream.Stream;
 public final class VersionFindings implements Topic {
   /** For the releases that do not report their version. */
   private static final String EARLIER = "an earlier release";
-  private static final String EARLIER_KUBELET = "v1.32.0";
   private static final Pattern AGENT = Pattern.compile(".*\\+keelson\\.(.+)");
 
   /** The release of a node's agent; empty for hollow nodes and for other kubelets. */
   static Optional<String> ofAgent(JsonNode nodeInfo) {
-    var kubelet = nodeInfo.path("kubeletVersion").asText();
-    var runtime = nodeInfo.path("containerRuntimeVersion").asText();
-    var agent = AGENT.matcher(kubelet);
-    return agent.matches() ? Optional.of(agent.group(1)) : Optional.of(EARLIER)
-        .filter(_ -> kubelet.equals(EARLIER_KUBELET) && !runtime.isEmpty() && !runtime.startsWith("hollow:"));
+    var agent = AGENT.matcher(nodeInfo.path("kubeletVersion").asText());
+    return agent.matches() ? Optional.of(agent.group(1))
+        : Optional.of(EARLIER).filter(_ -> KubeletNodes.isEarlierAgent(nodeInfo));
   }
 
   @Override
