@@ -164,6 +164,8 @@ final class ApiFlags {
   @Mixin
   EncryptionFlags encryption = new EncryptionFlags();
 
+  private boolean reservesDnsAddress = true;
+
   KeyFlags keys() {
     return new KeyFlags(Optional.ofNullable(clientCaFile), Optional.ofNullable(tlsCertFile),
         Optional.ofNullable(tlsPrivateKeyFile), serviceAccountKeyFiles,
@@ -185,7 +187,12 @@ final class ApiFlags {
     var admission = new Choice(Set.copyOf(enabledPlugins), Set.copyOf(disabledPlugins));
     return new ApiSettings(address, advertised() + ":" + securePort, serviceRange, nodePortRange, admission, access(),
         runtime(), flow.settings(), kubelet.trust(), new AddressPolicy(store, proxyToLoopback), audit.settings(),
-        history.settings(), () -> FlagValues.of(this));
+        history.settings(), reservesDnsAddress, () -> FlagValues.of(this));
+  }
+
+  /** With {@code --disable=dns}, the Service kube-dns is the user's to create. */
+  void setReservesDnsAddress(boolean reserves) {
+    reservesDnsAddress = reserves;
   }
 
   /** For flags that are accepted, but have no effect. */

@@ -6,7 +6,6 @@ import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.HostName;
 import dev.keelson.gotext.UserError;
-import dev.keelson.orchestrator.client.HeapGrowth;
 import dev.keelson.orchestrator.pki.CertificateForm;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -17,6 +16,7 @@ import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.log.Logs;
+import dev.keelson.serving.memory.Footprint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -70,7 +70,7 @@ final class ApiProgram {
   /** Serves until a signal or a fault ends the process. */
   int run(LogSettings log, StoreOpening opening) throws Exception {
     Logs.start(log.level(), log.outputs(), log.json());
-    HeapGrowth.limit(HeapGrowth.SERVER_BYTES);
+    Footprint.limit(Footprint.Profile.SERVER);
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(this::stop));
     try {
       // A wrong flag is reported before the store has joined its cluster.

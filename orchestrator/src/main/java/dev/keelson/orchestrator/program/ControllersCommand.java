@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ClientProgram;
 import dev.keelson.orchestrator.client.MeteredTransport;
 import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.election.Takeover;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.client.informer.InformerPool;
@@ -94,7 +95,7 @@ public final class ControllersCommand implements Callable<Integer> {
       var informers = new InformerPool(client, SystemRandom.seeded());
       var controllers = new Controllers(accounts, informers, new ControllerRoster(settings), SystemTime.CLOCK,
           SystemRandom.seeded(), metrics);
-      parts.add(leaderElect ? controllers.elect(SystemRandom.identity()) : controllers.run());
+      parts.add(leaderElect ? controllers.elect(SystemRandom.identity(), Takeover.onExpiry()) : controllers.run());
     });
   }
 

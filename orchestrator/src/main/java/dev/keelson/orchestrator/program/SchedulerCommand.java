@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.program;
 import dev.keelson.orchestrator.client.ClientProgram;
 import dev.keelson.orchestrator.client.MeteredTransport;
 import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.election.Takeover;
 import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.codec.SettingsFile;
@@ -84,7 +85,7 @@ public final class SchedulerCommand implements Callable<Integer> {
       var pages = new MonitorPages(metrics, ConfigurationPage.of(file, configuration, election),
           new ZPages("kube-scheduler", Release.LATEST, () -> FlagValues.of(this), SystemTime.CLOCK));
       monitor.open(PORT, pages, client, SystemTime.CLOCK, SystemRandom.seeded(), parts);
-      parts.add(elects ? scheduling.elect(SystemRandom.identity()) : scheduling.run());
+      parts.add(elects ? scheduling.elect(SystemRandom.identity(), Takeover.onExpiry()) : scheduling.run());
     });
   }
 
@@ -99,8 +100,8 @@ public final class SchedulerCommand implements Callable<Integer> {
 
   private static SchedulerConfiguration configuration(SettingsFile source) throws IOException {
     var file = source.plainObject();
-    for (var key : SchedulerConfiguration.unknownFields(file)) {
-      LOG.warn("{}", source.error("the unknown field \"" + key + "\" is ignored").getMessage());
+    for (var warning : SchedulerConfiguration.warnings(file)) {
+      LOG.warn("{}", source.error(warning).getMessage());
     }
     try {
       return SchedulerConfiguration.read(file);

@@ -2,8 +2,10 @@ package dev.keelson.orchestrator.program;
 
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.election.Candidate;
 import dev.keelson.orchestrator.client.election.Election;
 import dev.keelson.orchestrator.client.election.ElectionTimes;
+import dev.keelson.orchestrator.client.election.Takeover;
 import dev.keelson.orchestrator.client.event.EventSource;
 import dev.keelson.orchestrator.client.event.EventWriter;
 import dev.keelson.orchestrator.client.informer.InformerPool;
@@ -36,16 +38,21 @@ final class Scheduling {
   }
 
   /** Takes part in the leader election; pods are scheduled while this process leads. */
-  AutoCloseable elect(String identity) {
-    return Election.start(client, LEASE, identity, ElectionTimes.USUAL, clock, this::run);
+  AutoCloseable elect(String identity, Takeover takeover) {
+    var candidate = new Candidate(LEASE, identity, ElectionTimes.USUAL, takeover);
+    return Election.start(client, candidate, clock, () -> run(takeover.guard(client)));
   }
 
   /** Schedules now. */
   AutoCloseable run() {
+    return run(client);
+  }
+
+  private AutoCloseable run(ApiClient writer) {
     var parts = new Closer();
     var followed = parts.add(informers.open());
-    var events = parts.add(EventWriter.start(client, clock)).recorder(new EventSource("default-scheduler", ""));
-    var dependencies = new LiveScheduler.Dependencies(client, events, clock, random.split(), metrics);
+    var events = parts.add(EventWriter.start(writer, clock)).recorder(new EventSource("default-scheduler", ""));
+    var dependencies = new LiveScheduler.Dependencies(writer, events, clock, random.split(), metrics);
     parts.add(LiveScheduler.start(dependencies, followed, configuration));
     return parts;
   }

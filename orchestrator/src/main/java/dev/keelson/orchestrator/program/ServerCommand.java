@@ -1,12 +1,16 @@
 package dev.keelson.orchestrator.program;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toSet;
 
+import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.api.etcd.config.ConfigException;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.TcpAddress;
 import dev.keelson.gotext.HostName;
 import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.election.Takeover;
 import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.program.backup.ScheduleFlags;
@@ -18,6 +22,8 @@ import dev.keelson.orchestrator.program.controllers.ControllerRoster;
 import dev.keelson.orchestrator.program.controllers.Controllers;
 import dev.keelson.orchestrator.program.controllers.LocalAccounts;
 import dev.keelson.orchestrator.program.join.JoinDefaults;
+import dev.keelson.orchestrator.program.manifests.ManifestServer;
+import dev.keelson.orchestrator.program.manifests.ManifestWatcher;
 import dev.keelson.orchestrator.program.shared.SharedSettings;
 import dev.keelson.orchestrator.program.status.MemberRoutes;
 import dev.keelson.orchestrator.program.status.ServerFacts;
@@ -25,6 +31,9 @@ import dev.keelson.orchestrator.program.store.StorePages;
 import dev.keelson.orchestrator.program.why.WhyRoutes;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.server.ApiServer;
+import dev.keelson.orchestrator.storage.local.StoreFence;
+import dev.keelson.orchestrator.storage.local.StoreServers;
+import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
@@ -37,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -176,16 +186,19 @@ public final class ServerCommand implements Callable<Integer> {
     var program = new ApiProgram(flags, certDir, listeners(settings), (server, keys, closing) -> {
       // Controllers and scheduler report their wrong flags first: a server that is promoted must stay.
       var virtual = checkedVirtualAddress();
-      startInside(identity, server, closing);
+      var servers = StoreServers.of(started.join().member().members());
+      startInside(identity, server, closing,
+          lease -> Takeover.fenced(servers, new StoreFence(started.join().store(), lease.name(), identity)));
       MemberRoutes.addTo(server.routes(), started.join().member(), new ServerFacts(
           flags.advertised(), flags.securePort, certDir, Optional.ofNullable(flags.tlsCertFile), SystemTime.CLOCK));
-      StorePages.addTo(server.routes(), started.join().member().routes());
+      StorePages.addTo(server.routes(), started.join().member());
       new ServerKeys(requireNonNull(spec), settings, certDir)
           .addTo(server, flags.advertisedUrl(), started.join(), closing);
       start.finish(started.join(), server, keys, closing);
       backupsOf(settings, certDir).start(started.join().member(), server, closing);
+      closing.add(watchManifests(settings, started.join().member(), server));
       if (virtual.isPresent()) {
-        closing.add(virtual.get().share(server));
+        closing.add(virtual.get().share(server, servers));
       }
     });
     return program.run(settings.log(), closing -> {
@@ -193,8 +206,19 @@ public final class ServerCommand implements Callable<Integer> {
       started.join().handover().onChange(program::reloadKeys);
       var _ = started.join().ended().thenAccept(program::end);
       flags.names.setVirtualAddress(virtualAddress());
+      flags.setReservesDnsAddress(controllerFlags.hasDns());
       return started.join().encryption().store();
     });
+  }
+
+  private static ManifestWatcher watchManifests(Settings settings, RunningMember member, ApiServer server) {
+    var user = new User("system:keelson:manifests", "", List.of("system:masters", "system:authenticated"), Map.of());
+    var watcher = ManifestWatcher.start(new ManifestServer(settings.member().dataDirectory(), settings.member().name(),
+        Long.toHexString(member.members().selfId()),
+        () -> member.members().listLocally().join().stream().map(each -> Long.toHexString(each.id())).collect(toSet()),
+        () -> server.client(user), SystemTime.CLOCK, SystemRandom.seeded()));
+    member.reports().extend(watcher::addTo);
+    return watcher;
   }
 
   private ScheduledBackups backupsOf(Settings settings, Path certDir) {
@@ -209,7 +233,8 @@ public final class ServerCommand implements Callable<Integer> {
         .flatMap(List::stream).map(TcpAddress::address).toList();
   }
 
-  private void startInside(String identity, ApiServer server, Closer closing) throws IOException {
+  private void startInside(String identity, ApiServer server, Closer closing, Function<ObjectKey, Takeover> takeover)
+      throws IOException {
     var controllers = controllerFlags.settings(ControllerKeys.of(server.keys()), flags.serviceRange);
     var roster = new ControllerRoster(controllers);
     var accounts = new LocalAccounts(server);
@@ -217,13 +242,13 @@ public final class ServerCommand implements Callable<Integer> {
     // With none, it would lead and do nothing, while those of another process wait.
     if (!roster.wanted().isEmpty()) {
       closing.add(new Controllers(accounts, informers, roster, SystemTime.CLOCK, SystemRandom.seeded(), server.work())
-          .elect(identity));
+          .elect(identity, takeover.apply(Controllers.LEASE)));
     }
     var usual = SchedulerConfiguration.usual();
     closing.add(WhyRoutes.addTo(server, informers, usual, controllers.network()));
     if (scheduler) {
       closing.add(new Scheduling(accounts.scheduler(), informers, usual, SystemTime.CLOCK, SystemRandom.seeded(),
-          server.work().scheduler()).elect(identity));
+          server.work().scheduler()).elect(identity, takeover.apply(Scheduling.LEASE)));
     }
   }
 }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class StorePagesTest {
   private static final String STORE = "POST /keelson/v1/store/";
+  private static final String METRICS = "GET /keelson/v1/store/metrics";
   private static final String RBAC = "POST /apis/rbac.authorization.k8s.io/v1/";
   private static final String PUT = "{success: [{request_put: {key: YQ==, value: c2VjcmV0}}]}";
 
@@ -35,7 +36,7 @@ final class StorePagesTest {
     member = StoreUnderTest.member(directory.resolve("member"));
     api = new AuditedApi(Files.createDirectory(directory.resolve("api")), "rules: [{level: Metadata}]",
         "--audit-log-mode=blocking");
-    StorePages.addTo(api.routes(), member.routes());
+    StorePages.addTo(api.routes(), member);
   }
 
   @AfterAll
@@ -72,8 +73,10 @@ final class StorePagesTest {
 
   @Test
   void a_role_can_grant_reading_without_writing() throws Exception {
+    assertEquals(403, api.send("", "bob", METRICS, ""));
     grantBob("monitor", "{verbs: [get], nonResourceURLs: ['*']}");
     awaitAllowed("GET /metrics");
+    assertEquals(200, api.send("", "bob", METRICS, ""));
     assertEquals(403, api.send("", "bob", STORE + "read/range", "{key: YQ==}"));
     assertEquals(405, api.send("", "bob", "GET /keelson/v1/store/read/access", ""));
 

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.controller.account.DefaultAccountController;
 import dev.keelson.orchestrator.controller.account.RootAuthorityController;
 import dev.keelson.orchestrator.controller.account.TokenSecretController;
 import dev.keelson.orchestrator.controller.account.TokenSecretController.TokenSigner;
+import dev.keelson.orchestrator.controller.attach.AttachDetachController;
 import dev.keelson.orchestrator.controller.balancer.BalancerController;
 import dev.keelson.orchestrator.controller.binding.BinderController;
 import dev.keelson.orchestrator.controller.bootstrap.ClusterInfoController;
@@ -15,6 +16,7 @@ import dev.keelson.orchestrator.controller.certificate.CleaningController;
 import dev.keelson.orchestrator.controller.certificate.SigningController;
 import dev.keelson.orchestrator.controller.device.ClaimReleaseController;
 import dev.keelson.orchestrator.controller.device.ResourceClaimController;
+import dev.keelson.orchestrator.controller.dns.ClusterDnsController;
 import dev.keelson.orchestrator.controller.endpoint.EndpointSliceController;
 import dev.keelson.orchestrator.controller.endpoint.EndpointsController;
 import dev.keelson.orchestrator.controller.endpoint.MirroringController;
@@ -32,6 +34,7 @@ import dev.keelson.orchestrator.controller.servicecidr.ServiceCidrController;
 import dev.keelson.orchestrator.controller.volume.AttributesClassProtectionController;
 import dev.keelson.orchestrator.controller.volume.ClaimProtectionController;
 import dev.keelson.orchestrator.controller.volume.EphemeralVolumeController;
+import dev.keelson.orchestrator.controller.volume.ExpandController;
 import dev.keelson.orchestrator.controller.volume.VolumeProtectionController;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -50,10 +53,14 @@ final class ClusterControllers {
   static List<Entry> of(ControllerSettings settings) {
     var all = new ArrayList<>(ofTheCluster());
     all.addAll(ofNodes());
+    all.add(new Entry("persistentvolume-attach-detach", "attachdetach-controller",
+        context -> new AttachDetachController(context, settings.forceDetach())));
     settings.clusterCidr().ifPresent(cidr -> all.add(new Entry("node-ipam", "node-controller",
         context -> new NodeAddressesController(context, cidr, settings.serviceRanges(), settings.network()))));
     all.add(new Entry(NodeNetworkController.NAME, "node-controller",
         context -> new NodeNetworkController(context, settings.network())));
+    all.add(new Entry(ClusterDnsController.NAME, "cluster-dns-controller",
+        context -> new ClusterDnsController(context, settings.network().dns())));
     settings.balancers().ifPresent(pool -> all.add(new Entry("service-lb", "service-controller",
         context -> new BalancerController(context, pool))));
     all.addAll(withKeys(settings.keys()));
@@ -78,6 +85,7 @@ final class ClusterControllers {
         new Entry("namespace", "namespace-controller", NamespaceController::new),
         new Entry("persistentvolume-binder", "persistent-volume-binder", "persistentvolume-controller",
             BinderController::new),
+        new Entry("persistentvolume-expander", "expand-controller", "volume_expand", ExpandController::new),
         new Entry("persistentvolume-protection", "pv-protection-controller",
             VolumeProtectionController::new),
         new Entry("persistentvolumeclaim-protection", "pvc-protection-controller",

@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.controller.balancer.AddressPool;
 import dev.keelson.orchestrator.controller.node.NodeAddressesController;
 import dev.keelson.orchestrator.controller.node.NodeNetworkController;
 import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.value.OptionalPart;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,13 @@ public final class ControllerFlags {
           + " external IP).")
   List<String> balancers = List.of();
 
+  @Option(names = "--disable-force-detach-on-timeout", paramLabel = "BOOL", arity = "0..1", defaultValue = "false",
+      fallbackValue = "true",
+      description = "Keep a mounted volume attached to a node that is not ready until the node gets the taint"
+          + " node.kubernetes.io/out-of-service or is deleted, instead of detaching it after 6 minutes (default:"
+          + " ${DEFAULT-VALUE}).")
+  boolean disableForceDetach;
+
   @Mixin
   NetworkFlags network = new NetworkFlags();
 
@@ -51,14 +59,12 @@ public final class ControllerFlags {
    * @throws IOException that says what is wrong with the ranges of {@code --cluster-cidr} or with a file
    */
   public ControllerSettings settings(ControllerKeys usualKeys, String serviceRanges) throws IOException {
-    var pool = balancers.stream().filter(range -> !range.isEmpty()).toList(); // an empty flag removes an inherited pool
     var settings = new ControllerSettings(
         ControllerNames.read(controllers), allocateNodeCidrs ? Optional.of(clusterCidr) : Optional.empty(),
-        serviceRanges, pool.isEmpty() ? Optional.empty() : Optional.of(AddressPool.parse(pool)),
-        network.settings(), signing.keys(usualKeys));
+        serviceRanges, pool(), network.settings(), signing.keys(usualKeys), !disableForceDetach);
     if (!settings.network().equals(ClusterNetwork.DEFAULT) && !settings.wants(NodeNetworkController.NAME)) {
-      throw new IOException("--pod-network, --disable-network-policy and --disable-kube-proxy need the controller "
-          + NodeNetworkController.NAME + ": add it to --controllers");
+      throw new IOException("--pod-network, --disable-network-policy, --disable-kube-proxy and --disable=dns need the"
+          + " controller " + NodeNetworkController.NAME + ": add it to --controllers");
     }
     try {
       settings.clusterCidr().filter(_ -> settings.wants("node-ipam")).ifPresent(
@@ -67,6 +73,19 @@ public final class ControllerFlags {
       throw new IOException("--cluster-cidr=" + clusterCidr + ": " + wrong.getMessage(), wrong);
     }
     return settings;
+  }
+
+  /** A disabled load balancer has a pool without addresses, so that its controller takes back those it has given. */
+  private Optional<AddressPool> pool() {
+    if (!network.has(OptionalPart.LOAD_BALANCER)) {
+      return Optional.of(AddressPool.parse(List.of()));
+    }
+    var pool = balancers.stream().filter(range -> !range.isEmpty()).toList(); // an empty flag removes an inherited pool
+    return pool.isEmpty() ? Optional.empty() : Optional.of(AddressPool.parse(pool));
+  }
+
+  public boolean hasDns() {
+    return network.has(OptionalPart.DNS);
   }
 
   public boolean isInBalancerPool(String address) {

@@ -22,6 +22,7 @@ final class ControllerNames {
       "disruption", "disruption-leftovers", "endpoints", "endpointslice", "endpointslice-mirroring", "ephemeral-volume",
       "garbage-collector", "horizontalpodautoscaler", "job", "job-stray-pods", "namespace", "node-ipam",
       "node-lifecycle", "node-network", "device-taint-eviction", "resourceclaim", "resourceclaim-release",
+      "persistentvolume-attach-detach", "persistentvolume-expander", "cluster-dns",
       "persistentvolume-binder", "persistentvolume-protection", "persistentvolumeclaim-protection",
       "pod-garbage-collector", "replicaset", "replicationcontroller", "resourcequota", "root-ca-certificate-publisher",
       "service-lb", "serviceaccount", "serviceaccount-token", "statefulset", "taint-eviction", "token-cleaner", "ttl",
@@ -29,8 +30,7 @@ final class ControllerNames {
 
   /** Kubernetes has them. Here the API server does their work, or nobody does. */
   private static final Set<String> ELSEWHERE = Set.of("cloud-node-lifecycle", "clusterrole-aggregation",
-      "legacy-serviceaccount-token-cleaner", "node-route", "persistentvolume-attach-detach",
-      "persistentvolume-expander", "selinux-warning", "storage-version-migrator",
+      "legacy-serviceaccount-token-cleaner", "node-route", "selinux-warning", "storage-version-migrator",
       "storageversion-garbage-collector", "validatingadmissionpolicy-status");
 
   private static final Map<String, String> OLDER = Map.ofEntries(

@@ -14,9 +14,10 @@ import java.util.Optional;
  * @param balancers addresses for services of type LoadBalancer; empty for none
  * @param network what the agents of all nodes are told
  * @param keys what signs certificates and tokens
+ * @param forceDetach whether volumes are detached from nodes that are not ready, after a timeout
  */
 public record ControllerSettings(List<String> controllers, Optional<String> clusterCidr, String serviceRanges,
-    Optional<AddressPool> balancers, ClusterNetwork network, ControllerKeys keys) {
+    Optional<AddressPool> balancers, ClusterNetwork network, ControllerKeys keys, boolean forceDetach) {
   public ControllerSettings {
     controllers = List.copyOf(controllers);
   }

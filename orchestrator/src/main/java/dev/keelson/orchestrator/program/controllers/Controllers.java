@@ -2,8 +2,10 @@ package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.election.Candidate;
 import dev.keelson.orchestrator.client.election.Election;
 import dev.keelson.orchestrator.client.election.ElectionTimes;
+import dev.keelson.orchestrator.client.election.Takeover;
 import dev.keelson.orchestrator.client.event.EventSource;
 import dev.keelson.orchestrator.client.event.EventWriter;
 import dev.keelson.orchestrator.client.informer.InformerPool;
@@ -17,7 +19,7 @@ import java.util.random.RandomGenerator;
 
 /** Runs the controllers while this process is the leader. */
 public final class Controllers {
-  static final ObjectKey LEASE = new ObjectKey("kube-system", "kube-controller-manager");
+  public static final ObjectKey LEASE = new ObjectKey("kube-system", "kube-controller-manager");
 
   private final Accounts accounts;
   private final InformerPool informers;
@@ -46,15 +48,20 @@ public final class Controllers {
   }
 
   /** Takes part in the leader election; controllers run while this process leads. */
-  public AutoCloseable elect(String identity) {
-    return Election.start(accounts.program(), LEASE, identity, ElectionTimes.USUAL, clock, this::run);
+  public AutoCloseable elect(String identity, Takeover takeover) {
+    var candidate = new Candidate(LEASE, identity, ElectionTimes.USUAL, takeover);
+    return Election.start(accounts.program(), candidate, clock, () -> run(takeover));
   }
 
   /** Runs them now: all, or none when one of them cannot start. */
   public AutoCloseable run() {
+    return run(Takeover.onExpiry());
+  }
+
+  private AutoCloseable run(Takeover takeover) {
     var parts = new Closer();
     try {
-      start(parts);
+      start(parts, takeover);
       return parts;
     } catch (RuntimeException broken) {
       // An election tries again soon. Those that run already would do everything twice then.
@@ -63,11 +70,11 @@ public final class Controllers {
     }
   }
 
-  private void start(Closer parts) {
-    var events = parts.add(EventWriter.start(accounts.program(), clock));
+  private void start(Closer parts, Takeover takeover) {
+    var events = parts.add(EventWriter.start(takeover.guard(accounts.program()), clock));
     for (var entry : roster.wanted()) {
       boolean itself = entry.account().equals(Entry.PROGRAM);
-      var client = itself ? accounts.program() : accounts.account(entry.account());
+      var client = takeover.guard(itself ? accounts.program() : accounts.account(entry.account()));
       var source = new EventSource(entry.source(), "");
       // Each waits for what it follows itself: others follow kinds that cannot be listed, as their webhook is gone.
       var followed = parts.add(informers.open());

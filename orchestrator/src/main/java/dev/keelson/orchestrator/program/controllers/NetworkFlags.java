@@ -1,6 +1,8 @@
 package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.value.OptionalPart;
+import java.util.List;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -21,8 +23,28 @@ final class NetworkFlags {
       fallbackValue = "true", description = "Do not run the service proxy on nodes (default: ${DEFAULT-VALUE}).")
   boolean disableKubeProxy;
 
+  @Option(names = "--disable", paramLabel = "PART", split = ",", converter = PartConverter.class,
+      description = "Built-in parts to turn off on all nodes, separated by commas: " + OptionalPart.CHOICES
+          + " (default: none).")
+  List<String> disabled = List.of();
+
   ClusterNetwork settings() {
-    return new ClusterNetwork(ModeConverter.parse(mode), !disableNetworkPolicy, !disableKubeProxy);
+    return new ClusterNetwork(ModeConverter.parse(mode), !disableNetworkPolicy, !disableKubeProxy,
+        has(OptionalPart.DNS));
+  }
+
+  boolean has(OptionalPart part) {
+    return !disabled.contains(part.text());
+  }
+
+  /** Gives each part one name, because servers compare the texts. An empty flag removes an inherited list. */
+  static final class PartConverter implements ITypeConverter<String> {
+    @Override
+    public String convert(String text) {
+      return text.isEmpty() ? text : OptionalPart.parse(text).orElseThrow(() -> new TypeConversionException(
+          "\"" + text + "\" cannot be disabled; use " + OptionalPart.CHOICES + ". Add-ons, such as an ingress, run"
+              + " only if they are enabled")).text();
+    }
   }
 
   /** The value stays a text, because servers share it in that form. */

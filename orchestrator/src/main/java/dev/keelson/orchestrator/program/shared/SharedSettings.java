@@ -40,18 +40,19 @@ public final class SharedSettings {
       "service-cluster-ip-range", "service-node-port-range",
       "cluster-cidr", "allocate-node-cidrs", "load-balancer-pool", "service-account-issuer",
       "enable-admission-plugins", "disable-admission-plugins", "runtime-config", "api-virtual-address",
-      "pod-network", "disable-network-policy", "disable-kube-proxy",
-      "history-retention", "history-max-bytes", "history-include", "console", "emulated-version")).toList();
+      "pod-network", "disable-network-policy", "disable-kube-proxy", "disable",
+      "history-retention", "history-max-bytes", "history-include", "console", "emulated-version",
+      "disable-force-detach-on-timeout")).toList();
 
   /** What a cluster has if its record was written by a version without these flags. */
   private static final Map<String, String> UNRECORDED =
       Map.of("pod-network", "auto", "disable-network-policy", "false", "disable-kube-proxy", "false",
           "history-retention", "24h", "history-max-bytes", "64Mi", "history-include", "", "console", "true",
-          "emulated-version", "");
+          "emulated-version", "", "disable-force-detach-on-timeout", "false", "disable", "");
 
   /** Lists whose order has no meaning. */
   private static final Set<String> UNORDERED =
-      Set.of("enable-admission-plugins", "disable-admission-plugins", "history-include");
+      Set.of("enable-admission-plugins", "disable-admission-plugins", "history-include", "disable");
 
   private final CommandSpec command;
 

@@ -1,11 +1,13 @@
 package dev.keelson.orchestrator.program.store;
 
+import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.api.etcd.browse.StoreRoutes;
 import dev.keelson.api.etcd.browse.Visitor;
 import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.audit.AuditLevel;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.server.page.ProgramRoutes;
+import dev.keelson.serving.metrics.Registry;
 import java.util.List;
 
 /** Passes requests that the API server has authorized as non-resource URLs to the member. */
@@ -18,8 +20,11 @@ public final class StorePages {
 
   private StorePages() {}
 
-  public static void addTo(ProgramRoutes routes, StoreRoutes store) {
-    routes.add("POST", StoreRoutes.PREFIX, call -> answer(call, store));
+  public static void addTo(ProgramRoutes routes, RunningMember member) {
+    routes.add("POST", StoreRoutes.PREFIX, call -> answer(call, member.routes()));
+    // The member's own port is on loopback and has no authentication, so Prometheus cannot use it.
+    routes.add("GET", StoreRoutes.PREFIX + "metrics",
+        call -> call.replyBytes(200, Registry.CONTENT_TYPE, member.metrics().join()));
   }
 
   private static void answer(ApiCall call, StoreRoutes store) {

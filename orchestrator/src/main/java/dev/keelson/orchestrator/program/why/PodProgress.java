@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Explains a pod that the scheduler is done with, from its status and events. */
 final class PodProgress {
   private static final Set<String> SETUP_EVENTS = Set.of("FailedMount", "FailedAttachVolume", "FailedCreatePodSandBox",
-      "FailedCreatePodContainer", "NetworkNotReady", "Pulling", "Pulled");
+      "FailedCreatePodContainer", "NetworkNotReady", "Pulling", "Pulled", "SuccessfulAttachVolume", "FailedMapVolume");
 
   private final ObjectNode pod;
   private final JsonNode status;
@@ -123,7 +123,12 @@ final class PodProgress {
     var event = latest(SETUP_EVENTS);
     var message = event.path("message").asText("");
     return Optional.of(switch (event.path("reason").asText("")) {
-      case "FailedMount", "FailedAttachVolume" -> of(State.BLOCKED, "A volume cannot be mounted", message,
+      case "FailedAttachVolume" -> of(State.BLOCKED, "A volume cannot be attached to " + node.name(), message,
+          message.startsWith("Multi-Attach")
+              ? Remedy.of("Stop the pods that use the volume on the other node. If that node is dead, power it off"
+                  + " and give it the taint node.kubernetes.io/out-of-service.")
+              : Remedy.of("Check that the controller of the volume's CSI driver is running, and read its logs."));
+      case "FailedMount", "FailedMapVolume" -> of(State.BLOCKED, "A volume cannot be mounted", message,
           Remedy.of("Create the ConfigMap, Secret or volume that is missing, or correct the pod's volumes.", own));
       case "FailedCreatePodSandBox", "FailedCreatePodContainer", "NetworkNotReady" ->
           of(State.BLOCKED, node.name() + " cannot set up this pod", message,

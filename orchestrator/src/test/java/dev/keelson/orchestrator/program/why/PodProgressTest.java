@@ -37,6 +37,15 @@ final class PodProgressTest {
   }
 
   @Test
+  void a_volume_on_another_node_blocks_the_pod_until_it_is_attached() {
+    var failed = "{reason: FailedAttachVolume, message: Multi-Attach error, lastTimestamp: '2026-01-01T00:00:01Z'}";
+    var attached = "{reason: SuccessfulAttachVolume, lastTimestamp: '2026-01-01T00:00:02Z'}";
+    assertEquals("BLOCKED A volume cannot be attached to n1: Multi-Attach error", explain(CREATING, failed));
+    assertEquals("WAITING n1 is starting this pod: It prepares volumes, network and images.",
+        explain(CREATING, failed, attached));
+  }
+
+  @Test
   void an_init_container_holds_the_pod_back_and_a_started_sidecar_does_not() {
     var statuses = "phase: Pending, initContainerStatuses: [{name: side, started: true, state: {running: {}}}, %s]";
     assertEquals("WAITING Init container setup is still running: The other containers start when it is done.",

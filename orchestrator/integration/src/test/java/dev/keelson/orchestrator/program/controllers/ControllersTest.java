@@ -44,7 +44,7 @@ final class ControllersTest {
           Yaml.object("{metadata: {name: q, namespace: default}, spec: {hard: {pods: 1}}}"));
       var roster = new ControllerRoster(new ControllerSettings(
           List.of("garbage-collector", "resourcequota"), Optional.empty(), "", Optional.empty(),
-          ClusterNetwork.DEFAULT, ControllerKeys.none(List.of())));
+          ClusterNetwork.DEFAULT, ControllerKeys.none(List.of()), true));
       var informers = new InformerPool(api.user("core-reader"), new SplittableRandom(1));
       parts.add(new Controllers(accounts(api), informers, roster, InstantSource.system(), new SplittableRandom(1),
           new WorkMetrics()).run());

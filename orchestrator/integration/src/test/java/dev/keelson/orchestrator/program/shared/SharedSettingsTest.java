@@ -61,6 +61,11 @@ class SharedSettingsTest {
     start(true, "--pod-network=wireguard", "--disable-kube-proxy");
     assertEquals("wireguard", start(false).get("pod-network"));
     assertEquals("true", start(false).get("disable-kube-proxy"));
+    assertThrows(UserError.class, () -> start(false, "--disable=dns"));
+    start(true, "--disable=servicelb,coredns");
+    assertEquals("dns,load-balancer", start(false, "--disable=dns", "--disable=load-balancer").get("disable"));
+    start(true, "--disable=");
+    assertEquals("", start(false).get("disable"));
   }
 
   @Test

@@ -124,7 +124,7 @@ final class PacketPathTest {
     assertEquals(Step.State.FINE, withIngress("{ports: [{port: http}]}"));
     assertEquals(Step.State.FINE, withIngress("{ports: [{port: 8000, endPort: 8080}]}"));
     assertEquals(Step.State.WARNING, withIngress("{from: [{podSelector: {}}]}"));
-    network = new ClusterNetwork(ClusterNetwork.Mode.AUTO, false, true);
+    network = new ClusterNetwork(ClusterNetwork.Mode.AUTO, false, true, true);
     assertEquals(Step.State.UNKNOWN, withIngress(""));
   }
 
