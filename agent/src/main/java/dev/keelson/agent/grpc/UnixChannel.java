@@ -14,6 +14,7 @@ import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -44,8 +45,21 @@ public final class UnixChannel implements AutoCloseable {
 
   /** Blocks, and throws gRPC's {@code StatusRuntimeException} if the call fails. */
   public <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration limit) {
-    return ClientCalls.blockingUnaryCall(
-        channel, method, CallOptions.DEFAULT.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS), request);
+    return ClientCalls.blockingUnaryCall(channel, method, within(limit), request);
+  }
+
+  /** Like {@link #call}, but also waits for a server that does not listen yet. */
+  public <Q, A> A callWhenConnected(MethodDescriptor<Q, A> method, Q request, Duration limit) {
+    return ClientCalls.blockingUnaryCall(channel, method, within(limit).withWaitForReady(), request);
+  }
+
+  private static CallOptions within(Duration limit) {
+    return CallOptions.DEFAULT.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** The responses of a call without a deadline. The iterator blocks, and throws like {@link #call}. */
+  public <Q, A> Iterator<A> stream(MethodDescriptor<Q, A> method, Q request) {
+    return ClientCalls.blockingServerStreamingCall(channel, method, CallOptions.DEFAULT, request);
   }
 
   /** Returns when the connection of the last call is closed. */
