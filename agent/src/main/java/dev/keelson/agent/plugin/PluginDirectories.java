@@ -10,8 +10,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The directories that the manifests of plugins mount from the node.
@@ -21,6 +23,8 @@ import java.util.function.Predicate;
 public record PluginDirectories(Path kubelet) {
   public static final PluginDirectories HERE = new PluginDirectories(Path.of("/var/lib/kubelet"));
 
+  /** The deepest path is {@code volumeDevices/publish/VOLUME/POD}. */
+  private static final int STAGING_DEPTH = 4;
   private static final int S_IFMT = 0xF000;
   private static final int S_IFSOCK = 0xC000;
 
@@ -33,6 +37,43 @@ public record PluginDirectories(Path kubelet) {
     return kubelet.resolve("plugins");
   }
 
+  /** Where CSI volumes are staged, and block volumes published. */
+  public Path csi() {
+    return plugins().resolve("kubernetes.io/csi");
+  }
+
+  public Path devicePlugins() {
+    return kubelet.resolve("device-plugins");
+  }
+
+  public Path podResources() {
+    return kubelet.resolve("pod-resources");
+  }
+
+  /** Shows the agent's pod directories; see {@link PodsMount}. */
+  public Path pods() {
+    return kubelet.resolve("pods");
+  }
+
+  /**
+   * The path at which a driver finds an existing pod directory.
+   *
+   * @throws IOException if it finds none. A driver would create the path and mount there, and the pod would write to an
+   *     empty local directory instead of its volume.
+   */
+  public Path forDrivers(Path podDirectory) throws IOException {
+    var shown = pods().resolve(podDirectory.getFileName());
+    if (!Files.exists(shown) || !Files.isSameFile(shown, podDirectory)) {
+      throw new IOException("storage drivers need this node's pod directories at " + pods() + ", but they are not"
+          + " mounted there; the agent's log says why");
+    }
+    return shown;
+  }
+
+  private List<Path> socketDirectories() {
+    return List.of(registry(), plugins(), devicePlugins(), podResources());
+  }
+
   void create() throws IOException {
     for (var directory : List.of(registry(), plugins())) {
       if (!Files.isDirectory(directory)) {
@@ -43,10 +84,27 @@ public record PluginDirectories(Path kubelet) {
 
   /** The directories and the entries of plugins, for a record of those that a machine had before its node. */
   public List<Path> paths() throws IOException {
-    var paths = new ArrayList<>(List.of(kubelet, registry(), plugins()));
-    paths.addAll(OwnedFiles.entries(registry()));
-    paths.addAll(OwnedFiles.entries(plugins()));
+    var paths = new ArrayList<>(List.of(kubelet, pods()));
+    for (var directory : socketDirectories()) {
+      paths.add(directory);
+      paths.addAll(OwnedFiles.entries(directory));
+    }
     return paths;
+  }
+
+  /**
+   * Unmounts what drivers have staged and deletes the mount points, unless they may belong to another kubelet.
+   *
+   * @param podUids of this node
+   * @param wasThere as for {@link #remove}
+   */
+  public void removeVolumes(OwnedFiles files, Set<String> podUids, Predicate<Path> wasThere) throws IOException {
+    if (OwnedFiles.entries(pods()).stream().allMatch(pod -> podUids.contains(pod.getFileName().toString()))) {
+      files.unmountBelow(csi());
+      if (!wasThere.test(plugins().resolve("kubernetes.io"))) {
+        pruneStaging(csi(), STAGING_DEPTH, files);
+      }
+    }
   }
 
   /**
@@ -57,7 +115,7 @@ public record PluginDirectories(Path kubelet) {
    * @param notices gets a sentence if something else is left
    */
   public void remove(OwnedFiles files, Predicate<Path> wasThere, Consumer<String> notices) throws IOException {
-    for (var directory : List.of(registry(), plugins())) {
+    for (var directory : socketDirectories()) {
       var added = OwnedFiles.entries(directory).stream().filter(wasThere.negate()).toList();
       for (var entry : added) {
         prune(entry, 1, files);
@@ -66,10 +124,26 @@ public record PluginDirectories(Path kubelet) {
         notices.accept("Kept " + directory + ": it has files of plugins.");
       }
     }
-    for (var directory : List.of(registry(), plugins(), kubelet)) {
+    for (var directory : Stream.concat(socketDirectories().stream(), Stream.of(pods(), kubelet)).toList()) {
       if (!wasThere.test(directory)) {
         files.deleteIfEmpty(directory);
       }
+    }
+  }
+
+  /** Deletes mount points and the agent's records. A driver may have put data there instead of mounting it. */
+  private static void pruneStaging(Path path, int depth, OwnedFiles files) throws IOException {
+    if (files.isMountPoint(path)) {
+      return;
+    }
+    if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+      for (var entry : depth > 0 && !path.endsWith("globalmount") ? OwnedFiles.entries(path) : List.<Path>of()) {
+        pruneStaging(entry, depth - 1, files);
+      }
+      files.deleteIfEmpty(path);
+    } else if (Files.isSymbolicLink(path) || path.toString().endsWith(".json")
+        || (Files.exists(path) && Files.size(path) == 0)) {
+      Files.deleteIfExists(path);
     }
   }
 

@@ -4,6 +4,8 @@
  * <p>Enter at {@link dev.keelson.agent.plugin.PluginRegistry}. One thread owns the set of sockets, and each socket has
  * a thread that owns its registration.
  *
+ * <p>{@link dev.keelson.agent.plugin.PodsMount} shows the pods' directories where plugins expect them.
+ *
  * <p>Must not know: what plugins of any type do.
  */
 @NullMarked

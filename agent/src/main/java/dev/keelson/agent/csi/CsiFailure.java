@@ -1,0 +1,44 @@
+package dev.keelson.agent.csi;
+
+import io.grpc.Status.Code;
+import java.util.Optional;
+import java.util.Set;
+
+/** An operation on a driver's volume has failed. The message is shown in an event, so it has no secrets. */
+public final class CsiFailure extends Exception {
+  private static final long serialVersionUID = 1;
+
+  /** After these, the driver may have done the work, or may still be doing it. */
+  private static final Set<Code> UNCERTAIN =
+      Set.of(Code.CANCELLED, Code.DEADLINE_EXCEEDED, Code.UNAVAILABLE, Code.RESOURCE_EXHAUSTED, Code.ABORTED);
+
+  /** A driver's message may have any length. */
+  private static final int CHARS_MAX = 1_500;
+
+  private final Code code;
+
+  /** For a failure that no driver has reported. */
+  public CsiFailure(String message) {
+    this(message, Code.OK);
+  }
+
+  CsiFailure(String message, Code code) {
+    super(message.length() > CHARS_MAX ? message.substring(0, CHARS_MAX) + "..." : message);
+    this.code = code;
+  }
+
+  /** The result of the call to the driver, if a call has failed. */
+  public Optional<Code> code() {
+    return Optional.of(code).filter(found -> found != Code.OK);
+  }
+
+  /** Whether the operation is known to have ended without effect. */
+  public boolean isFinal() {
+    return !UNCERTAIN.contains(code);
+  }
+
+  /** Never null, other than a Throwable's. */
+  public String text() {
+    return String.valueOf(getMessage());
+  }
+}

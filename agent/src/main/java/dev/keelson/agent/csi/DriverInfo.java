@@ -1,0 +1,35 @@
+package dev.keelson.agent.csi;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.csi.proto.NodeGetInfoRequest;
+import dev.keelson.agent.csi.proto.NodeGrpc;
+import java.util.Map;
+import java.util.TreeSet;
+
+/**
+ * What a driver says about this node.
+ *
+ * @param volumesMax how many of its volumes can be attached; zero if there is no limit
+ * @param topology labels for the node
+ */
+record DriverInfo(String name, String nodeId, long volumesMax, Map<String, String> topology) {
+  static DriverInfo query(String name, DriverClient client) throws CsiFailure {
+    var info = client.call(NodeGrpc.getNodeGetInfoMethod(), NodeGetInfoRequest.getDefaultInstance());
+    if (info.getNodeId().isEmpty()) {
+      throw new CsiFailure("the response has no node ID");
+    }
+    return new DriverInfo(
+        name, info.getNodeId(), info.getMaxVolumesPerNode(), Map.copyOf(info.getAccessibleTopology().getSegmentsMap()));
+  }
+
+  /** Its item in a CSINode's {@code spec.drivers}. */
+  ObjectNode entry() {
+    var entry = JsonNodeFactory.instance.objectNode().put("name", name).put("nodeID", nodeId);
+    new TreeSet<>(topology.keySet()).forEach(key -> entry.withArrayProperty("topologyKeys").add(key));
+    if (volumesMax > 0) {
+      entry.putObject("allocatable").put("count", (int) Math.min(volumesMax, Integer.MAX_VALUE));
+    }
+    return entry;
+  }
+}

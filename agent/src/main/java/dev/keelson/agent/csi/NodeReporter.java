@@ -1,0 +1,139 @@
+package dev.keelson.agent.csi;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.queue.WorkQueue;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.value.Backoff;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps what the API says about this node's drivers and volumes up to date, and retries what fails. Any thread. */
+final class NodeReporter implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeReporter.class);
+  private static final Backoff RETRY = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(15));
+
+  /** How long after the agent's start a driver that the CSINode lists may take to register again. */
+  private static final Duration START_GRACE = Duration.ofSeconds(30);
+
+  /** An exiting agent deregisters all drivers. It is gone before this delay is over, so their entries stay. */
+  private static final Duration REMOVAL_DELAY = Duration.ofSeconds(1);
+
+  private enum Subject { DRIVERS, VOLUMES }
+
+  private final ApiClient client;
+  private final String node;
+  private final Supplier<Collection<DriverInfo>> drivers;
+  private final InstantSource clock;
+  private final Instant graceEnd;
+  private final WorkQueue<Subject> due;
+  private final VolumesInUse inUse;
+  private final Thread worker = Worker.thread("CSI node reporter", this::work);
+
+  /** The drivers that have registered with this agent. Guarded by this. */
+  private final Set<String> seen = new HashSet<>();
+
+  NodeReporter(ApiClient client, String node, Supplier<Collection<DriverInfo>> drivers, InstantSource clock) {
+    this.client = client;
+    this.node = node;
+    this.drivers = drivers;
+    this.clock = clock;
+    this.graceEnd = clock.instant().plus(START_GRACE);
+    var queue = new WorkQueue<Subject>(clock, RETRY);
+    this.due = queue;
+    this.inUse = new VolumesInUse(client, node, () -> queue.add(Subject.VOLUMES));
+  }
+
+  void start() {
+    worker.start();
+  }
+
+  VolumesInUse inUse() {
+    return inUse;
+  }
+
+  /** The Node may have been created again, or restored from a backup. */
+  void nodeChanged(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+    after.filter(object -> Metadata.name(object).equals(node)).ifPresent(own -> {
+      if (!before.map(DriverRecords::basis).equals(Optional.of(DriverRecords.basis(own)))) {
+        due.add(Subject.DRIVERS);
+      }
+      if (!inUse.areListedIn(own)) {
+        due.add(Subject.VOLUMES);
+      }
+    });
+  }
+
+  /** Returns why the API does not take this driver. While the API is away, the driver is recorded later. */
+  Optional<String> writeNow(String driver) {
+    try {
+      return Optional.ofNullable(writeDrivers().get(driver));
+    } catch (Refusal | Unreachable failed) {
+      due.add(Subject.DRIVERS);
+      return Optional.empty();
+    }
+  }
+
+  void removed() {
+    due.addAfter(Subject.DRIVERS, REMOVAL_DELAY);
+  }
+
+  private synchronized Map<String, String> writeDrivers() {
+    var records = new DriverRecords(client, node);
+    var current = drivers.get();
+    current.forEach(driver -> seen.add(driver.name()));
+    var grace = Duration.between(clock.instant(), graceEnd);
+    var refusals = records.write(current, driver -> grace.isPositive() && !seen.contains(driver));
+    if (!seen.containsAll(records.listed())) {
+      due.addAfter(Subject.DRIVERS, grace);
+    }
+    return refusals;
+  }
+
+  private void work() {
+    try {
+      for (var subject = due.take(); subject.isPresent(); subject = due.take()) {
+        report(subject.get());
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void report(Subject subject) {
+    try {
+      switch (subject) {
+        case DRIVERS -> writeDrivers().forEach(
+            (driver, reason) -> LOG.warn("The CSINode does not list the CSI driver {}: {}", driver, reason));
+        case VOLUMES -> inUse.write();
+      }
+      due.forget(subject);
+    } catch (Unreachable away) {
+      due.addAfterFailure(subject); // The node's heartbeat logs it.
+    } catch (RuntimeException failed) {
+      LOG.warn("Failed to update {}; will retry: {}",
+          subject == Subject.DRIVERS ? "the CSINode" : "the node's volumesInUse", failed.getMessage());
+      due.addAfterFailure(subject);
+    } finally {
+      due.done(subject);
+    }
+  }
+
+  @Override
+  public void close() {
+    due.close();
+    worker.interrupt();
+  }
+}

@@ -1,0 +1,69 @@
+package dev.keelson.agent.csi;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** The node's {@code status.volumesInUse}: the volumes that the control plane must not detach. Any thread. */
+public final class VolumesInUse {
+  private final ApiClient client;
+  private final String node;
+  private final Runnable writeSoon;
+  private final Set<String> names = ConcurrentHashMap.newKeySet();
+
+  /** Those that the Node certainly lists. Guarded by this, which is held during a request. */
+  private final Set<String> written = new HashSet<>();
+
+  VolumesInUse(ApiClient client, String node, Runnable writeSoon) {
+    this.client = client;
+    this.node = node;
+    this.writeSoon = writeSoon;
+  }
+
+  /** For a volume that an earlier agent has mounted. Does not block. */
+  public void restore(String name) {
+    names.add(name);
+  }
+
+  /** Returns when the Node lists the volume; throws if the request fails. */
+  public synchronized void add(String name) {
+    names.add(name);
+    if (!written.contains(name)) {
+      write();
+    }
+  }
+
+  /** Does not block. */
+  public void remove(String name) {
+    if (names.remove(name)) {
+      writeSoon.run();
+    }
+  }
+
+  boolean areListedIn(JsonNode stored) {
+    return stored.path("status").path("volumesInUse").valueStream().map(JsonNode::asText).collect(Collectors.toSet())
+        .equals(names);
+  }
+
+  synchronized void write() {
+    var wanted = new TreeSet<>(names);
+    written.retainAll(wanted); // A request that fails may still have had its effect.
+    var body = JsonNodeFactory.instance.objectNode();
+    var status = body.putObject("status");
+    if (wanted.isEmpty()) {
+      status.putNull("volumesInUse");
+    } else {
+      wanted.forEach(status.putArray("volumesInUse")::add);
+    }
+    client.patch(ResourceTypes.NODES, ObjectKey.of(node), Patch.merge(body).status());
+    written.addAll(wanted);
+  }
+}

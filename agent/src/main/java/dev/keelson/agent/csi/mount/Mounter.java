@@ -1,0 +1,253 @@
+package dev.keelson.agent.csi.mount;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.keelson.agent.csi.CsiFailure;
+import dev.keelson.agent.csi.proto.NodeGrpc;
+import dev.keelson.agent.csi.proto.NodeServiceCapability.RPC;
+import dev.keelson.agent.csi.proto.NodeUnpublishVolumeRequest;
+import dev.keelson.agent.csi.proto.NodeUnstageVolumeRequest;
+import dev.keelson.agent.volume.files.Ownership;
+import dev.keelson.orchestrator.object.Metadata;
+import io.grpc.Status.Code;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The operations on one volume, and what is known about its mounts. One thread at a time; every method may block for
+ * as long as a driver or a file server does.
+ *
+ * <p>A mount is <em>possible</em> from just before the driver is asked for it until the driver has undone it, or has
+ * refused the only request with a final error. It is <em>confirmed</em> once the driver has reported success to this
+ * agent; what an earlier agent mounted may be gone, as after a reboot.
+ */
+final class Mounter {
+  private final Services services;
+  private final VolumeId id;
+  private final Expansion expansion;
+  private final Set<Staging> possibleStagings = new HashSet<>();
+  private final Set<Publication> possiblePublications = new HashSet<>();
+
+  /** With the uid of the VolumeAttachment: a volume that was detached by force has to be staged again. */
+  private final Map<Staging, String> confirmedStagings = new HashMap<>();
+  private final Set<Publication> confirmedPublications = new HashSet<>();
+  private boolean migrated;
+  private Step step = Step.SET_UP;
+
+  /** The parts of a mount, with the names that kubelet's events have for file systems and for block devices. */
+  enum Step {
+    ATTACH("MountVolume.WaitForAttach", "MapVolume.WaitForAttach"),
+    /** The driver has found that no more volumes can be attached to the node. */
+    LIMIT("MountVolume.WaitForAttach", "MapVolume.WaitForAttach"),
+    STAGE("MountVolume.MountDevice", "MapVolume.SetUpDevice"),
+    SET_UP("MountVolume.SetUp", "MapVolume.MapPodDevice"),
+    EXPAND("MountVolume.NodeExpandVolume", "MapVolume.NodeExpandVolume");
+
+    private final String forFileSystem;
+    private final String forBlock;
+
+    Step(String forFileSystem, String forBlock) {
+      this.forFileSystem = forFileSystem;
+      this.forBlock = forBlock;
+    }
+
+    String text(boolean block) {
+      return block ? forBlock : forFileSystem;
+    }
+  }
+
+  enum Result { NOT_ATTACHED, UNCHANGED, MOUNTED }
+
+  Mounter(Services services, VolumeId id) {
+    this.services = services;
+    this.id = id;
+    this.expansion = new Expansion(services);
+  }
+
+  void found(Staging staging) {
+    possibleStagings.add(staging);
+  }
+
+  void found(Publication publication) {
+    possiblePublications.add(publication);
+  }
+
+  /** The part in which the last {@link #mount} has ended. */
+  Step step() {
+    return step;
+  }
+
+  /**
+   * Does what is missing or due.
+   *
+   * @param starting whether the pod waits for the volume; otherwise its containers may be using it
+   */
+  Result mount(PodVolume volume, boolean starting) throws CsiFailure, IOException, InterruptedException {
+    step = Step.SET_UP;
+    migrated = volume.migrated();
+    var settings = services.cluster().settings(id.driver());
+    boolean publishes =
+        starting || !confirmedPublications.contains(volume.publication()) || settings.requiresRepublish();
+    boolean expands = expansion.isDue(volume, starting);
+    if (!publishes && !expands) {
+      return Result.UNCHANGED;
+    }
+    var attachment = publishes ? admit(volume, settings) : Optional.<JsonNode>of(MissingNode.getInstance());
+    if (attachment.isEmpty()) {
+      return Result.NOT_ATTACHED;
+    }
+    try (var driver = services.drivers().connect(id.driver(), migrated)) {
+      var requests = new Requests(services, volume, settings, driver);
+      if (publishes) {
+        stage(requests, attachment.get());
+        publish(requests, attachment.get());
+        // A driver that publishes an ephemeral volume again may have written new files.
+        if (starting || volume.ephemeral()) {
+          applyFsGroup(requests);
+        }
+      }
+      if (expands) {
+        step = Step.EXPAND;
+        expansion.run(requests);
+      }
+    }
+    return Result.MOUNTED;
+  }
+
+  /** Returns the VolumeAttachment, a missing node if none is needed, or empty if the volume has to wait for it. */
+  private Optional<JsonNode> admit(PodVolume volume, DriverSettings settings) throws CsiFailure {
+    var publication = volume.publication();
+    if (volume.accessModes().contains("ReadWriteOncePod") && !possiblePublications.contains(publication)
+        && possiblePublications.stream().anyMatch(other -> !other.podUid().equals(publication.podUid()))) {
+      throw new CsiFailure("volume uses the ReadWriteOncePod access mode and is already in use by another pod");
+    }
+    step = volume.ephemeral() ? Step.SET_UP : Step.STAGE;
+    services.drivers().require(id.driver());
+    settings.requireSupport(volume);
+    if (!settings.attaches(volume)) {
+      return Optional.of(MissingNode.getInstance());
+    }
+    step = Step.ATTACH;
+    // In this order, the volume cannot be detached between the check and the mount.
+    services.drivers().inUse().add(id.uniqueName());
+    var attachment = services.cluster().attachment(id).map(JsonNode.class::cast);
+    var status = attachment.orElse(MissingNode.getInstance()).path("status");
+    if (status.path("attached").asBoolean()) {
+      return attachment.filter(_ -> services.cluster().isListedAsAttached(id));
+    }
+    var error = status.at("/attachError/message").asText("");
+    if (status.at("/attachError/errorCode").asInt() == Code.RESOURCE_EXHAUSTED.value() && settings.updatesLimit()) {
+      services.drivers().updateLimit(id.driver()); // first, so that the pod's successor is scheduled elsewhere
+      step = Step.LIMIT;
+      throw new CsiFailure(error);
+    }
+    if (!error.isEmpty()) {
+      throw new CsiFailure(error);
+    }
+    return Optional.empty();
+  }
+
+  private static Map<String, String> publishContext(JsonNode attachment) {
+    return Cluster.strings(attachment.at("/status/attachmentMetadata"));
+  }
+
+  private void stage(Requests requests, JsonNode attachment) throws CsiFailure, IOException, InterruptedException {
+    var volume = requests.volume();
+    var staging = volume.publication().staging();
+    if (volume.ephemeral() || Metadata.uid(attachment).equals(confirmedStagings.get(staging))) {
+      return;
+    }
+    step = Step.STAGE;
+    // The record of a block device's staging also says whose device the links of pods are.
+    if (!requests.isStaged() && !staging.block()) {
+      return;
+    }
+    var request = requests.stage(publishContext(attachment));
+    services.records().write(staging, volume.publication().name(), !attachment.isMissingNode());
+    boolean first = possibleStagings.add(staging);
+    try {
+      if (requests.isStaged()) {
+        var _ = requests.driver().call(NodeGrpc.getNodeStageVolumeMethod(), request);
+      }
+    } catch (CsiFailure failed) {
+      if (first && failed.isFinal() && succeeds(() -> services.records().delete(staging))) {
+        possibleStagings.remove(staging);
+      }
+      throw failed;
+    }
+    confirmedStagings.put(staging, Metadata.uid(attachment));
+  }
+
+  private void publish(Requests requests, JsonNode attachment) throws CsiFailure, IOException, InterruptedException {
+    step = Step.SET_UP;
+    var publication = requests.volume().publication();
+    var request = requests.publish(publishContext(attachment));
+    services.records().write(publication, requests.volume().ephemeral(), !attachment.isMissingNode());
+    boolean first = possiblePublications.add(publication);
+    try {
+      var _ = requests.driver().call(NodeGrpc.getNodePublishVolumeMethod(), request);
+    } catch (CsiFailure failed) {
+      if (first && failed.isFinal() && succeeds(() -> services.records().delete(publication))) {
+        possiblePublications.remove(publication);
+      }
+      throw failed;
+    }
+    confirmedPublications.add(publication);
+  }
+
+  private interface Deletion {
+    void run() throws IOException;
+  }
+
+  /** If a driver has left something behind despite its error, it is asked to remove that later. */
+  private static boolean succeeds(Deletion deletion) {
+    try {
+      deletion.run();
+      return true;
+    } catch (IOException left) {
+      return false;
+    }
+  }
+
+  private void applyFsGroup(Requests requests) throws CsiFailure, IOException {
+    var volume = requests.volume();
+    var ownership = Ownership.of(volume.pod());
+    if (ownership.group().isPresent() && requests.settings().allowsFsGroup(volume)
+        && !requests.driver().has(RPC.Type.VOLUME_MOUNT_GROUP)) {
+      ownership.shareAsAsked(volume.pod(), services.layout().target(volume.publication()));
+    }
+  }
+
+  /** Needs no driver for a volume that was never published, and never needs the API. */
+  void unpublish(Publication publication) throws CsiFailure, IOException {
+    confirmedPublications.remove(publication);
+    if (possiblePublications.contains(publication)) {
+      try (var driver = services.drivers().connect(id.driver(), migrated)) {
+        var _ = driver.call(NodeGrpc.getNodeUnpublishVolumeMethod(), NodeUnpublishVolumeRequest.newBuilder()
+            .setVolumeId(id.handle()).setTargetPath(services.layout().targetForDriver(publication)).build());
+      }
+      services.records().delete(publication);
+      possiblePublications.remove(publication);
+    }
+  }
+
+  /** For a volume that is no longer published. */
+  void unstage() throws CsiFailure, IOException {
+    confirmedStagings.clear();
+    for (var staging : List.copyOf(possibleStagings)) {
+      try (var driver = services.drivers().connect(id.driver(), migrated)) {
+        if (driver.has(RPC.Type.STAGE_UNSTAGE_VOLUME)) {
+          var _ = driver.call(NodeGrpc.getNodeUnstageVolumeMethod(), NodeUnstageVolumeRequest.newBuilder()
+              .setVolumeId(id.handle()).setStagingTargetPath(services.layout().target(staging).toString()).build());
+        }
+      }
+      services.records().delete(staging);
+      possibleStagings.remove(staging);
+    }
+  }
+}

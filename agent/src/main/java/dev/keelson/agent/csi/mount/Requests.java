@@ -1,0 +1,98 @@
+package dev.keelson.agent.csi.mount;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.agent.csi.CsiFailure;
+import dev.keelson.agent.csi.DriverClient;
+import dev.keelson.agent.csi.proto.CapacityRange;
+import dev.keelson.agent.csi.proto.NodeExpandVolumeRequest;
+import dev.keelson.agent.csi.proto.NodePublishVolumeRequest;
+import dev.keelson.agent.csi.proto.NodeServiceCapability.RPC;
+import dev.keelson.agent.csi.proto.NodeStageVolumeRequest;
+import dev.keelson.agent.csi.proto.VolumeCapability;
+import dev.keelson.agent.csi.proto.VolumeCapability.AccessMode.Mode;
+import dev.keelson.agent.volume.files.Ownership;
+import dev.keelson.orchestrator.object.Metadata;
+import java.io.IOException;
+import java.util.Map;
+
+/** Builds the requests that set up a pod's volume, according to the driver's capabilities and its CSIDriver. */
+record Requests(Services services, PodVolume volume, DriverSettings settings, DriverClient driver) {
+  private static final String PREFIX = "csi.storage.k8s.io/";
+
+  boolean isStaged() throws CsiFailure {
+    return !volume.ephemeral() && driver.has(RPC.Type.STAGE_UNSTAGE_VOLUME);
+  }
+
+  /** Kubelet names the directory for a block device also if the driver does not stage it. */
+  String stagingPath() throws CsiFailure {
+    return isStaged() || volume.block() ? services.layout().target(volume.publication().staging()).toString() : "";
+  }
+
+  NodeStageVolumeRequest stage(Map<String, String> publishContext) throws CsiFailure, InterruptedException {
+    return NodeStageVolumeRequest.newBuilder().setVolumeId(volume.volume().handle())
+        .putAllPublishContext(publishContext).setStagingTargetPath(stagingPath()).setVolumeCapability(capability())
+        .putAllSecrets(services.cluster().secret(volume, "nodeStageSecretRef")).putAllVolumeContext(attributes())
+        .build();
+  }
+
+  NodePublishVolumeRequest publish(Map<String, String> publishContext)
+      throws CsiFailure, IOException, InterruptedException {
+    var context = attributes();
+    var secrets = services.cluster().secret(volume, "nodePublishSecretRef");
+    var pod = volume.pod();
+    if (settings.wantsPodInfo()) {
+      context.put(PREFIX + "pod.name", Metadata.name(pod));
+      context.put(PREFIX + "pod.namespace", Metadata.namespace(pod));
+      context.put(PREFIX + "pod.uid", Metadata.uid(pod));
+      context.put(PREFIX + "serviceAccount.name", pod.at("/spec/serviceAccountName").asText(""));
+      context.put(PREFIX + "ephemeral", Boolean.toString(volume.ephemeral()));
+    }
+    if (!settings.tokenRequests().isEmpty()) {
+      var tokens = JsonNodeFactory.instance.objectNode();
+      settings.tokenRequests()
+          .forEach(request -> tokens.set(request.path("audience").asText(""), services.host().token(pod, request)));
+      (settings.wantsTokensInSecrets() ? secrets : context).put(PREFIX + "serviceAccount.tokens", tokens.toString());
+    }
+    return NodePublishVolumeRequest.newBuilder().setVolumeId(volume.volume().handle())
+        .putAllPublishContext(publishContext).setStagingTargetPath(stagingPath())
+        .setTargetPath(services.layout().targetForDriver(volume.publication())).setVolumeCapability(capability())
+        .setReadonly(volume.readOnly()).putAllSecrets(secrets).putAllVolumeContext(context).build();
+  }
+
+  NodeExpandVolumeRequest expand(long bytes) throws CsiFailure, IOException, InterruptedException {
+    return NodeExpandVolumeRequest.newBuilder().setVolumeId(volume.volume().handle())
+        .setVolumePath(services.layout().targetForDriver(volume.publication())).setStagingTargetPath(stagingPath())
+        .setCapacityRange(CapacityRange.newBuilder().setRequiredBytes(bytes)).setVolumeCapability(capability())
+        .putAllSecrets(services.cluster().secret(volume, "nodeExpandSecretRef")).build();
+  }
+
+  private Map<String, String> attributes() {
+    return Cluster.strings(volume.volume().source().path("volumeAttributes"));
+  }
+
+  private VolumeCapability capability() throws CsiFailure {
+    var capability = VolumeCapability.newBuilder();
+    capability.getAccessModeBuilder().setMode(mode());
+    if (volume.block()) {
+      return capability.setBlock(VolumeCapability.BlockVolume.getDefaultInstance()).build();
+    }
+    var mount = VolumeCapability.MountVolume.newBuilder().setFsType(volume.fsType());
+    volume.volume().spec().path("mountOptions").forEach(option -> mount.addMountFlags(option.asText()));
+    var group = Ownership.of(volume.pod()).group();
+    if (group.isPresent() && driver.has(RPC.Type.VOLUME_MOUNT_GROUP)) {
+      mount.setVolumeMountGroup(Integer.toString(group.getAsInt()));
+    }
+    return capability.setMount(mount).build();
+  }
+
+  /** As in kubelet, the first access mode of the volume decides. */
+  private Mode mode() throws CsiFailure {
+    boolean precise = driver.has(RPC.Type.SINGLE_NODE_MULTI_WRITER);
+    return switch (volume.accessModes().stream().findFirst().orElse("")) {
+      case "ReadOnlyMany" -> Mode.MULTI_NODE_READER_ONLY;
+      case "ReadWriteMany" -> Mode.MULTI_NODE_MULTI_WRITER;
+      case "ReadWriteOncePod" -> precise ? Mode.SINGLE_NODE_SINGLE_WRITER : Mode.SINGLE_NODE_WRITER;
+      default -> precise ? Mode.SINGLE_NODE_MULTI_WRITER : Mode.SINGLE_NODE_WRITER;
+    };
+  }
+}

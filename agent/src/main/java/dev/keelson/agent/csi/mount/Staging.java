@@ -1,0 +1,12 @@
+package dev.keelson.agent.csi.mount;
+
+/**
+ * The place of a volume on the node: all that is needed to unstage it.
+ *
+ * @param device the name of the PersistentVolume if it is a raw block device; otherwise empty
+ */
+record Staging(VolumeId volume, String device) {
+  boolean block() {
+    return !device.isEmpty();
+  }
+}

@@ -1,0 +1,70 @@
+package dev.keelson.agent.csi.mount;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Supplier;
+
+/**
+ * Runs queries for the usage of volumes, which may block: only for scrapes, once a minute at most, and one at a time
+ * for each volume. Any thread.
+ *
+ * @param <K> identifies a volume
+ */
+public final class StatisticsCache<K> {
+  /** Kubelet's period for volume statistics. */
+  private static final Duration PERIOD = Duration.ofMinutes(1);
+
+  /** How long a scrape waits for the queries that it has started. Later results are for the next scrape. */
+  private static final Duration WAIT = Duration.ofSeconds(1);
+
+  private final InstantSource clock;
+  private final ThreadFactory threads;
+  private final Map<K, VolumeStats> results = new ConcurrentHashMap<>();
+
+  /** {@link Instant#MAX} while a query runs. */
+  private final Map<K, Instant> due = new ConcurrentHashMap<>();
+
+  public StatisticsCache(InstantSource clock, ThreadFactory threads) {
+    this.clock = clock;
+    this.threads = threads;
+  }
+
+  /** The latest results of these queries; all others are forgotten. */
+  public Map<K, VolumeStats> of(Map<K, Supplier<Optional<VolumeStats>>> queries) {
+    var end = clock.instant().plus(WAIT);
+    try {
+      for (var query : start(queries)) {
+        var _ = query.join(Duration.between(clock.instant(), end));
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+    return new HashMap<>(results);
+  }
+
+  private synchronized List<Thread> start(Map<K, Supplier<Optional<VolumeStats>>> queries) {
+    results.keySet().retainAll(queries.keySet());
+    due.keySet().retainAll(queries.keySet());
+    var now = clock.instant();
+    var stale = queries.entrySet().stream().filter(each -> !due.getOrDefault(each.getKey(), now).isAfter(now)).toList();
+    stale.forEach(each -> due.put(each.getKey(), Instant.MAX));
+    var started = stale.stream().map(each -> threads.newThread(() -> run(each.getKey(), each.getValue()))).toList();
+    started.forEach(Thread::start);
+    return started;
+  }
+
+  private void run(K volume, Supplier<Optional<VolumeStats>> query) {
+    try {
+      query.get().ifPresentOrElse(stats -> results.put(volume, stats), () -> results.remove(volume));
+    } finally {
+      due.put(volume, clock.instant().plus(PERIOD));
+    }
+  }
+}

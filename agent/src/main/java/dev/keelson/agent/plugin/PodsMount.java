@@ -1,0 +1,126 @@
+package dev.keelson.agent.plugin;
+
+import dev.keelson.agent.linux.Linux;
+import dev.keelson.agent.linux.Mount;
+import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.agent.linux.baseline.Baseline;
+import dev.keelson.gotext.Causes;
+import dev.keelson.gotext.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Shows the agent's pod directories at kubelet's path, by a shared bind mount: a mount below either path appears below
+ * both. It outlives the agent. A link would not do, because it leads nowhere in a driver's container.
+ *
+ * @param changes a file that a reboot deletes. It has a line for the bind mount and for each mount that was made
+ *     shared, so that only the agent's own changes are undone.
+ */
+public record PodsMount(Linux linux, PluginDirectories directories, Path changes) {
+  private static final Logger LOG = LoggerFactory.getLogger(PodsMount.class);
+  private static final String BOUND = "bound";
+
+  /** Only logs a failure, because only pods with CSI volumes need the mount. */
+  public void create(Path agentPods) {
+    try {
+      var source = Files.createDirectories(agentPods).toRealPath();
+      if (isEarlierLink()) {
+        Files.delete(directories.pods());
+      }
+      if (!shows(source)) {
+        unbind(); // of another data directory
+        if (isTaken(directories.pods(), source) || hasVisibleMount()) {
+          throw new IOException("it belongs to another program, such as kubelet or k3s; if that is no longer used,"
+              + " move the directory away and restart the agent");
+        }
+        var target = Files.createDirectories(directories.pods());
+        share(source); // first, because a bind mount of a private mount is not its peer
+        note(BOUND);
+        linux.bindTree(source, target);
+      }
+      share(source);
+      share(directories.kubelet().toRealPath());
+    } catch (IOException failed) {
+      LOG.warn("Failed to mount the pods' directories at {}, so CSI volumes do not work on this node: {}",
+          directories.pods(), Causes.of(failed));
+    }
+  }
+
+  /** Whether kubelet's path has files of another program, or is its link. */
+  public static boolean isTaken(Path kubeletPods, Path agentPods) throws IOException {
+    if (!Files.exists(kubeletPods) || (Files.exists(agentPods) && Files.isSameFile(kubeletPods, agentPods))) {
+      return false;
+    }
+    return !Files.isDirectory(kubeletPods, LinkOption.NOFOLLOW_LINKS) || !OwnedFiles.entries(kubeletPods).isEmpty();
+  }
+
+  /** Undoes {@link #create}, except that the empty directory stays. */
+  public void remove() throws IOException {
+    if (isEarlierLink()) {
+      Files.delete(directories.pods());
+    }
+    unbind();
+    var files = new OwnedFiles(linux);
+    for (var line : noted()) {
+      if (line.equals("/") || (line.startsWith("/") && files.isMountPoint(Path.of(line)))) {
+        linux.setShared(Path.of(line), false);
+      }
+    }
+    Files.deleteIfExists(changes);
+  }
+
+  private boolean shows(Path source) throws IOException {
+    return Files.exists(directories.pods()) && Files.isSameFile(directories.pods(), source);
+  }
+
+  /** A node of a local cluster covers /var/lib, but its mount table still lists the mount of the machine's agent. */
+  private boolean hasVisibleMount() throws IOException {
+    var pods = OwnedFiles.located(directories.pods());
+    return linux.mounts().stream().map(Mount::target).filter(pods::startsWith).reduce((_, later) -> later)
+        .filter(pods::equals).isPresent();
+  }
+
+  private void unbind() throws IOException {
+    if (noted().contains(BOUND) && new OwnedFiles(linux).isMountPoint(directories.pods())) {
+      linux.unmountTree(OwnedFiles.located(directories.pods()));
+    }
+  }
+
+  /** systemd shares all mounts, other init systems do not. A bind mount onto itself would hide the pods' mounts. */
+  private void share(Path directory) throws IOException {
+    var holder = linux.mounts().stream().filter(mount -> directory.startsWith(mount.target()))
+        .reduce((earlier, later) -> later.target().startsWith(earlier.target()) ? later : earlier)
+        .filter(mount -> !mount.shared()).map(Mount::target);
+    if (holder.isPresent()) {
+      note(holder.get().toString());
+      linux.setShared(holder.get(), true);
+      LOG.info("Made the mount {} shared, so that storage drivers can mount volumes in {}", holder.get(), directory);
+    }
+  }
+
+  /** Earlier releases linked to their data directory, which may have been deleted since. */
+  private boolean isEarlierLink() throws IOException {
+    if (!Files.isSymbolicLink(directories.pods())) {
+      return false;
+    }
+    var target = Files.readSymbolicLink(directories.pods());
+    return target.isAbsolute() && target.endsWith("pods")
+        && (Files.exists(target.resolveSibling(Baseline.FILE)) || Files.notExists(target));
+  }
+
+  private List<String> noted() throws IOException {
+    return TextFile.textIfExists(changes).lines().toList();
+  }
+
+  private void note(String line) throws IOException {
+    if (!noted().contains(line)) {
+      Files.writeString(changes, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+  }
+}
