@@ -15,6 +15,8 @@ public record FileStatus(int mode, int group, int links, long inode, long bytes,
   private static final int AT_SYMLINK_NOFOLLOW = 0x100;
   private static final int AT_NO_AUTOMOUNT = 0x800;
   static final int AT_EMPTY_PATH = 0x1000;
+  /** Otherwise the status of a mount point of NFS or FUSE comes from its server, which may not respond. */
+  private static final int AT_STATX_DONT_SYNC = 0x4000;
   private static final int STATX_BASIC_STATS = 0x7ff;
   private static final int STATX_MNT_ID = 0x1000;
 
@@ -39,8 +41,8 @@ public record FileStatus(int mode, int group, int links, long inode, long bytes,
   /** Of a name in an open directory, or of the open file itself if the name is empty. Empty if there is none. */
   static Optional<FileStatus> read(int descriptor, RawPath name) throws LinuxFailure {
     var answer = new byte[STRUCT_BYTES];
-    if (Calls.LIBC.statx(descriptor, name.terminated(), AT_SYMLINK_NOFOLLOW | AT_NO_AUTOMOUNT | AT_EMPTY_PATH,
-        STATX_BASIC_STATS | STATX_MNT_ID, answer) < 0) {
+    int flags = AT_SYMLINK_NOFOLLOW | AT_NO_AUTOMOUNT | AT_EMPTY_PATH | AT_STATX_DONT_SYNC;
+    if (Calls.LIBC.statx(descriptor, name.terminated(), flags, STATX_BASIC_STATS | STATX_MNT_ID, answer) < 0) {
       int errno = Calls.errno();
       if (errno == Calls.ENOENT) {
         return Optional.empty();

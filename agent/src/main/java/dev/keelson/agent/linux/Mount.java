@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
  * @param target where
  * @param type of the file system, such as {@code tmpfs}
  * @param options of the file system, separated by commas
+ * @param shared whether mounts and unmounts below it propagate to its copies
  */
-public record Mount(Path root, Path target, String type, String options) {
+public record Mount(Path root, Path target, String type, String options, boolean shared) {
   /** Where a line of {@code mountinfo} has what (proc_pid_mountinfo(5)). */
   private static final int ROOT = 3;
 
@@ -32,6 +33,17 @@ public record Mount(Path root, Path target, String type, String options) {
 
   /** Blanks, tabs, line feeds and backslashes are written as three octal digits; all other bytes as they are. */
   private static final Pattern ESCAPE = Pattern.compile("\\\\([0-3][0-7]{2})");
+
+  private static final Pattern REMOTE = Pattern.compile("nfs4?|cifs|smb3|ceph|lustre|9p|fuse.*");
+
+  public Mount(Path root, Path target, String type, String options) {
+    this(root, target, type, options, false);
+  }
+
+  /** Whether a server or a process provides the files. If that does not respond, any access may block for ever. */
+  public boolean isRemote() {
+    return REMOTE.matcher(type).matches();
+  }
 
   /** Reads a {@code mountinfo} file. Pods choose some of the names in it, so it need not be text in any encoding. */
   public static List<Mount> table(Path mountinfo) throws IOException {
@@ -62,7 +74,8 @@ public record Mount(Path root, Path target, String type, String options) {
     var words = List.of(line.split(" "));
     int separator = words.indexOf("-");
     return separator < OPTIONAL || separator + 1 >= words.size() ? Optional.empty() : Optional.of(
-        new Mount(path(words.get(ROOT)), path(words.get(TARGET)), words.get(separator + 1), words.getLast()));
+        new Mount(path(words.get(ROOT)), path(words.get(TARGET)), words.get(separator + 1), words.getLast(),
+            words.get(OPTIONAL).startsWith("shared:")));
   }
 
   private static Path path(String written) {

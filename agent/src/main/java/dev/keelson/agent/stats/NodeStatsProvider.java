@@ -100,7 +100,8 @@ public final class NodeStatsProvider implements StatsProvider {
   @Override
   public String summary() {
     return page((now, readings) -> {
-      var written = disk.written(readings.stream().map(PodStats::pod).toList());
+      var objects = readings.stream().map(PodStats::pod).toList();
+      var written = disk.written(objects);
       var writtenByUid = new HashMap<String, PodDiskUsage>();
       for (int i = 0; i < written.size(); i++) {
         writtenByUid.put(readings.get(i).uid(), written.get(i));
@@ -108,7 +109,8 @@ public final class NodeStatsProvider implements StatsProvider {
       var node = new NodeStats(about.name(), about.startedAt(), cgroups.nodeUsage().orElse(NOTHING),
           NetworkStats.of(about.proc(), ProcessHandle.current().pid()), gauge.swap());
       rates.forgetOld(now);
-      return new SummaryPage(rates, now, gauge.read()).write(node, readings, writtenByUid);
+      return new SummaryPage(rates, now, gauge.read())
+          .write(node, readings, writtenByUid, disk.volumes().measured(objects));
     });
   }
 }

@@ -7,6 +7,7 @@ import dev.keelson.agent.cgroup.Usage;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.node.machine.Capacity;
 import dev.keelson.agent.node.machine.Resource;
+import dev.keelson.agent.volume.MeasuredVolume;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Instant;
 import java.util.List;
@@ -26,8 +27,9 @@ final class SummaryPage {
     this.capacities = Map.copyOf(capacities);
   }
 
-  /** The page, with what each pod has written, by its uid. */
-  String write(NodeStats node, List<PodStats> pods, Map<String, PodDiskUsage> writtenByUid) {
+  /** The page, with what each pod has written and with its volumes, by its uid. */
+  String write(NodeStats node, List<PodStats> pods, Map<String, PodDiskUsage> writtenByUid,
+      Map<String, List<MeasuredVolume>> volumesByUid) {
     var page = JsonNodeFactory.instance.objectNode();
     var about = page.putObject("node").put("nodeName", node.name()).put("startTime", Times.seconds(node.startedAt()));
     about.set("cpu", cpu(CpuRates.NODE, node.usage(), node.startedAt()));
@@ -41,8 +43,24 @@ final class SummaryPage {
     var processes = capacity(Resource.PROCESSES);
     about.putObject("rlimit").put("time", time).put("maxpid", processes.capacity()).put("curproc", processes.used());
     var list = page.putArray("pods");
-    pods.forEach(pod -> list.add(pod(pod, writtenByUid.getOrDefault(pod.uid(), PodDiskUsage.NOTHING))));
+    for (var pod : pods) {
+      var entry = pod(pod, writtenByUid.getOrDefault(pod.uid(), PodDiskUsage.NOTHING));
+      volumesByUid.getOrDefault(pod.uid(), List.of())
+          .forEach(volume -> entry.withArrayProperty("volume").add(volume(pod, volume)));
+      list.add(entry);
+    }
     return page.toString();
+  }
+
+  private static ObjectNode volume(PodStats pod, MeasuredVolume volume) {
+    var about = JsonNodeFactory.instance.objectNode().put("time", Times.seconds(volume.stats().time()));
+    volume.stats().bytes().ifPresent(bytes -> about.put("availableBytes", bytes.available())
+        .put("capacityBytes", bytes.total()).put("usedBytes", bytes.used()));
+    volume.stats().inodes().ifPresent(inodes -> about.put("inodesFree", inodes.available())
+        .put("inodes", inodes.total()).put("inodesUsed", inodes.used()));
+    about.put("name", volume.name());
+    volume.claim().ifPresent(claim -> about.putObject("pvcRef").put("name", claim).put("namespace", pod.namespace()));
+    return about;
   }
 
   private Capacity capacity(Resource resource) {

@@ -33,10 +33,8 @@ record ClaimGroups(Path pods, EventRecorder events) {
       }
       return;
     }
-    // A volume may have millions of files, so a pod can ask that its top directory stands for all of them.
-    var policy = pod.path("spec").path("securityContext").path("fsGroupChangePolicy").asText("");
-    if (!readOnly && !(policy.equals("OnRootMismatch") && ownership.isShared(data.toRealPath(), false))) {
-      ownership.share(data, false);
+    if (!readOnly) {
+      ownership.shareAsAsked(pod, data);
     }
   }
 

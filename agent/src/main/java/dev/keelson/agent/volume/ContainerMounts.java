@@ -105,8 +105,7 @@ final class ContainerMounts {
     var place = Path.of(outer.get().point().hostPath());
     var path = outer.get().target().relativize(inner.target());
     var source = Path.of(inner.point().hostPath());
-    // The container runtime creates a hostPath that does not exist as a directory.
-    boolean isDirectory = inner.point().image().isPresent() || Files.isDirectory(source) || !Files.exists(source);
+    boolean isDirectory = inner.point().image().isPresent() || subPaths.isMountedAsDirectory(source);
     if (outer.get().whole()) {
       VersionedFiles.makeMountPoint(place, path, isDirectory);
     } else if (Files.isDirectory(place) && !Files.exists(place.resolve(path))) {

@@ -13,6 +13,8 @@ final class HostPath implements VolumeKind {
   static final String DIRECTORY = "Directory";
   static final String DIRECTORY_OR_CREATE = "DirectoryOrCreate";
 
+  static final String BLOCK = "BlockDevice";
+
   private static final int FILE_MODE = 0644;
 
   // Of st_mode (inode(7)).
@@ -51,7 +53,7 @@ final class HostPath implements VolumeKind {
       case "File" -> demand(Files.isRegularFile(path), path, "a file");
       case "Socket" -> demand(isOf(path, SOCKET), path, "a socket file");
       case "CharDevice" -> demand(isOf(path, CHARACTER_DEVICE), path, "a character device");
-      case "BlockDevice" -> demand(isOf(path, BLOCK_DEVICE), path, "a block device");
+      case BLOCK -> demand(isOf(path, BLOCK_DEVICE), path, "a block device");
       default -> throw new ConfigFailure(type + " is an invalid volume type");
     }
   }

@@ -14,6 +14,16 @@ record PodDirectory(Path directory) {
     return directory.resolve("volumes").resolve("kubernetes.io~" + kind).resolve(name);
   }
 
+  /** Has a link for each volume of a CSI driver. */
+  Path driverLinks() {
+    return directory.resolve("plugins").resolve("kubernetes.io~csi");
+  }
+
+  /** Has a link for each claim of an NFS volume. */
+  Path nfsLinks() {
+    return directory.resolve("plugins").resolve("kubernetes.io~nfs");
+  }
+
   Path parts() {
     return directory.resolve("volume-subpaths");
   }

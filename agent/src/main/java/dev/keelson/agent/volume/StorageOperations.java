@@ -1,6 +1,7 @@
 package dev.keelson.agent.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.csi.CsiDrivers;
 import dev.keelson.agent.metrics.Counts;
 import dev.keelson.agent.metrics.Timer;
 import dev.keelson.serving.metrics.Family;
@@ -12,6 +13,7 @@ import java.util.Optional;
 /** Counts and times the setup of volumes. Any thread. */
 final class StorageOperations {
   static final String CLAIMS = "kubernetes.io/" + Claim.KIND;
+  static final String NFS = "kubernetes.io/" + Nfs.KIND;
 
   private static final String MOUNT = "volume_mount";
 
@@ -23,8 +25,7 @@ final class StorageOperations {
       "persistentVolumeClaim", CLAIMS, "ephemeral", CLAIMS);
 
   private final Timer durations = new Timer("storage_operation_duration_seconds", "Duration of setting up a volume.",
-      List.of(0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 15.0, 25.0, 50.0, 120.0, 300.0, 600.0),
-      "operation_name", "volume_plugin", "status");
+      CsiDrivers.BUCKETS, "operation_name", "volume_plugin", "status");
   private final Counts errors = new Counts("storage_operation_errors_total", "Failed attempts to set up a volume.",
       "operation_name", "volume_plugin");
 
@@ -32,11 +33,17 @@ final class StorageOperations {
     return PLUGINS.entrySet().stream().filter(each -> volume.has(each.getKey())).map(Map.Entry::getValue).findAny();
   }
 
-  void mounted(JsonNode volume, boolean succeeded, Duration took) {
-    plugin(volume).ifPresent(plugin -> {
-      durations.of(MOUNT, plugin, succeeded ? "success" : "fail-unknown").add(took);
-      errors.of(MOUNT, plugin).add(succeeded ? 0 : 1);
-    });
+  void mounted(Optional<String> plugin, boolean succeeded, Duration took) {
+    plugin.ifPresent(name -> finished(MOUNT, name, succeeded, took));
+  }
+
+  static String ofDriver(String driver) {
+    return "kubernetes.io/csi:" + driver;
+  }
+
+  void finished(String operation, String plugin, boolean succeeded, Duration took) {
+    durations.of(operation, plugin, succeeded ? "success" : "fail-unknown").add(took);
+    errors.of(operation, plugin).add(succeeded ? 0 : 1);
   }
 
   List<Family> families() {

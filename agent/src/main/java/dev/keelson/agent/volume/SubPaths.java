@@ -8,10 +8,13 @@ import dev.keelson.agent.linux.RawPath;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
+import dev.keelson.agent.volume.files.RemoteCalls;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import org.slf4j.Logger;
@@ -33,6 +36,7 @@ final class SubPaths {
 
   private final Linux linux;
   private final Mounting mounting;
+  private final RemoteCalls remote = new RemoteCalls(Duration.ofSeconds(30));
 
   SubPaths(Linux linux) {
     this.linux = linux;
@@ -54,15 +58,14 @@ final class SubPaths {
   void show(Path volume, Path part, boolean making, Path target) throws ConfigFailure, IOException {
     mounting.clear(target);
     Files.deleteIfExists(target);
-    try (var opened = making ? openOrMake(volume, part) : linux.openBelow(volume, part)) {
-      var _ = opened.path().toRealPath(); // fails if links lead deeper than PATH_MAX; see detachOverlong
-      if (Files.isDirectory(opened.path())) {
+    try (var source = access(volume, () -> open(volume, part, making))) {
+      if (source.isDirectory()) {
         Permissions.makeDirectory(target, Permissions.PUBLIC_DIRECTORY);
       } else {
         Files.createDirectories(target.getParent());
         Files.createFile(target);
       }
-      linux.bind(opened.path(), target);
+      linux.bind(source.file().path(), target);
     } catch (NoSuchFileException missing) {
       throw new ConfigFailure("subPath " + part + " does not exist in the volume");
     } catch (LinuxFailure failure) {
@@ -71,6 +74,33 @@ final class SubPaths {
       }
       throw failure;
     }
+  }
+
+  private record Source(Opened file, boolean isDirectory) implements Closeable {
+    @Override
+    public void close() throws IOException {
+      file.close();
+    }
+  }
+
+  private Source open(Path volume, Path part, boolean making) throws IOException {
+    var opened = making ? openOrMake(volume, part) : linux.openBelow(volume, part);
+    try {
+      var _ = opened.path().toRealPath(); // fails if links lead deeper than PATH_MAX; see detachOverlong
+      return new Source(opened, Files.isDirectory(opened.path()));
+    } catch (IOException | RuntimeException failed) {
+      opened.close();
+      throw failed;
+    }
+  }
+
+  /** Whether the container runtime mounts a directory for this path. It creates one that does not exist. */
+  boolean isMountedAsDirectory(Path source) throws IOException {
+    return access(source, () -> Files.isDirectory(source) || !Files.exists(source));
+  }
+
+  private <T> T access(Path volume, RemoteCalls.Call<T> call) throws IOException {
+    return mounting.isRemote(volume) ? remote.call(volume, call) : call.run();
   }
 
   /**

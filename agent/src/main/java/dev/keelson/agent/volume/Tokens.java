@@ -38,20 +38,31 @@ final class Tokens {
 
   /** The token that an item {@code serviceAccountToken} of a volume asks for. */
   String token(ObjectNode pod, JsonNode source) {
+    return current(pod, source).text();
+  }
+
+  /** The same with its expiry, as in the status of a TokenRequest. */
+  JsonNode status(ObjectNode pod, JsonNode source) {
+    var token = current(pod, source);
+    return JsonNodeFactory.instance.objectNode()
+        .put("token", token.text()).put("expirationTimestamp", Times.seconds(token.end()));
+  }
+
+  private Token current(ObjectNode pod, JsonNode source) {
     var desired = new Desired(Metadata.uid(pod), source.path("audience").asText(""),
         source.path("expirationSeconds").asLong(SECONDS_USUAL));
     var known = tokens.get(desired);
     var now = clock.instant();
     if (known != null && now.isBefore(known.renewal())) {
-      return known.text();
+      return known;
     }
     try {
       var fresh = request(pod, desired, now);
       tokens.put(desired, fresh);
-      return fresh.text();
+      return fresh;
     } catch (Refusal | Unreachable failed) {
       if (known != null && now.isBefore(known.end())) {
-        return known.text();
+        return known;
       }
       throw failed;
     }

@@ -7,13 +7,13 @@ import java.util.Set;
 /** Explains why some kinds of volumes are not supported. */
 final class Unsupported {
   private static final String REMEDY =
-      "; use a persistentVolumeClaim with the built-in storage class, a hostPath or an emptyDir";
+      "; use a persistentVolumeClaim of the built-in storage class or of a CSI driver, a hostPath or an emptyDir";
 
-  private static final Set<String> OF_CLOUDS = Set.of("awsElasticBlockStore", "azureDisk", "azureFile", "cinder",
-      "gcePersistentDisk", "photonPersistentDisk", "portworxVolume", "scaleIO", "storageos", "vsphereVolume");
+  private static final Set<String> OF_CLOUDS = Set.of("awsElasticBlockStore", "cinder", "gcePersistentDisk",
+      "photonPersistentDisk", "portworxVolume", "scaleIO", "storageos", "vsphereVolume");
 
   private static final Set<String> OF_SERVERS =
-      Set.of("cephfs", "csi", "fc", "flexVolume", "flocker", "glusterfs", "iscsi", "nfs", "quobyte", "rbd");
+      Set.of("cephfs", "fc", "flexVolume", "flocker", "glusterfs", "iscsi", "quobyte", "rbd");
 
   private Unsupported() {}
 

@@ -26,6 +26,12 @@ final class UsedVolumes {
     return usedBy(pod, Stream.of(container)).stream().filter(volume -> !made.contains(volume)).toList();
   }
 
+  /** Whether an init or main container has the volume in this list: {@code volumeMounts} or {@code volumeDevices}. */
+  static boolean isIn(JsonNode pod, String list, JsonNode volume) {
+    return containers(pod, "initContainers", "containers").flatMap(container -> container.path(list).valueStream())
+        .anyMatch(use -> use.path("name").equals(volume.path("name")));
+  }
+
   private static Stream<JsonNode> containers(JsonNode pod, String... lists) {
     return Stream.of(lists).flatMap(list -> pod.path("spec").path(list).valueStream());
   }

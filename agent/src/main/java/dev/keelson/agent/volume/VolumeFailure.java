@@ -1,5 +1,6 @@
 package dev.keelson.agent.volume;
 
+import dev.keelson.agent.csi.CsiFailure;
 import java.nio.file.FileSystemException;
 
 /** A volume is not available, or not yet: the pod waits, and the message is shown in an event. */
@@ -9,8 +10,22 @@ public final class VolumeFailure extends Exception {
   /** A cause may quote a path of any length, and is written to events and to the pod's status. */
   private static final int CAUSE_CHARS_MAX = 800;
 
+  /** The reason with which a pod fails instead of waiting. */
+  public static final String OVER_LIMIT = "VolumeAttachmentLimitExceeded";
+
+  private final String reason;
+
   private VolumeFailure(String message) {
+    this("FailedMount", message);
+  }
+
+  private VolumeFailure(String reason, String message) {
     super(message);
+    this.reason = reason;
+  }
+
+  static VolumeFailure overLimit(String pod) {
+    return new VolumeFailure(OVER_LIMIT, "Node has reached its volume attachment limit, rejecting pod " + pod);
   }
 
   /** Of a volume of a pod, by its name there. */
@@ -25,9 +40,14 @@ public final class VolumeFailure extends Exception {
     return new VolumeFailure("MountVolume.SetUp failed for volume \"" + volume + "\" : " + why);
   }
 
+  /** Of the volumes of CSI drivers, whose messages are complete. */
+  static VolumeFailure of(CsiFailure cause) {
+    return new VolumeFailure(cause.text());
+  }
+
   /** The event's reason. */
   public String reason() {
-    return "FailedMount";
+    return reason;
   }
 
   /** The event's message; never null, other than a Throwable's. */

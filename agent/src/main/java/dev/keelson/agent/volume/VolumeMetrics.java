@@ -1,6 +1,7 @@
 package dev.keelson.agent.volume;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.csi.mount.VolumeStats;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.linux.Space;
 import dev.keelson.orchestrator.object.Metadata;
@@ -24,8 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The number of volumes, and the statistics of claims. Any thread.
  *
- * <p>The size that a claim requests is not enforced: it is full when its file system is. So capacity and free space are
- * those of the file system, and only the usage is the claim's own.
+ * <p>The size that a local claim requests is not enforced: it is full when its file system is. So capacity and free
+ * space are those of the file system, and only the usage is the claim's own. CSI drivers report all three.
  */
 public final class VolumeMetrics {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeMetrics.class);
@@ -46,27 +47,47 @@ public final class VolumeMetrics {
     for (var pod : pods) {
       boolean ended = List.of("Succeeded", "Failed").contains(pod.at("/status/phase").asText());
       for (var volume : UsedVolumes.all(pod)) {
-        StorageOperations.plugin(volume).ifPresent(plugin -> {
-          var place = volumes.prepared(pod, volume);
+        var name = volume.path("name").asText();
+        var ofDriver = volumes.csi().driver(Metadata.uid(pod), name).map(StorageOperations::ofDriver);
+        ofDriver.or(() -> volumes.plugin(pod, volume)).ifPresent(plugin -> {
+          var place = ofDriver.isPresent() ? Optional.<Path>empty() : volumes.prepared(pod, volume);
+          boolean present = place.isPresent() || volumes.csi().isMounted(Metadata.uid(pod), name);
           totals.merge(state(plugin, "desired_state_of_world"), ended ? 0.0 : 1.0, Double::sum);
-          totals.merge(state(plugin, "actual_state_of_world"), place.isEmpty() ? 0.0 : 1.0, Double::sum);
-          place.filter(_ -> plugin.equals(StorageOperations.CLAIMS)).ifPresent(data -> claims.put(
-              Map.of("namespace", Metadata.namespace(pod), "persistentvolumeclaim", Claim.name(pod, volume)), data));
+          totals.merge(state(plugin, "actual_state_of_world"), present ? 1.0 : 0.0, Double::sum);
+          place.filter(_ -> plugin.equals(StorageOperations.CLAIMS) && !UsedVolumes.isIn(pod, "volumeDevices", volume))
+              .ifPresent(data -> claims.put(labels(pod, Claim.name(pod, volume)), data));
         });
       }
     }
     var families = new ArrayList<>(volumes.operations().families());
     families.add(Family.labelled("volume_manager_total_volumes", Family.Kind.GAUGE,
         "Volumes that pods need, and that are set up.", () -> totals));
-    families.addAll(statistics(claims));
+    families.addAll(statistics(claims, reported(pods)));
+    families.add(volumes.drivers().metrics());
     return families;
+  }
+
+  private static Map<String, String> labels(ObjectNode pod, String claim) {
+    return Map.of("namespace", Metadata.namespace(pod), "persistentvolumeclaim", claim);
+  }
+
+  /** What drivers and NFS servers report about claims. */
+  private Map<Map<String, String>, VolumeStats> reported(Collection<ObjectNode> pods) {
+    var measured = volumes.measured(pods);
+    var reported = new HashMap<Map<String, String>, VolumeStats>();
+    for (var pod : pods) {
+      measured.getOrDefault(Metadata.uid(pod), List.of())
+          .forEach(volume -> volume.claim().ifPresent(claim -> reported.put(labels(pod, claim), volume.stats())));
+    }
+    return reported;
   }
 
   private static Map<String, String> state(String plugin, String state) {
     return Map.of("plugin_name", plugin, "state", state);
   }
 
-  private List<Family> statistics(Map<Map<String, String>, Path> claims) {
+  private List<Family> statistics(
+      Map<Map<String, String>, Path> claims, Map<Map<String, String>, VolumeStats> reported) {
     var counted = usage.of(Set.copyOf(claims.values()));
     var spaces = new HashMap<Map<String, String>, Space>();
     var footprints = new HashMap<Map<String, String>, Footprint>();
@@ -77,6 +98,12 @@ public final class VolumeMetrics {
       } catch (IOException failed) {
         LOG.debug("Failed to read the file system statistics of {}: {}", data, failed.toString());
       }
+    });
+    reported.forEach((labels, stats) -> {
+      var bytes = stats.bytes().orElse(VolumeStats.Amounts.UNKNOWN);
+      var inodes = stats.inodes().orElse(VolumeStats.Amounts.UNKNOWN);
+      spaces.put(labels, new Space(bytes.total(), bytes.available(), inodes.total(), inodes.available()));
+      footprints.put(labels, new Footprint(bytes.used(), inodes.used()));
     });
     return List.of(
         gauge("capacity_bytes", "Size of the claim's file system.", spaces, Space::bytes),

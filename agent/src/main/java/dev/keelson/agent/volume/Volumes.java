@@ -2,24 +2,25 @@ package dev.keelson.agent.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.csi.CsiDrivers;
+import dev.keelson.agent.csi.CsiFailure;
+import dev.keelson.agent.csi.mount.CsiVolumes;
+import dev.keelson.agent.csi.mount.VolumeStats;
 import dev.keelson.agent.linux.FileTree;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.linux.Space;
 import dev.keelson.agent.node.readiness.PartHealth;
+import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.pod.environment.EnvFile;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.event.EventRecorder;
-import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.status.Reason;
-import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.nio.file.AccessMode;
 import java.nio.file.Files;
@@ -28,22 +29,24 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The volumes of a node's pods. Any thread; operations for the same pod run one after another. */
 public final class Volumes implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Volumes.class);
+  /** How long a pod waits for CSI drivers before it gets an event; a little longer than one call may take. */
+  private static final Duration DRIVER_WAIT = Duration.ofSeconds(123);
+
+  /** The same for an ephemeral container, behind which the pod's other containers wait. */
+  private static final Duration ADDED_DRIVER_WAIT = Duration.ofSeconds(10);
 
   private final Path pods;
   private final Tokens tokens;
-  private final Map<String, VolumeKind> kinds;
+  private final VolumeKinds kinds;
+  private final VolumeRefresh refresh;
+  private final VolumeRemoval removal;
   private final KeyedLocks<String> busy = new KeyedLocks<>();
   private final Updates updates = new Updates(this::update, this::updateAll);
   private final Reporting reporting = new Reporting();
@@ -52,15 +55,15 @@ public final class Volumes implements AutoCloseable {
   private final Linux linux;
   private final Mounting mounting;
   private final SubPaths parts;
-
-  /** Uids of pods whose directories could not be removed yet. */
-  private final Set<String> leftBehind = ConcurrentHashMap.newKeySet();
+  private final CsiVolumes csi;
+  private final Nfs nfs;
+  private final NfsStatistics nfsStatistics;
 
   /** Uids of pods that had something here when the agent started. */
   private final List<String> found;
 
-  Volumes(Path pods, ApiClient client, String nodeName, long memoryBytes, InstantSource clock, Linux linux)
-      throws IOException {
+  Volumes(Path pods, ApiClient client, String nodeName, long memoryBytes, InstantSource clock, Linux linux,
+      PluginDirectories plugins) throws IOException {
     this.pods = pods;
     try (var directories = Files.list(pods)) {
       this.found = directories.map(directory -> directory.getFileName().toString()).toList();
@@ -69,30 +72,33 @@ public final class Volumes implements AutoCloseable {
     this.linux = linux;
     this.mounting = new Mounting(linux);
     this.parts = new SubPaths(linux);
+    this.nfs = new Nfs(mounting);
+    this.nfsStatistics = new NfsStatistics(pods, nfs, linux, clock);
     this.tokens = new Tokens(client, clock);
-    this.kinds = kinds(new ReferencedObjects(client), nodeName, memoryBytes, clock);
+    var objects = new ReferencedObjects(client);
+    this.csi = new CsiVolumes(pods, plugins, client, objects, nodeName,
+        new DriverHost(tokens, reporting, operations, this::released), clock);
+    var ofDrivers = new DriverVolume(csi);
+    this.kinds = new VolumeKinds(new Projection(objects, tokens, new NodeResources(objects, nodeName)), mounting,
+        memoryBytes, clock, nfs, ofDrivers,
+        new Claim(objects, nodeName, new ClaimGroups(pods, reporting), ofDrivers, nfs));
+    this.refresh = new VolumeRefresh(kinds, reporting);
+    this.removal = new VolumeRemoval(pods, busy, parts, mounting, csi);
   }
 
-  private Map<String, VolumeKind> kinds(
-      ReferencedObjects objects, String nodeName, long memoryBytes, InstantSource clock) {
-    var projection = new Projection(objects, tokens, new NodeResources(objects, nodeName));
-    var kinds = new LinkedHashMap<String, VolumeKind>();
-    kinds.put("emptyDir", new EmptyDir(mounting, memoryBytes));
-    kinds.put("hostPath", new HostPath());
-    kinds.put("configMap", new WrittenFiles("configmap", projection, mounting, clock));
-    kinds.put("secret", new WrittenFiles("secret", projection, mounting, clock));
-    kinds.put("downwardAPI", new WrittenFiles("downward-api", projection, mounting, clock));
-    kinds.put("projected", new WrittenFiles("projected", projection, mounting, clock));
-    kinds.put("image", new ImageVolume());
-    var claim = new Claim(objects, nodeName, new ClaimGroups(pods, reporting));
-    kinds.put("persistentVolumeClaim", claim);
-    kinds.put("ephemeral", claim);
-    return kinds;
+  /** The drivers have unpublished all volumes of the pod. */
+  private void released(String podUid) {
+    removal.retry(podUid);
   }
 
   /** Sets who is notified of problems with running pods, and of those that affect all pods. */
   public void reportTo(EventRecorder events, PartHealth health) {
     reporting.to(events, health);
+  }
+
+  /** For the registry of plugins. */
+  public CsiDrivers drivers() {
+    return csi.drivers();
   }
 
   /** The periodic round. It passes over a pod that is busy, which may last long if the pod has many files. */
@@ -103,17 +109,7 @@ public final class Volumes implements AutoCloseable {
         updateAndUnlock(pod);
       }
     }
-    for (var uid : leftBehind) {
-      if (busy.tryLock(uid)) {
-        try {
-          if (leftBehind.contains(uid)) {
-            delete(uid);
-          }
-        } finally {
-          busy.unlock(uid);
-        }
-      }
-    }
+    removal.retryAll();
   }
 
   /** Every pod needs a directory, and a mount table that the agent and the OCI runtime can read. */
@@ -134,11 +130,12 @@ public final class Volumes implements AutoCloseable {
    * @param memoryBytes what the node has for pods
    */
   public static Volumes open(Path podsDirectory, ApiClient client, String nodeName, long memoryBytes,
-      InstantSource clock) throws IOException {
+      InstantSource clock, PluginDirectories plugins) throws IOException {
     // The kernel names mounts by their real paths.
     var pods = Files.createDirectories(podsDirectory).toRealPath();
     Permissions.set(pods, Permissions.PRIVATE_DIRECTORY); // secrets are there, which every container may read
-    var volumes = new Volumes(pods, client, nodeName, memoryBytes, clock, new NativeLinux());
+    var volumes = new Volumes(pods, client, nodeName, memoryBytes, clock, new NativeLinux(), plugins);
+    volumes.drivers().start();
     volumes.updates.start();
     return volumes;
   }
@@ -151,7 +148,7 @@ public final class Volumes implements AutoCloseable {
     checkNode();
     busy.lock(Metadata.uid(pod));
     try {
-      leftBehind.remove(Metadata.uid(pod)); // a static pod returns with the same uid
+      removal.cancel(Metadata.uid(pod)); // a static pod returns with the same uid
       updates.making(Metadata.uid(pod), pod);
       for (var volume : UsedVolumes.atStart(pod)) {
         prepare(pod, volume);
@@ -159,27 +156,72 @@ public final class Volumes implements AutoCloseable {
     } finally {
       busy.unlock(Metadata.uid(pod));
     }
+    awaitDrivers(pod, UsedVolumes.atStart(pod), DRIVER_WAIT); // without the lock, which the renewal of tokens needs
+  }
+
+  private void awaitDrivers(ObjectNode pod, List<JsonNode> volumes, Duration limit)
+      throws VolumeFailure, InterruptedException {
+    try {
+      csi.awaitMounted(Metadata.uid(pod), volumes.stream().map(volume -> volume.path("name").asText()).toList(), limit);
+    } catch (CsiFailure failed) {
+      throw csi.isOverLimit(Metadata.uid(pod)) ? VolumeFailure.overLimit(Metadata.name(pod)) : VolumeFailure.of(failed);
+    }
+  }
+
+  /** Ends {@link #prepare}'s wait for drivers and servers; the pod must be removed afterwards. Does not block. */
+  public void abandon(String podUid) {
+    csi.abandon(podUid);
+    nfs.abandon(new PodDirectory(pods.resolve(podUid)));
   }
 
   private void prepare(ObjectNode pod, JsonNode volume) throws VolumeFailure, InterruptedException {
     var began = clock.instant();
     boolean succeeded = false;
     try {
-      attempt(volume, () -> kind(volume).prepare(directory(pod), pod, volume));
+      attempt(volume, () -> kinds.of(volume).prepare(directory(pod), pod, volume));
       succeeded = true;
     } finally {
-      operations.mounted(volume, succeeded, Duration.between(began, clock.instant()));
+      if (csi.driver(Metadata.uid(pod), volume.path("name").asText()).isEmpty()) { // its worker counts the attempts
+        operations.mounted(plugin(pod, volume), succeeded, Duration.between(began, clock.instant()));
+      }
     }
+  }
+
+  /** Kubelet's name for the type of a volume that has no driver. */
+  Optional<String> plugin(ObjectNode pod, JsonNode volume) {
+    return nfs.has(directory(pod), volume) ? Optional.of(StorageOperations.NFS) : StorageOperations.plugin(volume);
   }
 
   /** Where a volume is; empty unless it is set up. Does not wait for a pod that is busy. */
   Optional<Path> prepared(ObjectNode pod, JsonNode volume) {
     try {
-      return Optional.of(kind(volume).place(directory(pod), volume))
-          .filter(place -> Files.isDirectory(directory(pod).directory()) && Files.exists(place));
+      var place = kinds.of(volume).place(directory(pod), volume);
+      boolean present = nfs.has(directory(pod), volume) ? mounting.isMounted(place)
+          : Files.isDirectory(directory(pod).directory()) && Files.exists(place);
+      return present ? Optional.of(place) : Optional.empty();
     } catch (ConfigFailure | IOException | RuntimeException absent) {
       return Optional.empty();
     }
+  }
+
+  CsiVolumes csi() {
+    return csi;
+  }
+
+  /** The CSI and NFS volumes whose usage is known, by the uids of these pods. Waits two seconds at most. */
+  public Map<String, List<MeasuredVolume>> measured(Collection<ObjectNode> known) {
+    var statistics = new HashMap<String, Map<String, VolumeStats>>();
+    csi.statistics().forEach((uid, byName) -> statistics.put(uid, new HashMap<>(byName)));
+    nfsStatistics.of(known)
+        .forEach((key, stats) -> statistics.computeIfAbsent(key.podUid(), _ -> new HashMap<>()).put(key.name(), stats));
+    var measured = new HashMap<String, List<MeasuredVolume>>();
+    for (var pod : known) {
+      statistics.getOrDefault(Metadata.uid(pod), Map.of()).forEach((name, stats) -> {
+        var claim = volume(pod, name).filter(Claim::isClaim).map(volume -> Claim.name(pod, volume));
+        measured.computeIfAbsent(Metadata.uid(pod), _ -> new ArrayList<>()).add(new MeasuredVolume(name, claim, stats));
+      });
+    }
+    return measured;
   }
 
   Space space(Path path) throws IOException {
@@ -214,16 +256,18 @@ public final class Volumes implements AutoCloseable {
     checkNode();
     busy.lock(Metadata.uid(pod));
     try {
-      for (var volume : UsedVolumes.addedBy(pod, container)) {
+      var added = UsedVolumes.addedBy(pod, container);
+      for (var volume : added) {
         prepare(pod, volume);
       }
+      awaitDrivers(pod, added, ADDED_DRIVER_WAIT);
       var mounts = new ContainerMounts(directory(pod), parts, container.path("name").asText(), environment);
       var wanted = container.path("volumeMounts");
       for (var mount : wanted) {
         attempt(mount, () -> {
           var volume = volume(pod, mount.path("name").asText())
               .orElseThrow(() -> new ConfigFailure("the pod has no volume with this name"));
-          mounts.add(mount, volume, kind(volume));
+          mounts.add(mount, volume, kinds.of(volume));
         });
       }
       for (int i = 0; i < wanted.size(); i++) {
@@ -234,6 +278,20 @@ public final class Volumes implements AutoCloseable {
     } finally {
       busy.unlock(Metadata.uid(pod));
     }
+  }
+
+  /** A container's raw block volumes, after its {@link #mounts}. */
+  public List<BlockDevice> devices(ObjectNode pod, JsonNode container) throws VolumeFailure, InterruptedException {
+    var devices = new ArrayList<BlockDevice>();
+    for (var use : container.path("volumeDevices")) {
+      attempt(use, () -> {
+        var volume = volume(pod, use.path("name").asText())
+            .orElseThrow(() -> new ConfigFailure("the pod has no volume with this name"));
+        devices.add(new BlockDevice(use.path("devicePath").asText(),
+            kinds.of(volume).place(directory(pod), volume).toString(), kinds.of(volume).isReadOnly(volume)));
+      });
+    }
+    return devices;
   }
 
   /** Reads the files that {@code fileKeyRef}s name, from the pod's {@code emptyDir} volumes. */
@@ -257,7 +315,9 @@ public final class Volumes implements AutoCloseable {
     for (var pod : updates.pods()) {
       busy.lock(Metadata.uid(pod));
       try {
-        renewTokens(pod);
+        if (!removal.isPending(Metadata.uid(pod))) {
+          refresh.tokens(directory(pod), pod);
+        }
       } catch (ConfigFailure | IOException | RuntimeException failed) {
         failures.add("pod " + Metadata.name(pod) + " keeps its token: " + failed.getMessage());
       } finally {
@@ -269,27 +329,10 @@ public final class Volumes implements AutoCloseable {
     }
   }
 
-  private void renewTokens(ObjectNode pod) throws ConfigFailure, IOException, InterruptedException {
-    if (leftBehind.contains(Metadata.uid(pod))
-        || List.of("Succeeded", "Failed").contains(pod.at("/status/phase").asText())) {
-      return;
-    }
-    try {
-      for (var volume : UsedVolumes.all(pod)) {
-        if (volume.findValue("serviceAccountToken") != null
-            && Files.isDirectory(kind(volume).place(directory(pod), volume))) {
-          kind(volume).refresh(directory(pod), pod, volume);
-        }
-      }
-    } catch (Refusal refused) {
-      // The token of a deleted account or pod is invalid with any key.
-      if (refused.reason() != Reason.NOT_FOUND) {
-        throw refused;
-      }
-    }
-  }
-
   private void update(ObjectNode pod) {
+    if (nfs.isMounting(directory(pod))) {
+      return; // all other pods would wait for its server; the periodic round makes up for it
+    }
     try {
       busy.lock(Metadata.uid(pod));
       updateAndUnlock(pod);
@@ -300,8 +343,8 @@ public final class Volumes implements AutoCloseable {
 
   private void updateAndUnlock(ObjectNode pod) {
     try {
-      if (Files.isDirectory(directory(pod).directory()) && !leftBehind.contains(Metadata.uid(pod))) {
-        UsedVolumes.all(pod).forEach(volume -> update(pod, volume));
+      if (Files.isDirectory(directory(pod).directory()) && !removal.isPending(Metadata.uid(pod))) {
+        refresh.all(directory(pod), pod);
       } else { // it has gone meanwhile, or is not there yet
         updates.forget(Metadata.uid(pod));
       }
@@ -310,17 +353,15 @@ public final class Volumes implements AutoCloseable {
     }
   }
 
-  /** What cannot be read now stays as it is, whatever the reason: all other pods' files wait behind it. */
-  private void update(ObjectNode pod, JsonNode volume) {
-    try {
-      kind(volume).refresh(directory(pod), pod, volume);
-    } catch (Unreachable away) {
-      LOG.atDebug().addKeyValue("pod", Metadata.uid(pod)).log("A volume was not updated: {}", away.getMessage());
-    } catch (ConfigFailure | IOException | RuntimeException failed) {
-      var failure = VolumeFailure.of(volume.path("name").asText(), failed);
-      reporting.record(pod, EventType.WARNING, failure.reason(), failure.text());
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+  /** Has the drivers unpublish the volumes of a pod that has ended, and waits for that. Retried in the background. */
+  public void unpublish(String podUid) throws VolumeFailure, InterruptedException {
+    if (csi.has(podUid)) {
+      remove(podUid);
+      try {
+        csi.awaitReleased(podUid, DRIVER_WAIT);
+      } catch (CsiFailure failed) {
+        throw VolumeFailure.of(failed);
+      }
     }
   }
 
@@ -335,22 +376,9 @@ public final class Volumes implements AutoCloseable {
     try {
       updates.forget(podUid);
       tokens.forget(podUid);
-      delete(podUid);
+      removal.delete(podUid);
     } finally {
       busy.unlock(podUid);
-    }
-  }
-
-  private void delete(String podUid) {
-    try {
-      parts.remove(new PodDirectory(pods.resolve(podUid)));
-      mounting.delete(pods.resolve(podUid));
-      leftBehind.remove(podUid);
-    } catch (IOException | RuntimeException failed) {
-      if (leftBehind.add(podUid)) {
-        LOG.atWarn().addKeyValue("pod", podUid).log("Failed to remove the pod's volumes; will retry: {}",
-            failed.toString());
-      }
     }
   }
 
@@ -374,16 +402,7 @@ public final class Volumes implements AutoCloseable {
    */
   public void removeOthers(Collection<String> uids) {
     found.stream().filter(uid -> !uids.contains(uid)).forEach(this::remove);
-  }
-
-  private VolumeKind kind(JsonNode volume) throws ConfigFailure {
-    for (var field : volume.properties()) {
-      var kind = kinds.get(field.getKey());
-      if (kind != null) {
-        return kind;
-      }
-    }
-    throw Unsupported.kind(volume);
+    csi.allPodsKnown();
   }
 
   private static Optional<JsonNode> volume(ObjectNode pod, String name) {
@@ -402,5 +421,6 @@ public final class Volumes implements AutoCloseable {
   @Override
   public void close() {
     updates.close();
+    csi.close();
   }
 }

@@ -10,10 +10,12 @@ import dev.keelson.agent.cgroup.Pods;
 import dev.keelson.agent.cgroup.Stalls;
 import dev.keelson.agent.cgroup.Transfers;
 import dev.keelson.agent.cgroup.Usage;
+import dev.keelson.agent.csi.mount.VolumeStats;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.node.machine.Capacity;
 import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.agent.stats.NetworkStats.Traffic;
+import dev.keelson.agent.volume.MeasuredVolume;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,8 +103,13 @@ final class PagesTest {
     var capacities = Map.of(Resource.DISK, new Capacity(60, 100), Resource.MEMORY, new Capacity(5, 10));
     var node = new NodeStats("n1", NOW.minusSeconds(100), usage(1_000, 24), List.of(), new Capacity(70, 100));
     var written = new PodDiskUsage(Map.of("c0", new Footprint(7, 1)), new Footprint(3, 1));
-    var page = new ObjectMapper().readTree(
-        new SummaryPage(new CpuRates(0), NOW, capacities).write(node, List.of(pod()), Map.of("web", written)));
+    var volume = new MeasuredVolume("data", Optional.of("claim"),
+        new VolumeStats(NOW, Optional.of(new VolumeStats.Amounts(9, 5, 4)), Optional.empty()));
+    var page = new ObjectMapper().readTree(new SummaryPage(new CpuRates(0), NOW, capacities)
+        .write(node, List.of(pod()), Map.of("web", written), Map.of("web", List.of(volume))));
+    assertEquals(4, page.at("/pods/0/volume/0/usedBytes").asLong());
+    assertEquals("claim", page.at("/pods/0/volume/0/pvcRef/name").asText());
+    assertTrue(page.at("/pods/0/volume/0/inodes").isMissingNode());
     assertEquals("n1", page.at("/node/nodeName").asText());
     assertEquals(30, page.at("/node/swap/swapUsageBytes").asLong());
     assertEquals(11, page.at("/pods/0/containers/0/swap/swapUsageBytes").asLong());

@@ -82,6 +82,14 @@ final class ClaimTest {
   }
 
   @Test
+  void a_local_block_volume_must_be_a_block_device() {
+    claim("{'volumeMode': 'Block', 'local': {'path': '/dev/null'}, 'claimRef': {'uid': 'c1'}}");
+    var pod = pod("{'name': 'v', 'persistentVolumeClaim': {'claimName': 'c'}}");
+    pod.withObject("/spec").putArray("containers").addObject().putArray("volumeDevices").addObject().put("name", "v");
+    assertTrue(stage.refusal(pod).endsWith("/dev/null is not a block device"));
+  }
+
+  @Test
   void somebody_elses_volume_is_not_shown() {
     claim("{'local': {'path': '/'}, 'claimRef': {'uid': 'other'}}");
     var refusal = stage.refusal(pod("{'name': 'v', 'persistentVolumeClaim': {'claimName': 'c'}}"));

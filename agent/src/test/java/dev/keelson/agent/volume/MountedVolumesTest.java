@@ -13,6 +13,7 @@ import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.linux.OddTrees;
 import dev.keelson.agent.linux.Privilege;
 import dev.keelson.agent.linux.Removal;
+import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.orchestrator.client.ResourceTypes;
@@ -50,7 +51,7 @@ final class MountedVolumesTest {
   /** As an agent that was started just now. */
   private Volumes volumes() throws IOException {
     Files.createDirectories(top.resolve("pods"));
-    return new Volumes(top.resolve("pods"), api, "n1", 1 << 30, () -> Instant.EPOCH, linux);
+    return new Volumes(top.resolve("pods"), api, "n1", 1 << 30, () -> Instant.EPOCH, linux, new PluginDirectories(top));
   }
 
   private ObjectNode pod() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.FakeLinux;
 import dev.keelson.agent.node.readiness.Readiness;
+import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import java.io.IOException;
@@ -26,6 +27,7 @@ final class VolumeFixture {
   final List<String> events = new ArrayList<>();
   final Readiness readiness = new Readiness();
   final Path pods;
+  final PluginDirectories plugins;
 
   /** Something of the node that is not the pod's. */
   final Path elsewhere;
@@ -35,6 +37,7 @@ final class VolumeFixture {
 
   VolumeFixture(Path directory) throws IOException {
     pods = Files.createDirectory(directory.toRealPath().resolve("pods"));
+    plugins = new PluginDirectories(directory.toRealPath());
     elsewhere = Files.createDirectory(directory.toRealPath().resolve("elsewhere"));
     volumes = restarted();
     volumes.reportTo((_, _, reason, message) -> events.add(reason + ": " + message), readiness.part("volumes"));
@@ -42,7 +45,7 @@ final class VolumeFixture {
 
   /** As a new agent finds them. */
   Volumes restarted() throws IOException {
-    return new Volumes(pods, api, "n1", 1 << 30, () -> now, linux);
+    return new Volumes(pods, api, "n1", 1 << 30, () -> now, linux, plugins);
   }
 
   static ObjectNode pod(String volume) {

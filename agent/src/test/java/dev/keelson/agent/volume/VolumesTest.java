@@ -57,7 +57,7 @@ final class VolumesTest {
   @Test
   void other_users_of_the_node_do_not_get_at_the_files_of_pods() throws IOException {
     var pods = stage.elsewhere.resolve("pods");
-    try (var _ = Volumes.open(pods, stage.api, "n1", 1 << 30, () -> stage.now)) {
+    try (var _ = Volumes.open(pods, stage.api, "n1", 1 << 30, () -> stage.now, stage.plugins)) {
       assertEquals("rwxr-x---", mode(pods));
     }
   }
@@ -190,8 +190,8 @@ final class VolumesTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-      "'azureDisk': {'diskName': 'd'} | azureDisk volumes need a cloud provider and are not supported",
-      "'nfs': {'server': 's'} | nfs volumes need a storage driver and are not supported",
+      "'cinder': {'volumeID': 'd'} | cinder volumes need a cloud provider and are not supported",
+      "'iscsi': {'iqn': 'i'} | iscsi volumes need a storage driver and are not supported",
       "'novelty': {} | this volume type is not supported"})
   void what_cannot_be_mounted_says_why(String source, String message) {
     var refusal = stage.refusal(pod("{'name': 'v', " + source + "}"));

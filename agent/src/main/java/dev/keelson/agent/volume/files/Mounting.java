@@ -20,7 +20,7 @@ public record Mounting(Linux linux) {
 
   /** Mounts a tmpfs that is never swapped out, unless one is there already; returns whether it had to. */
   public boolean memory(Path directory, String options) throws IOException {
-    boolean missing = !at(directory);
+    boolean missing = !isMounted(directory);
     if (missing) {
       try {
         linux.mountMemory(directory, options + ",noswap");
@@ -46,15 +46,20 @@ public record Mounting(Linux linux) {
 
   /** Mounts a hugetlbfs, unless one is there already; returns whether it had to. */
   public boolean hugePages(Path directory, String options) throws IOException {
-    boolean missing = !at(directory);
+    boolean missing = !isMounted(directory);
     if (missing) {
       linux.mountHugePages(directory, options);
     }
     return missing;
   }
 
-  private boolean at(Path target) throws IOException {
+  public boolean isMounted(Path target) throws IOException {
     return linux.mounts().stream().map(Mount::target).anyMatch(target::equals);
+  }
+
+  /** Whether a path without links is on a file system whose server may not respond. */
+  public boolean isRemote(Path path) throws IOException {
+    return linux.mounts().stream().anyMatch(mount -> mount.isRemote() && path.startsWith(mount.target()));
   }
 
   /** Unmounts everything at and below a path, then deletes it; links are not followed. */
@@ -67,26 +72,34 @@ public record Mounting(Linux linux) {
   public void clear(Path top) throws IOException {
     var mounted = within(top);
     var cause = "";
-    for (var target : mounted.reversed()) {
+    for (var mount : mounted.reversed()) {
       try {
-        linux.unmount(target);
+        if (mount.isRemote()) {
+          linux.detach(mount.target());
+        } else {
+          linux.unmount(mount.target());
+        }
       } catch (IOException failed) {
         cause = ": " + failed.getMessage(); // harmless if it went away with another mount
       }
     }
     var left = mounted.isEmpty() ? mounted : within(top);
     if (!left.isEmpty()) {
-      throw new IOException(left.getFirst() + " is still mounted, so nothing in " + top + " is deleted" + cause);
+      throw new IOException(
+          left.getFirst().target() + " is still mounted, so nothing in " + top + " is deleted" + cause);
     }
   }
 
-  /** The directories that are mounted at or below a path, as paths in their own file systems. */
+  /**
+   * The directories that are mounted at or below a path, as paths in their own file systems. A remote mount counts as
+   * one, because its server may not respond to the question.
+   */
   public List<Path> directoriesShownIn(Path top) throws IOException {
-    return linux.mounts().stream().filter(mount -> mount.target().startsWith(top) && Files.isDirectory(mount.target()))
+    return within(top).stream().filter(mount -> mount.isRemote() || Files.isDirectory(mount.target()))
         .map(Mount::root).toList();
   }
 
-  private List<Path> within(Path top) throws IOException {
-    return linux.mounts().stream().map(Mount::target).filter(target -> target.startsWith(top)).toList();
+  private List<Mount> within(Path top) throws IOException {
+    return linux.mounts().stream().filter(mount -> mount.target().startsWith(top)).toList();
   }
 }

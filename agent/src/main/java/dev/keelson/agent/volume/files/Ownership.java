@@ -53,9 +53,17 @@ public record Ownership(OptionalInt group, OptionalInt user) {
     return group.isPresent() || user.isPresent();
   }
 
-  /** Whether the directory itself is as {@link #share} leaves it. */
-  public boolean isShared(Path directory, boolean readOnly) throws IOException {
-    int access = access(readOnly) | ENTERING | SET_GROUP;
+  /** Shares a volume that may have millions of files, so its pod can ask that the top directory stands for all. */
+  public void shareAsAsked(ObjectNode pod, Path top) throws IOException {
+    var policy = pod.path("spec").path("securityContext").path("fsGroupChangePolicy").asText("");
+    if (!(policy.equals("OnRootMismatch") && isShared(top.toRealPath()))) {
+      share(top, false);
+    }
+  }
+
+  /** Whether the directory itself is as {@link #share} leaves it for writing. */
+  private boolean isShared(Path directory) throws IOException {
+    int access = WRITING | ENTERING | SET_GROUP;
     return group.equals(OptionalInt.of((int) Files.getAttribute(directory, "unix:gid")))
         && (Permissions.of(directory) & access) == access;
   }

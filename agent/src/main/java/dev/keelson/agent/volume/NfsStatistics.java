@@ -1,0 +1,72 @@
+package dev.keelson.agent.volume;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.csi.mount.StatisticsCache;
+import dev.keelson.agent.csi.mount.VolumeStats;
+import dev.keelson.agent.csi.mount.VolumeStats.Amounts;
+import dev.keelson.agent.linux.Linux;
+import dev.keelson.orchestrator.object.Metadata;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The usage of NFS volumes, which as in kubelet is that of the server's file system. Any thread. */
+final class NfsStatistics {
+  private static final Logger LOG = LoggerFactory.getLogger(NfsStatistics.class);
+
+  private final Path pods;
+  private final Nfs nfs;
+  private final Linux linux;
+  private final InstantSource clock;
+  private final StatisticsCache<Key> cache;
+
+  /** A volume, by its name in its pod. */
+  record Key(String podUid, String name) {}
+
+  NfsStatistics(Path pods, Nfs nfs, Linux linux, InstantSource clock) {
+    this.pods = pods;
+    this.nfs = nfs;
+    this.linux = linux;
+    this.clock = clock;
+    // A system call that blocks would keep the carrier of a virtual thread.
+    this.cache = new StatisticsCache<>(clock, Thread.ofPlatform().name("NFS statistics").daemon().factory());
+  }
+
+  /** Waits a second at most. */
+  Map<Key, VolumeStats> of(Collection<ObjectNode> known) {
+    var queries = new HashMap<Key, Supplier<Optional<VolumeStats>>>();
+    for (var pod : known) {
+      var directory = new PodDirectory(pods.resolve(Metadata.uid(pod)));
+      for (var volume : pod.at("/spec/volumes")) {
+        try {
+          if (nfs.isMounted(directory, volume)) {
+            var place = nfs.place(directory, volume);
+            queries.put(new Key(Metadata.uid(pod), volume.path("name").asText()), () -> query(place));
+          }
+        } catch (IOException gone) {
+          // The pod is being deleted.
+        }
+      }
+    }
+    return cache.of(queries);
+  }
+
+  private Optional<VolumeStats> query(Path place) {
+    try {
+      var space = linux.space(place);
+      return Optional.of(new VolumeStats(clock.instant(),
+          Optional.of(new Amounts(space.bytes(), space.bytesFree(), space.bytesUsed())),
+          Optional.of(new Amounts(space.files(), space.filesFree(), space.files() - space.filesFree()))));
+    } catch (IOException failed) {
+      LOG.debug("Failed to read the file system statistics of {}: {}", place, failed.toString());
+      return Optional.empty();
+    }
+  }
+}
