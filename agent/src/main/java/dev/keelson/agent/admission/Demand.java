@@ -3,6 +3,7 @@ package dev.keelson.agent.admission;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.ReportedResources;
 import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.pod.PodClaims;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.ArrayList;
@@ -64,6 +65,9 @@ final class Demand {
 
   private static Map<String, Quantity> requests(ObjectNode pod) {
     var requests = new TreeMap<>(PodAmounts.requests(pod.path("spec")).byName());
+    if (PodClaims.any(pod)) {
+      requests.keySet().removeIf(name -> PodClaims.provide(pod, name));
+    }
     requests.put("pods", ONE);
     return requests;
   }

@@ -1,16 +1,8 @@
 package dev.keelson.agent.device;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.gotext.Causes;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,35 +13,13 @@ import org.slf4j.LoggerFactory;
 /** The prepared claims of a node, in memory and in one file each. The caller holds the lock of the claim it changes. */
 final class Checkpoint {
   private static final Logger LOG = LoggerFactory.getLogger(Checkpoint.class);
-  private static final String SUFFIX = ".json";
 
-  private final Path directory;
-  private final Map<String, PreparedClaim> claims = new ConcurrentHashMap<>();
-
-  /** Not loaded on a node without claims. */
-  private static final class Format {
-    static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
-
-    private Format() {}
-  }
+  private final CheckpointFiles<PreparedClaim> files;
+  private final Map<String, PreparedClaim> claims;
 
   Checkpoint(Path directory) throws IOException {
-    this.directory = directory;
-    for (var file : OwnedFiles.entries(directory)) {
-      if (file.toString().endsWith(SUFFIX)) {
-        read(file);
-      }
-    }
-  }
-
-  private void read(Path file) throws IOException {
-    try {
-      var claim = Format.JSON.readValue(Files.readAllBytes(file), PreparedClaim.class);
-      claims.put(claim.uid(), claim);
-    } catch (JsonProcessingException damaged) {
-      LOG.warn("Deleting the damaged checkpoint {}; its claim is prepared again when a container needs it", file);
-      Files.delete(file);
-    }
+    this.files = new CheckpointFiles<>(directory, PreparedClaim.class);
+    this.claims = new ConcurrentHashMap<>(files.readAll("its claim is prepared again when a container needs it"));
   }
 
   Optional<PreparedClaim> get(String uid) {
@@ -64,13 +34,8 @@ final class Checkpoint {
     if (claim.equals(claims.get(claim.uid()))) {
       return;
     }
-    var draft = directory.resolve(claim.uid() + ".new");
     try {
-      Files.createDirectories(directory);
-      Files.write(draft, Format.JSON.writeValueAsBytes(claim));
-      force(draft);
-      Files.move(draft, directory.resolve(claim.uid() + SUFFIX), StandardCopyOption.ATOMIC_MOVE);
-      force(directory);
+      files.write(claim.uid(), claim);
     } catch (IOException failed) {
       throw new DeviceFailure(
           "cannot write the checkpoint of ResourceClaim " + claim.name() + ": " + Causes.of(failed));
@@ -90,18 +55,11 @@ final class Checkpoint {
 
   void remove(PreparedClaim claim) throws DeviceFailure {
     try {
-      Files.deleteIfExists(directory.resolve(claim.uid() + ".new"));
-      Files.deleteIfExists(directory.resolve(claim.uid() + SUFFIX));
+      files.delete(claim.uid());
     } catch (IOException failed) {
       throw new DeviceFailure(
           "cannot delete the checkpoint of ResourceClaim " + claim.name() + ": " + Causes.of(failed));
     }
     claims.remove(claim.uid());
-  }
-
-  private static void force(Path path) throws IOException {
-    try (var channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
   }
 }

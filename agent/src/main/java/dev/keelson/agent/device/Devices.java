@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,25 +103,33 @@ public final class Devices implements AutoCloseable {
 
   /** The CDI devices of a container. If the pod's claims are prepared, this needs neither the API nor a driver. */
   public List<String> cdiNames(ObjectNode pod, JsonNode container) throws DeviceFailure, InterruptedException {
-    var names = new LinkedHashSet<String>();
+    if (uses(pod, container).keySet().stream().anyMatch(entry -> prepared(pod, entry).isEmpty())) {
+      prepare(pod);
+    }
+    return preparedFor(pod, container).stream().flatMap(claim -> claim.devices().stream())
+        .flatMap(device -> device.cdiNames().stream()).distinct().toList();
+  }
+
+  /** The prepared claims of a container, each with only the devices that the container gets. Does not block. */
+  public List<PreparedClaim> preparedFor(ObjectNode pod, JsonNode container) {
+    var claims = new ArrayList<PreparedClaim>();
+    uses(pod, container).forEach((entry, requests) -> prepared(pod, entry).ifPresent(claim -> claims.add(claim.prepared(
+        claim.devices().stream().filter(device -> requests.stream().anyMatch(device::serves)).toList()))));
+    return claims;
+  }
+
+  /** The requests that a container names, by the name of their claim in the pod. */
+  private static Map<String, List<String>> uses(ObjectNode pod, JsonNode container) {
+    var uses = new LinkedHashMap<String, List<String>>();
     for (var use : container.path("resources").path("claims")) {
-      names.addAll(cdiNames(pod, use.path("name").asText(), use.path("request").asText("")));
+      uses.computeIfAbsent(use.path("name").asText(), _ -> new ArrayList<>()).add(use.path("request").asText(""));
     }
     for (var use : pod.path("status").path("extendedResourceClaimStatus").path("requestMappings")) {
       if (use.path("containerName").equals(container.path("name"))) {
-        names.addAll(cdiNames(pod, PodClaims.EXTENDED, use.path("requestName").asText()));
+        uses.computeIfAbsent(PodClaims.EXTENDED, _ -> new ArrayList<>()).add(use.path("requestName").asText());
       }
     }
-    return List.copyOf(names);
-  }
-
-  private List<String> cdiNames(ObjectNode pod, String entry, String request)
-      throws DeviceFailure, InterruptedException {
-    if (prepared(pod, entry).isEmpty()) {
-      prepare(pod);
-    }
-    return prepared(pod, entry).stream().flatMap(claim -> claim.devices().stream())
-        .filter(device -> device.serves(request)).flatMap(device -> device.cdiNames().stream()).toList();
+    return uses;
   }
 
   private Optional<PreparedClaim> prepared(ObjectNode pod, String entry) {

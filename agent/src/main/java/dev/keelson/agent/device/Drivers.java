@@ -83,7 +83,8 @@ public final class Drivers implements PluginHandler, AutoCloseable {
       throw failure(driver, method, claim, result == null ? "" : result.getError());
     }
     return result.getDevicesList().stream()
-        .map(device -> new PreparedClaim.Device(device.getRequestNamesList(), device.getCdiDeviceIdsList())).toList();
+        .map(device -> new PreparedClaim.Device(device.getRequestNamesList(), device.getCdiDeviceIdsList(), driver,
+            device.getPoolName(), device.getDeviceName(), device.getShareId())).toList();
   }
 
   void unprepare(String driver, PreparedClaim claim) throws DeviceFailure {

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.object.Metadata;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,16 +16,25 @@ import java.util.stream.Stream;
  * @param pods by the uid of each pod that uses the claim, the names that it has in that pod
  * @param complete whether every driver has prepared it, and none was asked to unprepare it since
  */
-record PreparedClaim(
+public record PreparedClaim(
     String namespace, String name, String uid, List<Allocated> allocated, Map<String, Set<String>> pods,
     boolean complete, List<Device> devices) {
 
-  /** @param exclusive whether no other claim may have the device at the same time */
-  record Allocated(String driver, String pool, String device, boolean exclusive) {}
+  /** A device of the allocation. It is {@code exclusive} if no other claim may have it at the same time. */
+  public record Allocated(String driver, String pool, String device, boolean exclusive) {}
 
-  /** @param requests those that the device was allocated for; empty for all */
-  record Device(List<String> requests, List<String> cdiNames) {
-    Device {
+  /**
+   * The checkpoints of earlier releases lack the last four components, which are then empty.
+   *
+   * @param requests those that the device was allocated for; empty for all
+   */
+  public record Device(
+      List<String> requests, List<String> cdiNames, String driver, String pool, String name, String shareId) {
+    public Device {
+      driver = Objects.toString(driver, "");
+      pool = Objects.toString(pool, "");
+      name = Objects.toString(name, "");
+      shareId = Objects.toString(shareId, "");
       requests = List.copyOf(requests);
       cdiNames = List.copyOf(cdiNames);
     }
@@ -36,7 +46,7 @@ record PreparedClaim(
     }
   }
 
-  PreparedClaim {
+  public PreparedClaim {
     allocated = List.copyOf(allocated);
     pods = Map.copyOf(pods);
     devices = List.copyOf(devices);

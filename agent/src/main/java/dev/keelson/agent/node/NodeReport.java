@@ -3,6 +3,7 @@ package dev.keelson.agent.node;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,7 +21,7 @@ final class NodeReport {
     var node = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Node");
     var metadata = node.putObject("metadata").put("name", live.info().name());
     labels(live.info()).forEach(metadata.putObject("labels")::put);
-    metadata.putObject("annotations").put("volumes.kubernetes.io/controller-managed-attach-detach", "true");
+    metadata.putObject("annotations").put(VolumeAnnotations.MANAGED_ATTACH, "true");
     var spec = node.putObject("spec");
     live.info().taints().forEach(taint -> spec.withArrayProperty("taints").add(taint.json()));
     node.set("status", status);
@@ -43,8 +44,8 @@ final class NodeReport {
    */
   static ObjectNode status(LiveNode live, List<NodeImage> images, ArrayNode conditions) {
     var status = JsonNodeFactory.instance.objectNode();
-    new TreeMap<>(live.info().capacity()).forEach(status.putObject("capacity")::put);
-    new TreeMap<>(live.allocatable()).forEach(status.putObject("allocatable")::put);
+    live.capacityNow().forEach(status.putObject("capacity")::put);
+    live.allocatableNow().forEach(status.putObject("allocatable")::put);
     status.set("conditions", conditions);
     var addresses = status.putArray("addresses");
     live.info().addresses().forEach(address ->

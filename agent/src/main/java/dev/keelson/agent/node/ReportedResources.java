@@ -7,8 +7,8 @@ import dev.keelson.orchestrator.value.Quantity;
 import java.util.Map;
 
 /**
- * The capacity and allocatable resources in a node's status. The agent decides about its own, such as cpu. What others
- * add to the capacity is kept and becomes allocatable, as with kubelet.
+ * The capacity and allocatable resources in a node's status. The agent decides about its own, such as cpu and those of
+ * device plugins. What others add to the capacity is kept and becomes allocatable, as with kubelet.
  */
 public final class ReportedResources {
   private ReportedResources() {}
@@ -23,22 +23,22 @@ public final class ReportedResources {
     var patch = JsonNodeFactory.instance.objectNode();
     var capacity = status.path("capacity");
     var allocatable = status.path("allocatable");
+    var own = live.capacityNow();
     for (var each : capacity.properties()) {
-      if (!live.info().capacity().containsKey(each.getKey())
-          && !isSame(each.getValue().asText(), allocatable.path(each.getKey()))) {
+      if (!own.containsKey(each.getKey()) && !isSame(each.getValue().asText(), allocatable.path(each.getKey()))) {
         patch.set(each.getKey(), each.getValue());
       }
     }
     allocatable.propertyStream().map(Map.Entry::getKey)
-        .filter(name -> isExtended(name) && !capacity.has(name) && !live.allocatable().containsKey(name))
+        .filter(name -> isExtended(name) && !capacity.has(name) && !own.containsKey(name))
         .forEach(patch::putNull);
     return patch;
   }
 
   /** Whether a status needs no change. */
   static boolean areCurrent(LiveNode live, JsonNode status) {
-    return contains(status.path("capacity"), live.info().capacity())
-        && contains(status.path("allocatable"), live.allocatable()) && allocatablePatch(live, status).isEmpty();
+    return contains(status.path("capacity"), live.capacityNow())
+        && contains(status.path("allocatable"), live.allocatableNow()) && allocatablePatch(live, status).isEmpty();
   }
 
   private static boolean contains(JsonNode stored, Map<String, String> own) {

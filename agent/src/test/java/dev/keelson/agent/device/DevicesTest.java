@@ -125,6 +125,15 @@ final class DevicesTest {
   }
 
   @Test
+  void the_checkpoint_of_an_earlier_release_is_read() throws Exception {
+    Files.writeString(Files.createDirectories(directory.resolve("devices")).resolve("uid-c.json"), """
+        {"namespace": "shop", "name": "c", "uid": "uid-c", "allocated": [], "pods": {"p1": ["gpu"]}, "complete": true,
+         "devices": [{"requests": [], "cdiNames": ["example.com/gpu=old"]}]}""");
+    restart();
+    assertEquals(List.of("example.com/gpu=old"), cdiNames("{name: gpu}"));
+  }
+
+  @Test
   void a_claim_is_prepared_for_its_first_pod_and_unprepared_after_its_last() throws Exception {
     devices.prepare(pod("p1", "c"));
     devices.prepare(pod("p2", "c"));

@@ -31,6 +31,7 @@ final class NodeKeeperTest {
   private List<String> problems = List.of("container runtime network not ready: cni plugin not initialized");
   private Set<Pressure> pressures = Set.of();
   private String boot = "boot-1";
+  private Map<String, DeviceCount> devices = Map.of();
 
   /** Its answers are this test's fields. */
   private final NodeHealth nodeHealth = new NodeHealth() {
@@ -59,7 +60,7 @@ final class NodeKeeperTest {
         new Machine("amd64", "6.1", "Debian", "containerd://1.6.20", "v1.32.0"));
     EventRecorder recorder = (_, _, reason, _) -> events.add(reason);
     return new NodeKeeper(api, new LiveNode(info, Map.of("cpu", "1"), new MachineIds("m", "s", boot),
-        10250, nodeHealth, recorder), registration, () -> now);
+        10250, nodeHealth, recorder, () -> devices), registration, () -> now);
   }
 
   private void beatAfter(NodeKeeper keeper, Duration time) {
@@ -179,6 +180,19 @@ final class NodeKeeperTest {
     capacity.remove("example.com/dongle");
     beatAfter(restarted, Duration.ofSeconds(10));
     assertEquals("{\"cpu\":\"1\"}", api.stored().path("allocatable").toString());
+  }
+
+  @Test
+  void the_devices_of_plugins_are_reported_beside_the_resources_of_an_administrator() {
+    var keeper = keeper();
+    keeper.reportDue();
+    api.stored().withObjectProperty("capacity").put("example.com/dongle", "4");
+    devices = Map.of("example.com/gpu", new DeviceCount(3, 2));
+    beatAfter(keeper, Duration.ofSeconds(10));
+    beatAfter(keeper, Duration.ofSeconds(10));
+    assertEquals(2, api.statuses.size());
+    assertEquals(List.of("3", "2"), api.stored().findValuesAsText("example.com/gpu"));
+    assertEquals(List.of("4", "4"), api.stored().findValuesAsText("example.com/dongle"));
   }
 
   @Test

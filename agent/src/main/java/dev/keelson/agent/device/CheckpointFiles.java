@@ -1,0 +1,83 @@
+package dev.keelson.agent.device;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.agent.linux.OwnedFiles;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records that survive a power cut, in one JSON file each. Only one thread at a time may change a record.
+ *
+ * @param directory created with the first record
+ */
+public record CheckpointFiles<T>(Path directory, Class<T> type) {
+  private static final Logger LOG = LoggerFactory.getLogger(CheckpointFiles.class);
+  private static final String SUFFIX = ".json";
+  private static final String DRAFT = ".new";
+
+  /** Not loaded on a node without records. */
+  private static final class Format {
+    static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    private Format() {}
+  }
+
+  /**
+   * By key. Deletes damaged files.
+   *
+   * @param consequence of that, for the log
+   */
+  public Map<String, T> readAll(String consequence) throws IOException {
+    var records = new HashMap<String, T>();
+    for (var file : OwnedFiles.entries(directory)) {
+      var name = file.getFileName().toString();
+      if (name.endsWith(SUFFIX)) {
+        var value = parse(Files.readAllBytes(file));
+        value.ifPresent(found -> records.put(name.substring(0, name.length() - SUFFIX.length()), found));
+        if (value.isEmpty()) {
+          LOG.warn("Deleting the damaged checkpoint {}; {}", file, consequence);
+          Files.delete(file);
+        }
+      }
+    }
+    return records;
+  }
+
+  private Optional<T> parse(byte[] content) {
+    try {
+      return Optional.ofNullable(Format.JSON.readValue(content, type));
+    } catch (IOException damaged) {
+      return Optional.empty();
+    }
+  }
+
+  public void write(String key, T value) throws IOException {
+    var draft = directory.resolve(key + DRAFT);
+    Files.createDirectories(directory);
+    Files.write(draft, Format.JSON.writeValueAsBytes(value));
+    force(draft);
+    Files.move(draft, directory.resolve(key + SUFFIX), StandardCopyOption.ATOMIC_MOVE);
+    force(directory);
+  }
+
+  public void delete(String key) throws IOException {
+    Files.deleteIfExists(directory.resolve(key + DRAFT));
+    Files.deleteIfExists(directory.resolve(key + SUFFIX));
+  }
+
+  private static void force(Path path) throws IOException {
+    try (var channel = FileChannel.open(path, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
+  }
+}

@@ -1,0 +1,135 @@
+package dev.keelson.agent.device.plugin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.serving.metrics.Family;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Which containers have which devices of plugins. The methods that throw {@link AllocationFailure} block. */
+public final class Allocations {
+  private final DevicePlugins plugins;
+  private final Checkpoint checkpoint;
+  private final Allocator allocator;
+  private final InstantSource clock;
+  private final Set<String> formerPods;
+  /** By uid, the requests of the pods that wait for devices. */
+  private final Map<String, List<Request>> waiting = new ConcurrentHashMap<>();
+  /** By uid, when a pod first failed to get devices although their plugin was there. */
+  private final Map<String, Instant> failingSince = new ConcurrentHashMap<>();
+
+  /** @param directory of the checkpoint; created with the first allocation */
+  public Allocations(Path directory, DevicePlugins plugins, InstantSource clock) throws IOException {
+    this.plugins = plugins;
+    this.checkpoint = new Checkpoint(directory);
+    this.allocator = new Allocator(plugins, checkpoint, clock);
+    this.clock = clock;
+    this.formerPods = checkpoint.podUids();
+    checkpoint.all().map(Allocation::resource).forEach(plugins::remember);
+  }
+
+  /** Takes over the devices of a running container, if the checkpoint lacks them. Before any pod is admitted. */
+  public void recover(String podUid, String container, String resource, List<String> ids) {
+    if (checkpoint.of(podUid).stream().noneMatch(each -> each.isOf(container, resource))) {
+      checkpoint.putInMemory(podUid, new Allocation(container, resource, ids, false, false, DeviceEdits.NONE));
+      plugins.remember(resource);
+    }
+  }
+
+  /** Those for the resources of plugins. */
+  List<Request> requests(JsonNode pod) {
+    return plugins.isEmpty() ? List.of()
+        : Request.of(pod).stream().filter(request -> plugins.find(request.resource()).isPresent()).toList();
+  }
+
+  /**
+   * Before each sandbox of a pod. Even a pod that has devices waits for their plugins, because after a reboot the
+   * devices may not be set up yet. Those that are no longer healthy are replaced.
+   */
+  public void allocate(ObjectNode pod) throws AllocationFailure, InterruptedException {
+    var requests = requests(pod);
+    if (requests.isEmpty()) {
+      return;
+    }
+    var uid = Metadata.uid(pod);
+    waiting.put(uid, requests);
+    for (var request : requests) {
+      var resource = allocator.require(request.resource());
+      if (allocator.find(uid, request).filter(Allocation::complete)
+          .filter(had -> had.ids().stream().allMatch(resource::isHealthy)).isEmpty()) {
+        allocateOrGiveUp(uid, request, requests);
+      }
+    }
+    waiting.remove(uid);
+    failingSince.remove(uid);
+  }
+
+  /** A shortage usually ends when another pod has terminated, but a pod must not wait forever on a broken node. */
+  private void allocateOrGiveUp(String uid, Request request, List<Request> all)
+      throws AllocationFailure, InterruptedException {
+    try {
+      var _ = allocator.allocate(uid, request, all);
+    } catch (AllocationFailure failed) {
+      var deadline = failingSince.computeIfAbsent(uid, _ -> clock.instant()).plus(plugins.timeouts().grace());
+      throw clock.instant().isAfter(deadline) ? AllocationFailure.permanent(failed.text()) : failed;
+    }
+  }
+
+  /** Before each start of a container. It needs a plugin only if that asked to be called, or nothing is recorded. */
+  public List<Allocation> beforeStart(ObjectNode pod, String container) throws AllocationFailure, InterruptedException {
+    var uid = Metadata.uid(pod);
+    var requests = requests(pod);
+    var allocations = new ArrayList<Allocation>();
+    for (var request : requests) {
+      if (request.container().equals(container)) {
+        var had = allocator.find(uid, request).filter(Allocation::complete);
+        var allocation = had.isPresent() ? had.get() : allocator.allocate(uid, request, requests);
+        if (plugins.find(request.resource()).flatMap(Resource::plugin).map(PluginConnection::needsPreStart)
+            .orElse(allocation.preStart())) {
+          allocator.require(request.resource()).plugin().orElseThrow().preStart(allocation.ids());
+        }
+        allocations.add(allocation);
+      }
+    }
+    return allocations;
+  }
+
+  public List<Allocation> of(String podUid) {
+    return checkpoint.of(podUid);
+  }
+
+  /** For a pod whose containers have stopped for good. */
+  public void release(String podUid) {
+    checkpoint.remove(podUid);
+    waiting.remove(podUid);
+    failingSince.remove(podUid);
+  }
+
+  /** Releases the devices of pods that were deleted while no agent ran. */
+  public void releaseOthers(Collection<String> known) {
+    formerPods.stream().filter(uid -> !known.contains(uid)).forEach(this::release);
+  }
+
+  /** Takes this node as the API has it now. */
+  public void nodeChanged(JsonNode node) {
+    plugins.forgetExpired(node, name -> checkpoint.all().anyMatch(each -> each.resource().equals(name))
+        || waiting.values().stream().flatMap(List::stream).anyMatch(each -> each.resource().equals(name)));
+  }
+
+  public DevicePlugins plugins() {
+    return plugins;
+  }
+
+  public List<Family> families() {
+    return List.of(allocator.durations());
+  }
+}

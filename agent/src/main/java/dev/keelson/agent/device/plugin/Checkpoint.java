@@ -1,0 +1,84 @@
+package dev.keelson.agent.device.plugin;
+
+import dev.keelson.agent.device.CheckpointFiles;
+import dev.keelson.gotext.Causes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The allocations of a node, in memory and in one file for each pod. One thread at a time changes those of a pod. */
+final class Checkpoint {
+  private static final Logger LOG = LoggerFactory.getLogger(Checkpoint.class);
+
+  private final CheckpointFiles<Pod> files;
+  private final Map<String, Pod> pods;
+
+  record Pod(List<Allocation> allocations) {
+    Pod {
+      allocations = List.copyOf(allocations);
+    }
+  }
+
+  Checkpoint(Path directory) throws IOException {
+    this.files = new CheckpointFiles<>(directory, Pod.class);
+    this.pods = new ConcurrentHashMap<>(files.readAll("the devices of running containers are read from the runtime"));
+  }
+
+  Set<String> podUids() {
+    return Set.copyOf(pods.keySet());
+  }
+
+  List<Allocation> of(String podUid) {
+    var pod = pods.get(podUid);
+    return pod == null ? List.of() : pod.allocations();
+  }
+
+  Stream<Allocation> all() {
+    return pods.values().stream().flatMap(pod -> pod.allocations().stream());
+  }
+
+  static Set<String> ids(Stream<Allocation> allocations, String resource) {
+    return allocations.filter(each -> each.resource().equals(resource)).flatMap(each -> each.ids().stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Replaces what the container had of this resource. */
+  void put(String podUid, Allocation allocation) throws AllocationFailure {
+    var pod = with(podUid, allocation);
+    try {
+      files.write(podUid, pod);
+    } catch (IOException failed) {
+      throw AllocationFailure.temporary("cannot write the checkpoint: " + Causes.of(failed));
+    }
+    pods.put(podUid, pod);
+  }
+
+  /** For an allocation that the runtime has recorded. */
+  void putInMemory(String podUid, Allocation allocation) {
+    pods.put(podUid, with(podUid, allocation));
+  }
+
+  private Pod with(String podUid, Allocation allocation) {
+    var others = of(podUid).stream().filter(each -> !each.isOf(allocation.container(), allocation.resource()));
+    return new Pod(Stream.concat(others, Stream.of(allocation)).toList());
+  }
+
+  /** A file that stays is harmless: the next agent releases its pod again. */
+  void remove(String podUid) {
+    if (pods.containsKey(podUid)) {
+      try {
+        files.delete(podUid);
+      } catch (IOException failed) {
+        LOG.warn("Failed to delete the device checkpoint of pod {}: {}", podUid, Causes.of(failed));
+      }
+      pods.remove(podUid);
+    }
+  }
+}

@@ -1,0 +1,242 @@
+package dev.keelson.agent.device.plugin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.metrics.Counts;
+import dev.keelson.agent.node.DeviceCount;
+import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.agent.plugin.Plugin;
+import dev.keelson.agent.plugin.PluginHandler;
+import dev.keelson.serving.metrics.Family;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The registered device plugins of a node, and the devices that they list. Reading never blocks. */
+public final class DevicePlugins implements PluginHandler, AutoCloseable {
+  /** The type with which they register in the plugin registry. */
+  public static final String PLUGIN_TYPE = "DevicePlugin";
+
+  private static final Logger LOG = LoggerFactory.getLogger(DevicePlugins.class);
+  private static final String VERSION = "v1beta1";
+  private static final int RESOURCES_MAX = 256;
+  /** Keeps a flapping plugin from flooding the API. */
+  private static final Duration NOTICE_PAUSE = Duration.ofMillis(200);
+
+  private final Timeouts timeouts;
+  private final ResourceNames names;
+  private final Counts registrations =
+      new Counts("kubelet_device_plugin_registration_total", "Registrations of device plugins.", "resource_name");
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+  private final Semaphore changes = new Semaphore(0);
+  private final Thread notifier = Worker.thread("device changes", this::notifyListeners);
+
+  /** This and the following fields change only under the monitor. */
+  private final Map<String, Resource> resources = new ConcurrentHashMap<>();
+  /** By resource, the instance that registered last. It may not have listed its devices yet. */
+  private final Map<String, PluginConnection> connections = new HashMap<>();
+  /** By resource, the thread that waits for the end of its grace period. */
+  private final Map<String, Thread> expiries = new HashMap<>();
+  private boolean closed;
+
+  /**
+   * The limits of waiting for plugins.
+   *
+   * @param call how long a plugin may take to answer
+   * @param grace how long the devices of a stopped plugin stay in the node's capacity
+   */
+  public record Timeouts(Duration call, Duration grace) {
+    /** kubelet's, which however limits only PreStartContainer. */
+    public static final Timeouts USUAL = new Timeouts(Duration.ofSeconds(30), Duration.ofMinutes(5));
+  }
+
+  /** @param directory for the names of the resources; created with the first one */
+  public DevicePlugins(Path directory, Timeouts timeouts) throws IOException {
+    this.timeouts = timeouts;
+    this.names = new ResourceNames(directory);
+    names.read().forEach(this::remember);
+    notifier.start();
+  }
+
+  /** The listener runs on another thread after devices, their health or their plugin have changed. */
+  public void onChange(Runnable listener) {
+    listeners.add(listener);
+  }
+
+  private void notifyListeners() {
+    try {
+      while (true) {
+        changes.acquire();
+        changes.drainPermits();
+        listeners.forEach(Runnable::run);
+        Thread.sleep(NOTICE_PAUSE);
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public Optional<String> register(Plugin plugin) {
+    var name = plugin.name();
+    if (!plugin.versions().contains(VERSION)) {
+      return Optional.of("requested API version \"" + String.join(", ", plugin.versions())
+          + "\" is not supported by kubelet. Supported version is [\"" + VERSION + "\"]");
+    }
+    if (!ResourceNames.isValid(name)) {
+      return Optional.of("the ResourceName \"" + name + "\" is invalid");
+    }
+    try {
+      return follow(new PluginConnection(plugin, timeouts.call()));
+    } catch (AllocationFailure unreachable) {
+      return Optional.of(unreachable.text());
+    }
+  }
+
+  private synchronized Optional<String> follow(PluginConnection plugin) {
+    var name = plugin.resource();
+    if (closed || (!connections.containsKey(name) && !resources.containsKey(name)
+        && Math.max(connections.size(), resources.size()) >= RESOURCES_MAX)) {
+      plugin.close();
+      return Optional.of(closed ? "the agent is stopping" : "a node can have at most " + RESOURCES_MAX + " resources");
+    }
+    Optional.ofNullable(connections.get(name)).ifPresent(former -> stopped(former, "another instance has registered"));
+    connections.put(name, plugin);
+    registrations.of(name).increment();
+    Thread.ofVirtual().name("device plugin").start(
+        () -> stopped(plugin, plugin.watch(devices -> listed(plugin, devices))));
+    return Optional.empty();
+  }
+
+  @Override
+  public synchronized void deregister(Plugin plugin) {
+    Optional.ofNullable(connections.get(plugin.name())).filter(current -> current.isOf(plugin))
+        .ifPresent(current -> stopped(current, "it has left the plugin registry"));
+  }
+
+  private synchronized void listed(PluginConnection plugin, Map<String, Resource.Device> devices) {
+    var name = plugin.resource();
+    if (plugin.equals(connections.get(name))) {
+      if (!resources.containsKey(name)) {
+        names.add(name);
+      }
+      put(new Resource(name, Optional.of(plugin), devices, false));
+    }
+  }
+
+  private synchronized void stopped(PluginConnection plugin, String cause) {
+    var name = plugin.resource();
+    if (connections.remove(name, plugin)) {
+      LOG.warn("Disconnected from the device plugin of {}: {}", name, cause);
+      plugin.close();
+      find(name).filter(resource -> resource.plugin().isPresent()).map(Resource::withoutPlugin).ifPresent(this::put);
+      if (!resources.containsKey(name)) {
+        registrations.remove(name);
+      }
+    }
+  }
+
+  /** For a resource that had a plugin before this process started. */
+  synchronized void remember(String name) {
+    if (!resources.containsKey(name)) {
+      names.add(name);
+      put(Resource.remembered(name));
+    }
+  }
+
+  private void put(Resource resource) {
+    if (resource.equals(resources.put(resource.name(), resource))) {
+      return;
+    }
+    Optional.ofNullable(expiries.remove(resource.name())).ifPresent(Thread::interrupt);
+    if (resource.plugin().isEmpty() && !resource.expired()) {
+      expiries.put(resource.name(), Thread.ofVirtual().name("device grace").start(() -> expire(resource)));
+    }
+    changes.release();
+  }
+
+  private void expire(Resource away) {
+    try {
+      Thread.sleep(timeouts.grace());
+    } catch (InterruptedException back) {
+      return;
+    }
+    synchronized (this) {
+      if (expiries.remove(away.name(), Thread.currentThread())) {
+        put(away.afterGrace());
+      }
+    }
+  }
+
+  /** Forgets each expired resource that the node shows without capacity, so that its name is free for other uses. */
+  void forgetExpired(JsonNode node, Predicate<String> inUse) {
+    for (var resource : resources.values()) {
+      var name = resource.name();
+      if (resource.expired() && node.path("status").path("capacity").path(name).asText("0").equals("0")
+          && !inUse.test(name)) {
+        forget(resource);
+      }
+    }
+  }
+
+  private synchronized void forget(Resource resource) {
+    if (resources.remove(resource.name(), resource)) {
+      names.remove(resource.name());
+      registrations.remove(resource.name());
+    }
+  }
+
+  Optional<Resource> find(String name) {
+    return Optional.ofNullable(resources.get(name));
+  }
+
+  boolean isEmpty() {
+    return resources.isEmpty();
+  }
+
+  Timeouts timeouts() {
+    return timeouts;
+  }
+
+  /** By resource, for the node's status. */
+  public Map<String, DeviceCount> counts() {
+    var counts = new HashMap<String, DeviceCount>();
+    resources.forEach((name, resource) -> counts.put(name, resource.count()));
+    return counts;
+  }
+
+  /** By resource, the IDs of the healthy devices, whether or not they are allocated. */
+  public Map<String, List<String>> healthy() {
+    var healthy = new TreeMap<String, List<String>>();
+    resources.forEach((name, resource) -> healthy.put(name, resource.healthy()));
+    return healthy;
+  }
+
+  public List<Long> numaNodes(String resource, String id) {
+    return find(resource).map(found -> found.devices().get(id)).map(Resource.Device::numaNodes).orElse(List.of());
+  }
+
+  public List<Family> families() {
+    return List.of(registrations.family());
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    notifier.interrupt();
+    expiries.values().forEach(Thread::interrupt);
+    expiries.clear();
+    connections.values().forEach(PluginConnection::close);
+    connections.clear();
+  }
+}

@@ -1,0 +1,61 @@
+package dev.keelson.agent.device.podresources;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.device.Devices;
+import dev.keelson.agent.device.PreparedClaim;
+import dev.keelson.agent.device.plugin.Allocations;
+import dev.keelson.agent.device.podresources.proto.AllocatableResponse;
+import dev.keelson.agent.device.podresources.proto.ContainerDevices;
+import dev.keelson.agent.device.podresources.proto.ContainerResources;
+import dev.keelson.agent.device.podresources.proto.DynamicResource;
+import dev.keelson.agent.device.podresources.proto.PodResources;
+import dev.keelson.orchestrator.object.Metadata;
+import java.util.stream.Stream;
+
+/** Describes devices in the messages of the API. */
+record Listing(Allocations allocations, Devices claims) {
+  /** Of the init containers, only sidecars are listed. */
+  PodResources pod(ObjectNode pod) {
+    var spec = pod.path("spec");
+    var sidecars = spec.path("initContainers").valueStream()
+        .filter(container -> container.path("restartPolicy").asText().equals("Always"));
+    var containers = Stream.concat(sidecars, spec.path("containers").valueStream()).map(each -> container(pod, each));
+    return PodResources.newBuilder().setName(Metadata.name(pod)).setNamespace(Metadata.namespace(pod))
+        .addAllContainers(containers.toList()).build();
+  }
+
+  private ContainerResources container(ObjectNode pod, JsonNode container) {
+    var message = ContainerResources.newBuilder().setName(container.path("name").asText());
+    allocations.of(Metadata.uid(pod)).stream().filter(each -> each.container().equals(message.getName()))
+        .forEach(each -> each.ids().forEach(id -> message.addDevices(device(each.resource(), id))));
+    claims.preparedFor(pod, container).forEach(claim -> message.addDynamicResources(claim(claim)));
+    return message.build();
+  }
+
+  AllocatableResponse allocatable() {
+    var response = AllocatableResponse.newBuilder();
+    allocations.plugins().healthy().forEach((name, ids) -> ids.forEach(id -> response.addDevices(device(name, id))));
+    return response.build();
+  }
+
+  private ContainerDevices device(String resource, String id) {
+    var message = ContainerDevices.newBuilder().setResourceName(resource).addDeviceIds(id);
+    allocations.plugins().numaNodes(resource, id)
+        .forEach(node -> message.getTopologyBuilder().addNodesBuilder().setId(node));
+    return message.build();
+  }
+
+  private static DynamicResource claim(PreparedClaim claim) {
+    var message = DynamicResource.newBuilder().setClaimName(claim.name()).setClaimNamespace(claim.namespace());
+    for (var device : claim.devices()) {
+      var entry = message.addDevicesBuilder().setDriverName(device.driver()).setPoolName(device.pool())
+          .setDeviceName(device.name());
+      device.cdiNames().forEach(name -> entry.addCdiDevicesBuilder().setName(name));
+      if (!device.shareId().isEmpty()) {
+        entry.setShareId(device.shareId());
+      }
+    }
+    return message.build();
+  }
+}

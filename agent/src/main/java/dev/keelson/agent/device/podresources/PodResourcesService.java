@@ -1,0 +1,94 @@
+package dev.keelson.agent.device.podresources;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.device.Devices;
+import dev.keelson.agent.device.plugin.Allocations;
+import dev.keelson.agent.device.podresources.proto.GetRequest;
+import dev.keelson.agent.device.podresources.proto.GetResponse;
+import dev.keelson.agent.device.podresources.proto.ListResponse;
+import dev.keelson.agent.device.podresources.proto.PodResourcesListerGrpc;
+import dev.keelson.agent.grpc.UnixServer;
+import dev.keelson.agent.metrics.Counts;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.serving.metrics.Family;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ServerCalls;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Serves {@code v1}, and for older clients {@code v1alpha1}, whose only method has a subset of the fields. */
+public final class PodResourcesService implements UnixServer.Services {
+  private final Supplier<List<ObjectNode>> pods;
+  private final Allocations allocations;
+  private final Devices claims;
+  /** By the end of their names. */
+  private final Map<String, Counts> counters = new ConcurrentSkipListMap<>();
+
+  /** @param pods those of the node that have not terminated */
+  public PodResourcesService(Supplier<List<ObjectNode>> pods, Allocations allocations, Devices claims) {
+    this.pods = pods;
+    this.allocations = allocations;
+    this.claims = claims;
+  }
+
+  @Override
+  public List<ServerServiceDefinition> definitions() {
+    var listing = new Listing(allocations, claims);
+    var list = PodResourcesListerGrpc.getListMethod();
+    var oldList = list.toBuilder().setFullMethodName("v1alpha1.PodResourcesLister/List").build();
+    return List.of(
+        ServerServiceDefinition.builder(PodResourcesListerGrpc.SERVICE_NAME)
+            .addMethod(method(list, "v1", "list", _ -> list(listing)))
+            .addMethod(method(PodResourcesListerGrpc.getGetMethod(), "v1", "get", request -> get(listing, request)))
+            .addMethod(method(PodResourcesListerGrpc.getGetAllocatableResourcesMethod(), "v1", "get_allocatable",
+                _ -> listing.allocatable()))
+            .build(),
+        ServerServiceDefinition.builder("v1alpha1.PodResourcesLister")
+            .addMethod(method(oldList, "v1alpha1", "list", _ -> list(listing))).build());
+  }
+
+  private ListResponse list(Listing listing) {
+    return ListResponse.newBuilder().addAllPods(pods.get().stream().map(listing::pod).toList()).build();
+  }
+
+  private GetResponse get(Listing listing, GetRequest request) {
+    var name = request.getPodName();
+    var namespace = request.getPodNamespace();
+    return pods.get().stream().filter(pod -> ObjectKey.of(pod).equals(new ObjectKey(namespace, name)))
+        .findFirst().map(pod -> GetResponse.newBuilder().setPod(listing.pod(pod)).build())
+        .orElseThrow(() -> Status.UNKNOWN.withDescription("pod " + name + " in namespace " + namespace + " not found")
+            .asRuntimeException());
+  }
+
+  private <Q, A> ServerMethodDefinition<Q, A> method(
+      MethodDescriptor<Q, A> method, String version, String label, Function<Q, A> handler) {
+    return ServerMethodDefinition.create(method, ServerCalls.asyncUnaryCall((request, response) -> {
+      counter("requests_total", "Requests to the pod resources API.").of(version).increment();
+      counter("requests_" + label, "Requests for " + method.getBareMethodName() + ".").of(version).increment();
+      var errors = counter("errors_" + label, "Failed requests for " + method.getBareMethodName() + ".").of(version);
+      try {
+        response.onNext(handler.apply(request));
+        response.onCompleted();
+      } catch (StatusRuntimeException failed) {
+        errors.increment();
+        response.onError(failed);
+      }
+    }));
+  }
+
+  private Counts counter(String name, String help) {
+    return counters.computeIfAbsent(name,
+        _ -> new Counts("kubelet_pod_resources_endpoint_" + name, help, "server_api_version"));
+  }
+
+  public List<Family> families() {
+    return counters.values().stream().map(Counts::family).toList();
+  }
+}

@@ -1,0 +1,71 @@
+package dev.keelson.agent.program;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.admission.AdmissionChecks.Refusal;
+import dev.keelson.agent.device.Devices;
+import dev.keelson.agent.device.plugin.AllocationFailure;
+import dev.keelson.agent.device.plugin.Allocations;
+import dev.keelson.agent.device.plugin.DeviceAdmission;
+import dev.keelson.agent.device.plugin.DevicePlugins;
+import dev.keelson.agent.device.plugin.RegistrationService;
+import dev.keelson.agent.device.podresources.PodResourcesService;
+import dev.keelson.agent.grpc.UnixServer;
+import dev.keelson.agent.node.Heartbeats;
+import dev.keelson.agent.plugin.PluginDirectories;
+import dev.keelson.agent.runtime.PodNode;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.serving.lifecycle.Closer;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Optional;
+
+/** Creates and connects the parts of a node that deal with device plugins. */
+final class NodeDevices {
+  private final String nodeName;
+  private final Closer parts;
+  private final AgentMetrics metrics;
+  private final Allocations allocations;
+
+  NodeDevices(AgentSettings settings, Closer parts, AgentMetrics metrics) throws IOException {
+    this.nodeName = settings.name();
+    this.parts = parts;
+    this.metrics = metrics;
+    var directory = settings.data().resolve("devices");
+    var plugins = parts.add(new DevicePlugins(directory.resolve("resources"), DevicePlugins.Timeouts.USUAL));
+    this.allocations = new Allocations(directory.resolve("pods"), plugins, SystemTime.CLOCK);
+    metrics.add(plugins::families);
+    metrics.add(allocations::families);
+    parts.add(RegistrationService.start(PluginDirectories.HERE.devicePlugins(), plugins));
+  }
+
+  Allocations allocations() {
+    return allocations;
+  }
+
+  DevicePlugins plugins() {
+    return allocations.plugins();
+  }
+
+  Optional<Refusal> refusal(Collection<ObjectNode> running, ObjectNode pod) {
+    return new DeviceAdmission(allocations).refusal(running, pod)
+        .map(message -> new Refusal(AllocationFailure.REJECTED, message));
+  }
+
+  /** See {@link DeviceAdmission#remainder}. */
+  ObjectNode remainder(ObjectNode node, ObjectNode pod) {
+    return new DeviceAdmission(allocations).remainder(node, pod);
+  }
+
+  /** Reports devices in the statuses of the node and its pods, and in the pod resources API. */
+  void report(Heartbeats heartbeats, Informer nodes, PodNode node, Devices claims) {
+    plugins().onChange(heartbeats::reportNow);
+    plugins().onChange(node::devicesChanged);
+    heartbeats.reportNow(); // for the plugins that have registered already
+    var _ = nodes.listen((_, after) -> after.filter(object -> ObjectKey.of(object).name().equals(nodeName))
+        .ifPresent(allocations::nodeChanged)); // ends with the informer
+    var service = new PodResourcesService(node::activePods, allocations, claims);
+    metrics.add(service::families);
+    parts.add(UnixServer.start(PluginDirectories.HERE.podResources().resolve("kubelet.sock"), service));
+  }
+}
