@@ -15,8 +15,19 @@ public interface Linux {
   /** Mounts {@code source} at {@code target}; both must be directories, or both must not. */
   void bind(Path source, Path target) throws IOException;
 
+  /** The same with all mounts below {@code source}. */
+  void bindTree(Path source, Path target) throws IOException;
+
+  /** Sets whether mounts and unmounts below a mount point propagate to its copies. */
+  void setShared(Path target, boolean shared) throws IOException;
+
   /** Takes away what was mounted there last, and at once also when it is still in use. */
   void unmount(Path target) throws IOException;
+
+  /** The same without waiting for the file system to shut down, which it cannot while its server or disk is away. */
+  default void detach(Path target) throws IOException {
+    unmount(target);
+  }
 
   /** The same with all mounts below it. Their originals stay mounted, even if mounts are shared with them. */
   default void unmountTree(Path target) throws IOException {

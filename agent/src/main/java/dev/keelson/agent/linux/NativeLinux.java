@@ -15,6 +15,8 @@ public final class NativeLinux implements Linux {
   private static final long MS_BIND = 4096;
   private static final long MS_REC = 1 << 14;
   private static final long MS_PRIVATE = 1 << 18;
+  private static final long MS_SLAVE = 1 << 19;
+  private static final long MS_SHARED = 1 << 20;
   private static final int MNT_DETACH = 2;
   private static final int UMOUNT_NOFOLLOW = 8;
   private static final long OPENAT2 = 437;
@@ -35,6 +37,7 @@ public final class NativeLinux implements Linux {
     static final int BYTES = 120;
     static final int BLOCK_BYTES = 8;
     static final int BLOCKS = 16;
+    static final int BLOCKS_UNUSED = 24;
     static final int BLOCKS_FREE = 32;
     static final int FILES = 40;
     static final int FILES_FREE = 48;
@@ -63,6 +66,25 @@ public final class NativeLinux implements Linux {
   }
 
   @Override
+  public void bindTree(Path source, Path target) throws IOException {
+    Calls.check(Calls.LIBC.mount(bytes(source), bytes(target), "", MS_BIND | MS_REC, ""), "mount", target);
+  }
+
+  /** With MS_SLAVE, a mount without copies returns to what it was before it was shared: private, or a slave. */
+  @Override
+  public void setShared(Path target, boolean shared) throws IOException {
+    Calls.check(Calls.LIBC.mount(bytes(target), bytes(target), "", shared ? MS_SHARED : MS_SLAVE, ""),
+        "change the propagation of", target);
+  }
+
+  @Override
+  public void detach(Path target) throws IOException {
+    if (!Umount.lazily(target, this)) {
+      unmount(target);
+    }
+  }
+
+  @Override
   public void unmount(Path target) throws IOException {
     Calls.check(Calls.LIBC.umount2(bytes(target), MNT_DETACH | UMOUNT_NOFOLLOW), "unmount", target);
   }
@@ -70,7 +92,7 @@ public final class NativeLinux implements Linux {
   @Override
   public void unmountTree(Path target) throws IOException {
     Calls.check(Calls.LIBC.mount(bytes(target), bytes(target), "", MS_REC | MS_PRIVATE, ""), "unshare", target);
-    unmount(target);
+    detach(target);
   }
 
   @Override
@@ -84,7 +106,8 @@ public final class NativeLinux implements Linux {
     Calls.check(Calls.LIBC.statfs(bytes(path), answer), "read the file system statistics of", path);
     long block = answer.getLongLong(Statfs.BLOCK_BYTES);
     return new Space(block * answer.getLongLong(Statfs.BLOCKS), block * answer.getLongLong(Statfs.BLOCKS_FREE),
-        answer.getLongLong(Statfs.FILES), answer.getLongLong(Statfs.FILES_FREE));
+        answer.getLongLong(Statfs.FILES), answer.getLongLong(Statfs.FILES_FREE),
+        block * (answer.getLongLong(Statfs.BLOCKS) - answer.getLongLong(Statfs.BLOCKS_UNUSED)));
   }
 
   @Override

@@ -51,6 +51,17 @@ public final class FakeLinux implements Linux {
     mount(new Mount(source, target, "bind", ""), source.toString());
   }
 
+  @Override
+  public void bindTree(Path source, Path target) throws IOException {
+    bind(source, target);
+  }
+
+  @Override
+  public void setShared(Path target, boolean shared) {
+    mounts.replaceAll(mount -> mount.target().equals(target)
+        ? new Mount(mount.root(), target, mount.type(), mount.options(), shared) : mount);
+  }
+
   private void mount(Mount mount, String how) throws IOException {
     if (!Files.exists(mount.target())) {
       throw new LinuxFailure("cannot mount " + mount.target() + ": No such file or directory", 2);

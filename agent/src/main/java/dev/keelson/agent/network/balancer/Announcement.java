@@ -29,7 +29,13 @@ final class Announcement {
   static byte[] of(String card, String address) {
     var sender = HexFormat.ofDelimiter(":").parseHex(card);
     var ip = InetAddress.ofLiteral(address).getAddress();
-    return ip.length == Integer.BYTES ? request(sender, ip) : NeighbourAdvertisement.of(sender, ip);
+    return ip.length == Integer.BYTES ? request(sender, ip) : NeighbourDiscovery.advertisement(sender, ip);
+  }
+
+  /** The same on behalf of another card. The frame's source is the sender's, or switches would learn a wrong port. */
+  static byte[] onBehalf(String card, String address, String sender) {
+    return ByteBuffer.wrap(of(card, address)).put(EVERYBODY.length, HexFormat.ofDelimiter(":").parseHex(sender))
+        .array();
   }
 
   /** Gratuitous ARP (RFC 5227 §3). */

@@ -5,8 +5,11 @@ import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.election.Candidate;
 import dev.keelson.orchestrator.client.election.Election;
 import dev.keelson.orchestrator.client.election.ElectionTimes;
+import dev.keelson.orchestrator.client.election.Servers;
+import dev.keelson.orchestrator.client.election.Takeover;
 import dev.keelson.orchestrator.client.election.VirtualAddresses;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.IpSyntax;
@@ -25,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * the server is killed, hangs, or loses its quorum.
  */
 public final class ApiAddress implements VirtualAddresses {
-  /** Outlasts an election in the store, and bounds the outage when the holder dies. */
+  /** Outlasts an election in the store, and bounds the outage when the holder hangs. */
   static final Duration LIFETIME = Duration.ofSeconds(6);
 
   private static final Logger LOG = LoggerFactory.getLogger(ApiAddress.class);
@@ -50,7 +53,7 @@ public final class ApiAddress implements VirtualAddresses {
   }
 
   @Override
-  public AutoCloseable share(String address, String own, ApiClient client, InstantSource clock)
+  public AutoCloseable share(String address, String own, ApiClient client, Servers servers, InstantSource clock)
       throws InterruptedException {
     var lease = new ObjectKey("kube-system", "keelson-api-address-" + address.replace(':', '-').replaceAll("-$", "-0"));
     if (isNew(client, lease)) {
@@ -62,7 +65,8 @@ public final class ApiAddress implements VirtualAddresses {
     EtherSocket.load();
     var holding = new Holding(address, IpSyntax.parse(own).map(IpSyntax::text).orElse(own));
     // The identity outlasts a restart, so that a holder need not wait for its own Lease to expire.
-    return Election.start(client, lease, own, TIMES, clock, () -> holding::release, holding::renew);
+    var candidate = new Candidate(lease, own, TIMES, Takeover.whenDown(servers));
+    return Election.start(client, candidate, clock, () -> holding::release, holding::renew);
   }
 
   private static boolean isNew(ApiClient client, ObjectKey lease) {

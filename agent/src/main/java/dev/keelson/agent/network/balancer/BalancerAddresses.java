@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Announces this node's share of the load balancers' addresses. They stay when the agent stops, so packets still
- * arrive; another node takes them over when this one is no longer ready.
+ * arrive; another node takes them over when this machine no longer responds for them, or this node is not ready.
  */
 public final class BalancerAddresses implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BalancerAddresses.class);
@@ -52,6 +53,7 @@ public final class BalancerAddresses implements AutoCloseable {
   private final Tables tables;
   private final Announcement.Wire wire;
   private final RuleSync rounds;
+  private final AddressProbe probe;
   private final RuleReporter reporter;
   /** Addresses that the kernel has refused and that were reported. They are retried in each round. */
   private final Set<String> refused = new HashSet<>();
@@ -61,6 +63,7 @@ public final class BalancerAddresses implements AutoCloseable {
 
   /** The addresses that the device had last; empty if they are unknown, or after a failure. */
   private Optional<Set<String>> held = Optional.empty();
+  private Optional<Device.Card> card = Optional.empty();
 
   private BalancerAddresses(BalancerSettings settings, ServiceBook services, Informer nodes, Announcement.Wire wire,
       InstantSource clock, RuleReporter reporter) {
@@ -72,6 +75,7 @@ public final class BalancerAddresses implements AutoCloseable {
     this.device = new Device(settings.tools());
     this.tables = new Tables(settings.tools());
     this.rounds = new RuleSync("load balancers", new Writing(), HEALING, clock, reporter);
+    this.probe = new AddressProbe(settings.tools(), rounds::news);
   }
 
   /**
@@ -108,17 +112,24 @@ public final class BalancerAddresses implements AutoCloseable {
     }
   }
 
-  /** The addresses that this node announces, each with its service. */
+  /** The addresses that this node announces, each with its service. Also sets those that it probes. */
   private Map<String, ObjectNode> wanted() {
     var alive = nodes.indexer().all().stream().filter(Shares::isReady)
         .map(Metadata::name).collect(Collectors.toSet());
     var wanted = new TreeMap<String, ObjectNode>();
+    var places = new HashMap<String, Integer>();
     for (var key : balanced) {
-      services.service(key).ifPresent(service -> Shares.addresses(service).stream()
-          .filter(address -> Shares.owner(address, service, services.slices(key), alive)
-              .equals(Optional.of(settings.nodeName())))
-          .forEach(address -> wanted.put(address, service)));
+      services.service(key).ifPresent(service -> Shares.addresses(service).forEach(address -> {
+        int place = Shares.line(address, service, services.slices(key), alive).indexOf(settings.nodeName());
+        if (place > 0) {
+          places.put(address, place);
+        }
+        if (place == 0 || (place > 0 && probe.standsIn(address))) {
+          wanted.put(address, service);
+        }
+      }));
     }
+    probe.follow(places);
     return wanted;
   }
 
@@ -144,6 +155,9 @@ public final class BalancerAddresses implements AutoCloseable {
     var owners = wanted();
     var wanted = owners.keySet();
     refused.retainAll(wanted);
+    if (probe.needsCard() && (anew || card.isEmpty())) {
+      findCard();
+    }
     if (!anew && held.equals(Optional.of(wanted))) {
       return;
     }
@@ -156,6 +170,7 @@ public final class BalancerAddresses implements AutoCloseable {
           if (!wanted.contains(address)) {
             device.remove(address);
             LOG.info("Stopped announcing load balancer IP {}", address);
+            handBack(address);
           }
         }
         var announced = new TreeMap<String, ObjectNode>();
@@ -165,12 +180,44 @@ public final class BalancerAddresses implements AutoCloseable {
           }
         }
         announce(announced);
+        if (wanted.isEmpty()) { // so that nothing is left when the load balancer is turned off
+          device.delete();
+          for (var family : Family.values()) {
+            tables.remove(guard(family, wanted));
+          }
+        }
       }
       held = Optional.of(wanted);
     } catch (ToolFailure failed) {
       throw failed;
     } catch (IOException failed) {
       LOG.warn("Failed to announce load balancer IPs on the network: {}", failed.getMessage());
+    }
+  }
+
+  /** For tests: the card that has answered this node's last probe. */
+  Optional<String> probedHolder(String address) {
+    return probe.holder(address);
+  }
+
+  private void findCard() throws InterruptedException {
+    try {
+      card = device.card(settings.nodeAddress());
+      probe.use(card);
+    } catch (IOException failed) {
+      LOG.warn("Failed to find the network interface for probing load balancer IPs: {}", failed.getMessage());
+    }
+  }
+
+  /** An owner that was cut off has not noticed it, and would announce its address again only much later. */
+  private void handBack(String address) {
+    var holder = probe.holder(address);
+    try {
+      if (holder.isPresent() && card.isPresent()) {
+        wire.send(card.get().device(), Announcement.onBehalf(holder.get(), address, card.get().address()));
+      }
+    } catch (IOException failed) {
+      LOG.debug("Failed to announce the owner of load balancer IP {}: {}", address, failed.getMessage());
     }
   }
 
@@ -205,7 +252,8 @@ public final class BalancerAddresses implements AutoCloseable {
     if (addresses.isEmpty()) {
       return;
     }
-    var card = device.card(settings.nodeAddress());
+    card = device.card(settings.nodeAddress());
+    probe.use(card);
     if (card.isEmpty()) {
       throw new IOException("no network interface has the node's address " + settings.nodeAddress());
     }
@@ -244,5 +292,18 @@ public final class BalancerAddresses implements AutoCloseable {
   public void close() {
     silences.forEach(Runnable::run);
     rounds.close();
+    probe.close();
+    probe.standIns().forEach(this::giveUp);
+  }
+
+  /** Without its probes, this node would keep the address of an owner that comes back. */
+  private void giveUp(String address) {
+    try {
+      device.remove(address);
+    } catch (IOException failed) {
+      LOG.warn("Failed to stop announcing load balancer IP {}: {}", address, failed.getMessage());
+    } catch (InterruptedException hurried) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

@@ -33,8 +33,9 @@ final class Device {
    * The card by which others reach the node.
    *
    * @param address of the card itself, such as {@code 02:42:ac:11:00:02}
+   * @param linkLocal its IPv6 address in fe80::/10
    */
-  record Card(int device, String name, String address) {}
+  record Card(int device, String name, String address, Optional<String> linkLocal) {}
 
   /** As {@link IpSyntax#text} writes them. */
   Set<String> present() throws IOException, InterruptedException {
@@ -100,6 +101,11 @@ final class Device {
             .anyMatch(each -> each.path("local").asText().equals(nodeAddress)))
         .filter(link -> link.path("link_type").asText().equals("ether"))
         .map(link -> new Card(link.path("ifindex").asInt(), link.path("ifname").asText(),
-            link.path("address").asText())).findFirst();
+            link.path("address").asText(), linkLocal(link))).findFirst();
+  }
+
+  private static Optional<String> linkLocal(JsonNode link) {
+    return link.path("addr_info").valueStream().map(each -> each.path("local").asText())
+        .filter(address -> address.startsWith("fe80:")).findFirst();
   }
 }

@@ -5,9 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -17,6 +16,8 @@ import java.util.stream.Collectors;
 final class Shares {
   /** The control plane says so of addresses from its pool; others' balancers announce theirs themselves. */
   private static final String ANNOUNCED = "keelson.dev/Announced";
+
+  private static final int SUCCESSORS = 2;
 
   private Shares() {}
 
@@ -29,14 +30,16 @@ final class Shares {
   }
 
   /**
-   * Of the nodes that may, the same one as long as it is among them; when one dies, only its addresses move.
+   * The owner of an address, and then its successors. The order of any two nodes never changes, so when one dies, only
+   * its addresses move, and they move to the node that has stood in.
    *
    * @param alive names of the nodes that are ready
    */
-  static Optional<String> owner(String address, JsonNode service, Collection<ObjectNode> slices, Set<String> alive) {
+  static List<String> line(String address, JsonNode service, Collection<ObjectNode> slices, Set<String> alive) {
     var able = service.at("/spec/externalTrafficPolicy").asText("").equals("Local") ? hosts(slices) : alive;
-    return alive.stream().filter(able::contains)
-        .max(Comparator.comparing(node -> weight(node, address)));
+    return alive.stream().filter(able::contains).map(node -> Map.entry(node, weight(node, address)))
+        .sorted(Map.Entry.<String, UUID>comparingByValue().reversed()).limit(1 + SUCCESSORS).map(Map.Entry::getKey)
+        .toList();
   }
 
   /**

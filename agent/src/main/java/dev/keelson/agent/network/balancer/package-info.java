@@ -3,7 +3,8 @@
  *
  * <p>Enter at {@link dev.keelson.agent.network.balancer.BalancerAddresses}. Which node announces an address is a
  * function of services and nodes ({@link dev.keelson.agent.network.balancer.Shares}), which every node computes by
- * itself. The state is in the kernel: the addresses of a device that is used for nothing else.
+ * itself. The state is in the kernel: the addresses of a device that is used for nothing else. The next two nodes in
+ * line probe the address ({@link dev.keelson.agent.network.balancer.AddressProbe}), and stand in while it is silent.
  *
  * <p>{@link dev.keelson.agent.network.balancer.ApiAddress} announces the API's virtual address in the same way, in the
  * process of a server.

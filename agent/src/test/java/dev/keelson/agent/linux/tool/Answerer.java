@@ -32,8 +32,12 @@ public final class Answerer implements AutoCloseable {
   }
 
   public static Answerer start(Space space, String name, int port) throws IOException {
-    var answerer = new Answerer(name, space.inside(() -> new ServerSocket(port)),
-        space.inside(() -> new DatagramSocket(port)));
+    return start(space, name, new InetSocketAddress(port));
+  }
+
+  public static Answerer start(Space space, String name, InetSocketAddress address) throws IOException {
+    var answerer = new Answerer(name, space.inside(() -> new ServerSocket(address.getPort(), 0, address.getAddress())),
+        space.inside(() -> new DatagramSocket(address)));
     Thread.ofPlatform().daemon().start(answerer::answerConnections);
     Thread.ofPlatform().daemon().start(answerer::answerDatagrams);
     return answerer;

@@ -2,6 +2,7 @@ package dev.keelson.agent.network.balancer;
 
 import static dev.keelson.agent.linux.tool.Answerer.ask;
 import static dev.keelson.orchestrator.client.ResourceTypes.NODES;
+import static dev.keelson.orchestrator.client.ResourceTypes.SERVICES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +18,7 @@ import dev.keelson.agent.network.proxy.ServiceProxy;
 import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
+import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.Informer;
 import java.io.IOException;
@@ -26,9 +28,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -40,6 +44,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BalancerAddressesTest {
   private static final String STATUS =
       "{loadBalancer: {ingress: [{ip: '%s'}]}, conditions: [{type: 'keelson.dev/Announced', status: 'True'}]}";
+
+  private static final long POLL_NANOS = 50_000_000;
 
   private final MemoryApi api = new MemoryApi();
   private final TestNetwork network = new TestNetwork();
@@ -69,6 +75,11 @@ class BalancerAddressesTest {
     return service;
   }
 
+  private static Optional<String> owner(String address, ObjectNode service, List<ObjectNode> slices,
+      Set<String> alive) {
+    return Shares.line(address, service, slices, alive).stream().findFirst();
+  }
+
   @Test
   void an_arp_announcement_has_42_bytes() {
     assertEquals(42, Announcement.of("02:00:00:00:00:01", "10.0.0.1").length);
@@ -80,10 +91,10 @@ class BalancerAddressesTest {
     var counted = new HashSet<String>();
     for (int i = 0; i < 100; i++) {
       var address = "10.0.0." + i;
-      var owner = Shares.owner(address, service("Cluster"), List.of(), all).orElseThrow();
+      var owner = owner(address, service("Cluster"), List.of(), all).orElseThrow();
       counted.add(owner);
       var others = all.stream().filter(node -> !node.equals("a")).collect(Collectors.toSet());
-      var next = Shares.owner(address, service("Cluster"), List.of(), others).orElseThrow();
+      var next = owner(address, service("Cluster"), List.of(), others).orElseThrow();
       assertTrue(owner.equals("a") || owner.equals(next), address);
     }
     assertEquals(all, counted);
@@ -94,13 +105,13 @@ class BalancerAddressesTest {
     var slice = SampleCluster.read("""
         {endpoints: [{nodeName: 'a', conditions: {ready: false}}, {nodeName: 'b', conditions: {ready: true}}]}""");
     IntStream.range(0, 20).forEach(i -> assertEquals("b",
-        Shares.owner("10.0.0." + i, service("Local"), List.of(slice), Set.of("a", "b", "c")).orElseThrow()));
+        owner("10.0.0." + i, service("Local"), List.of(slice), Set.of("a", "b", "c")).orElseThrow()));
     var ending = SampleCluster.read(
         "{endpoints: [{nodeName: 'a', conditions: {ready: false, serving: true, terminating: true}}]}");
-    assertEquals("a", Shares.owner("10.0.0.1", service("Local"), List.of(ending), Set.of("a", "b")).orElseThrow());
+    assertEquals("a", owner("10.0.0.1", service("Local"), List.of(ending), Set.of("a", "b")).orElseThrow());
     assertEquals("b",
-        Shares.owner("10.0.0.1", service("Local"), List.of(ending, slice), Set.of("a", "b")).orElseThrow());
-    assertTrue(Shares.owner("10.0.0.1", service("Local"), List.of(), Set.of("a")).isEmpty());
+        owner("10.0.0.1", service("Local"), List.of(ending, slice), Set.of("a", "b")).orElseThrow());
+    assertTrue(owner("10.0.0.1", service("Local"), List.of(), Set.of("a")).isEmpty());
     assertEquals(List.of("fd99::200"), Shares.addresses(service("Cluster")));
     assertEquals(List.of(), Shares.addresses(SampleCluster.read("""
         {spec: {type: 'LoadBalancer'}, status: {loadBalancer: {ingress: [{ip: '10.0.0.1'}]}}}""")), "another's");
@@ -120,6 +131,9 @@ class BalancerAddressesTest {
     assertTrue(reports.nextEvent().startsWith("Warning FailedToAnnounce Service default/odd: "));
     announced.get();
     assertEquals(Set.of("fd99::200"), new Device(network.machine(1).tools()).present());
+    List.of("odd", "web").forEach(name -> api.remove(SERVICES, new ObjectKey("default", name)));
+    network.machine(1).tools().run("timeout", "60", "sh", "-c",
+        "while { nft list tables; ip link; } | grep -E 'keelson-(lb|balancers)'; do sleep 0.05; done");
   }
 
   @Test
@@ -148,6 +162,7 @@ class BalancerAddressesTest {
     api.put(NODES, node(2, true));
     var nodes = start(Informer.start(api, NODES, Selection.ALL, new Random(1)));
     var services = start(ServiceBook.start(api, new Random(1)));
+    var announcers = new ArrayList<BalancerAddresses>();
     for (int i = 1; i <= 2; i++) {
       var machine = network.machine(i);
       KernelSettings.write(machine.tools());
@@ -157,24 +172,69 @@ class BalancerAddressesTest {
           services,
           nodes, () -> Instant.EPOCH,
             new SampleReporter().reporter())).ready().get();
-      start(BalancerAddresses.start(new BalancerSettings("m" + i, "10.99.0." + i, machine.tools()), services, nodes,
+      var settings = new BalancerSettings("m" + i, "10.99.0." + i, machine.tools());
+      announcers.add(start(BalancerAddresses.start(settings, services, nodes,
           (device, frame) -> machine.inside(() -> {
             EtherSocket.send(device, frame);
             return frame;
           }), () -> Instant.EPOCH,
-            new SampleReporter().reporter()));
+            new SampleReporter().reporter())));
     }
-    int owner = Shares.owner(address, service("Cluster"), List.of(), Set.of("m1", "m2")).orElseThrow()
+    int owner = owner(address, service("Cluster"), List.of(), Set.of("m1", "m2")).orElseThrow()
         .equals("m1") ? 1 : 2;
     assertTrue(firstAnswer(address).startsWith("pod "));
     assertEquals("refused", ask(network.machine(3), address, 9090), "the node's own");
     assertEquals(card(owner), known(address));
 
+    pullCableAndPlugItIn(address, owner, announcers.get(2 - owner));
+
     api.put(NODES, node(owner, false));
-    while (!known(address).equals(card(3 - owner))) { // nothing is sent meanwhile that would ask for it
-      Thread.onSpinWait();
-    }
+    awaitKnown(address, 3 - owner);
     assertTrue(ask(network.machine(3), address, 80).startsWith("pod "));
+
+    api.put(NODES, node(owner, true));
+    awaitKnown(address, owner);
+    stopStandIn(address, owner, announcers.get(2 - owner));
+  }
+
+  /** A stopped agent could not give the address back when the owner returns. */
+  private void stopStandIn(String address, int owner, BalancerAddresses successor) throws Exception {
+    var successorsDevice = new Device(network.machine(3 - owner).tools());
+    while (successor.probedHolder(address).isEmpty() || !successorsDevice.present().isEmpty()) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    network.machine(owner).tools().run("tc", "qdisc", "add", "dev", "eth0", "root", "pfifo", "limit", "0");
+    awaitKnown(address, 3 - owner);
+    successor.close();
+    assertEquals(Set.of(), successorsDevice.present());
+  }
+
+  /** The owner's node stays Ready and notices nothing, so only its successor's probes can move the address. */
+  private void pullCableAndPlugItIn(String address, int owner, BalancerAddresses successor) throws Exception {
+    while (successor.probedHolder(address).isEmpty()) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    var successorsDevice = new Device(network.machine(3 - owner).tools());
+    assertEquals(Set.of(), successorsDevice.present());
+    var tools = network.machine(owner).tools();
+    long start = System.nanoTime();
+    tools.run("tc", "qdisc", "add", "dev", "eth0", "root", "pfifo", "limit", "0");
+    awaitKnown(address, 3 - owner);
+    System.out.printf("%s moved %d ms after its node was cut off%n", address, (System.nanoTime() - start) / 1_000_000);
+
+    tools.run("tc", "qdisc", "del", "dev", "eth0", "root");
+    while (!successorsDevice.present().isEmpty()) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    awaitKnown(address, owner);
+  }
+
+  /** Nothing is sent meanwhile that would ask for the address. */
+  private void awaitKnown(String address, int machine) throws Exception {
+    var card = card(machine);
+    while (!known(address).equals(card)) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
   }
 
   /** Until a machine has the address, the kernel tells who asks after three seconds that there is no way. */

@@ -1,0 +1,105 @@
+package dev.keelson.agent.linux;
+
+import static dev.keelson.agent.linux.PacketSockets.LIBC;
+import static dev.keelson.agent.linux.PacketSockets.check;
+import static dev.keelson.agent.linux.PacketSockets.struct;
+
+import java.io.IOException;
+import java.lang.ref.Reference;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.Optional;
+import jnr.ffi.Pointer;
+
+/**
+ * A raw socket on one Ethernet device that receives only ARP replies, or only IPv6 neighbour advertisements. It never
+ * blocks. One thread.
+ */
+public final class NeighbourSocket implements AutoCloseable {
+  private static final int SOCK_NONBLOCK = 04000;
+  private static final int SOL_SOCKET = 1;
+  private static final int SO_ATTACH_FILTER = 26;
+  private static final int SO_RCVBUFFORCE = 33;
+  private static final short ETH_P_ARP = 0x0806;
+  private static final short ETH_P_IPV6 = (short) 0x86dd;
+
+  /** For a reply about each address of a large pool. The kernel takes only what is queued. */
+  private static final int QUEUE_BYTES = 4 << 20;
+  /** Longer frames are cut. */
+  private static final int FRAME_BYTES = 128;
+
+  // Classic BPF: an instruction is an operation, the jumps if true and if false, and an operand.
+  private static final int LOAD_BYTE = 0x30;
+  private static final int JUMP_IF_EQUAL = 0x15;
+  private static final int RETURN = 0x06;
+  private static final int INSTRUCTION_BYTES = 8;
+  /** The low byte of ARP's operation is 2. */
+  private static final int[][] ARP_REPLIES = {
+      {LOAD_BYTE, 0, 0, 21}, {JUMP_IF_EQUAL, 0, 1, 2}, {RETURN, 0, 0, FRAME_BYTES}, {RETURN, 0, 0, 0}};
+  /** The next header is ICMPv6, and its type is 136. */
+  private static final int[][] ADVERTISEMENTS = {
+      {LOAD_BYTE, 0, 0, 20}, {JUMP_IF_EQUAL, 0, 3, 58}, {LOAD_BYTE, 0, 0, 54}, {JUMP_IF_EQUAL, 0, 1, 136},
+      {RETURN, 0, 0, FRAME_BYTES}, {RETURN, 0, 0, 0}};
+
+  private final int file;
+  private final byte[] received = new byte[FRAME_BYTES];
+
+  private NeighbourSocket(int file) {
+    this.file = file;
+  }
+
+  /**
+   * Opens one in the network namespace of the calling thread.
+   *
+   * @param device its number, as {@code ip link} shows it
+   */
+  public static NeighbourSocket open(int device, boolean ipv6) throws IOException {
+    int file = PacketSockets.open(SOCK_NONBLOCK);
+    var socket = new NeighbourSocket(file);
+    try {
+      var size = struct(Integer.BYTES).putInt(QUEUE_BYTES).array();
+      // Refused in a user namespace, where the default has to do.
+      int _ = LIBC.setsockopt(file, SOL_SOCKET, SO_RCVBUFFORCE, size, size.length);
+      socket.filter(ipv6 ? ADVERTISEMENTS : ARP_REPLIES);
+      var address = PacketSockets.address(device, ipv6 ? ETH_P_IPV6 : ETH_P_ARP);
+      check(LIBC.bind(file, address, address.length), "cannot bind to the interface with index " + device);
+      return socket;
+    } catch (IOException failed) {
+      socket.close();
+      throw failed;
+    }
+  }
+
+  private void filter(int[][] program) throws IOException {
+    var code = ByteBuffer.allocate(program.length * INSTRUCTION_BYTES);
+    code.order(ByteOrder.nativeOrder());
+    for (var each : program) {
+      code.putShort((short) each[0]).put((byte) each[1]).put((byte) each[2]).putInt(each[3]);
+    }
+    Pointer memory = PacketSockets.RUNTIME.getMemoryManager().allocateDirect(code.capacity());
+    memory.put(0, code.array(), 0, code.capacity());
+    var header = struct(2 * Long.BYTES).putShort((short) program.length).putLong(Long.BYTES, memory.address()).array();
+    try {
+      check(LIBC.setsockopt(file, SOL_SOCKET, SO_ATTACH_FILTER, header, header.length),
+          "cannot attach a filter to a raw Ethernet socket");
+    } finally {
+      Reference.reachabilityFence(memory);
+    }
+  }
+
+  public void send(byte[] frame) throws IOException {
+    check(LIBC.send(file, frame, frame.length, 0), "cannot send an Ethernet frame");
+  }
+
+  /** The next frame that has arrived. Empty also after an error, which the next {@link #send} reports if it lasts. */
+  public Optional<byte[]> receive() {
+    long bytes = LIBC.recv(file, received, received.length, 0);
+    return bytes < 0 ? Optional.empty() : Optional.of(Arrays.copyOf(received, (int) bytes));
+  }
+
+  @Override
+  public void close() {
+    int _ = LIBC.close(file);
+  }
+}

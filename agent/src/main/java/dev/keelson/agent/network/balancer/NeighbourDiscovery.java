@@ -1,0 +1,72 @@
+package dev.keelson.agent.network.balancer;
+
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+
+/** Frames of IPv6's counterpart of ARP (RFC 4861). */
+final class NeighbourDiscovery {
+  private static final byte[] ALL_NODES = HexFormat.of().parseHex("ff020000000000000000000000000001");
+  /** Its last three bytes are those of the address in question. */
+  private static final byte[] SOLICITED_NODE = HexFormat.of().parseHex("ff0200000000000000000001ff000000");
+  /** A multicast group's Ethernet address is this, and the group's last four bytes. */
+  private static final short MULTICAST = 0x3333;
+
+  private static final short IPV6 = (short) 0x86dd;
+  private static final int VERSION = 0x6000_0000;
+  private static final byte ICMPV6 = 58;
+
+  /** A router would have taken one off. */
+  private static final byte HOPS = (byte) 255;
+
+  private static final byte SOLICITATION = (byte) 135;
+  private static final byte ADVERTISEMENT = (byte) 136;
+
+  /** What neighbours know already is to be replaced. */
+  private static final int OVERRIDE = 0x2000_0000;
+
+  /** Options with a card's address, in one unit of eight bytes. */
+  private static final short SOURCE_CARD = 0x0101;
+  private static final short TARGET_CARD = 0x0201;
+
+  private static final int FRAME_HEADER_BYTES = 14;
+  private static final int PACKET_HEADER_BYTES = 40;
+  private static final int MESSAGE_BYTES = 32;
+  private static final int CHECKSUM = 2;
+
+  private NeighbourDiscovery() {}
+
+  /** One that nobody has asked for (§7.2.6). */
+  static byte[] advertisement(byte[] card, byte[] address) {
+    return frame(card, address, ALL_NODES, message(ADVERTISEMENT, OVERRIDE, address, TARGET_CARD, card));
+  }
+
+  static byte[] solicitation(byte[] card, byte[] own, byte[] address) {
+    var group = ByteBuffer.wrap(SOLICITED_NODE.clone()).put(address.length - 3, address, address.length - 3, 3);
+    return frame(card, own, group.array(), message(SOLICITATION, 0, address, SOURCE_CARD, card));
+  }
+
+  private static byte[] message(byte type, int flags, byte[] address, short option, byte[] card) {
+    return ByteBuffer.allocate(MESSAGE_BYTES).put(type).put((byte) 0).putShort((short) 0)
+        .putInt(flags).put(address).putShort(option).put(card).array();
+  }
+
+  private static byte[] frame(byte[] card, byte[] source, byte[] group, byte[] message) {
+    ByteBuffer.wrap(message).putShort(CHECKSUM, checksum(source, group, message));
+    return ByteBuffer.allocate(FRAME_HEADER_BYTES + PACKET_HEADER_BYTES + MESSAGE_BYTES)
+        .putShort(MULTICAST).put(group, group.length - Integer.BYTES, Integer.BYTES).put(card).putShort(IPV6)
+        .putInt(VERSION).putShort((short) MESSAGE_BYTES).put(ICMPV6).put(HOPS).put(source).put(group)
+        .put(message).array();
+  }
+
+  /** Over the message and what of the packet's header matters to it (RFC 8200 §8.1). */
+  private static short checksum(byte[] source, byte[] group, byte[] message) {
+    var summed = ByteBuffer.allocate(PACKET_HEADER_BYTES + MESSAGE_BYTES).put(source).put(group)
+        .putInt(MESSAGE_BYTES).putInt(ICMPV6).put(message).flip();
+    int sum = 0;
+    while (summed.hasRemaining()) {
+      sum += summed.getShort() & 0xffff;
+    }
+    sum = (sum >>> Short.SIZE) + (sum & 0xffff);
+    return (short) ~(sum + (sum >>> Short.SIZE));
+  }
+}

@@ -1,0 +1,58 @@
+package dev.keelson.agent.network.balancer;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/** Frames that ask which card has an address, and their replies: ARP, and IPv6 neighbour discovery. */
+final class Solicitation {
+  private static final HexFormat CARD = HexFormat.ofDelimiter(":");
+  private static final String EVERYBODY = "ff:ff:ff:ff:ff:ff";
+  /** The EtherType, then: Ethernet, IPv4, their address lengths, request. */
+  private static final byte[] ARP_REQUEST = HexFormat.of().parseHex("08060001080006040001");
+  private static final int ARP_BYTES = 42;
+  private static final int ARP_SENDER_ADDRESS = 28;
+  private static final int SOURCE_CARD = 6;
+  private static final int ETHER_TYPE = 12;
+  private static final int ADVERTISED_ADDRESS = 62;
+  private static final int IPV6_BYTES = 16;
+
+  private Solicitation() {}
+
+  /** A card's claim to an address. */
+  record Reply(InetAddress address, String card) {}
+
+  /**
+   * Empty if the card has no IPv6 address to ask from.
+   *
+   * @param holder the card that has replied last, if any: other machines need not see the request then
+   */
+  static Optional<byte[]> of(Device.Card from, InetAddress target, Optional<String> holder) {
+    var address = target.getAddress();
+    var card = CARD.parseHex(from.address());
+    if (address.length == IPV6_BYTES) {
+      return from.linkLocal()
+          .map(own -> NeighbourDiscovery.solicitation(card, InetAddress.ofLiteral(own).getAddress(), address));
+    }
+    // An ARP probe (RFC 5227 §2.1.1) has no sender address, so it changes nobody's cache.
+    return Optional.of(ByteBuffer.allocate(ARP_BYTES).put(CARD.parseHex(holder.orElse(EVERYBODY))).put(card)
+        .put(ARP_REQUEST).put(card).put(ARP_BYTES - Integer.BYTES, address).array());
+  }
+
+  /** @param frame an ARP reply or a neighbour advertisement */
+  static Optional<Reply> reply(byte[] frame) {
+    boolean arp = frame.length >= ARP_BYTES && frame[ETHER_TYPE] == ARP_REQUEST[0];
+    int start = arp ? ARP_SENDER_ADDRESS : ADVERTISED_ADDRESS;
+    int end = start + (arp ? Integer.BYTES : IPV6_BYTES);
+    try {
+      return frame.length < end ? Optional.empty() : Optional.of(new Reply(
+          InetAddress.getByAddress(Arrays.copyOfRange(frame, start, end)),
+          CARD.formatHex(frame, SOURCE_CARD, ETHER_TYPE)));
+    } catch (UnknownHostException impossible) {
+      throw new IllegalStateException("an IP address has 4 or 16 bytes", impossible);
+    }
+  }
+}

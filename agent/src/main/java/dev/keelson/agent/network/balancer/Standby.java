@@ -1,0 +1,76 @@
+package dev.keelson.agent.network.balancer;
+
+import java.util.Optional;
+
+/**
+ * Decides from the replies to its probes whether this node stands in for the owner of one address. It counts probes
+ * instead of time, so a stall of this agent is not mistaken for silence.
+ *
+ * <p>Only an address that has replied before can fall silent. A node in another network therefore never stands in.
+ */
+final class Standby {
+  /** Unanswered probes in a row, for each place in the line of succession. */
+  static final int MISSES = 6;
+  /** If two nodes stand in at the same time, the second yields at once, and the first waits for so many replies. */
+  static final int REPLIES_OF_RIVAL = 4;
+
+  private Optional<String> holder = Optional.empty();
+  private Optional<String> replied = Optional.empty();
+  private boolean asked;
+  private int misses;
+  private int rivalReplies;
+  private boolean active;
+
+  /** A probe was sent. */
+  void asked() {
+    asked = true;
+  }
+
+  /** Another node's card has replied. */
+  void replied(String card) {
+    if (replied.isEmpty() || holder.equals(Optional.of(card))) {
+      replied = Optional.of(card);
+    }
+  }
+
+  /**
+   * Judges the last probe. Returns whether {@link #isActive} has changed.
+   *
+   * @param place 1 for the owner's first successor
+   * @param ownCard breaks the tie if two nodes take themselves for the first, because one has an outdated view
+   */
+  boolean judge(int place, String ownCard) {
+    boolean before = active;
+    if (replied.isPresent()) {
+      rivalReplies++;
+      int patience = ownCard.compareTo(replied.get()) < 0 ? 2 * REPLIES_OF_RIVAL : REPLIES_OF_RIVAL;
+      if (!active || place > 1 || replied.equals(holder) || rivalReplies >= patience) {
+        holder = replied;
+        active = false;
+        misses = 0;
+        rivalReplies = 0;
+      }
+    } else if (asked && holder.isPresent()) {
+      rivalReplies = 0;
+      active = active || ++misses >= MISSES * place;
+    }
+    asked = false;
+    replied = Optional.empty();
+    return active != before;
+  }
+
+  /** Whether this node is to announce the address. */
+  boolean isActive() {
+    return active;
+  }
+
+  /** Whether the holder has missed a probe, and the next should follow soon. */
+  boolean isSuspicious() {
+    return misses > 0 && !active;
+  }
+
+  /** The card that has answered the last probe. */
+  Optional<String> holder() {
+    return misses == 0 ? holder : Optional.empty();
+  }
+}

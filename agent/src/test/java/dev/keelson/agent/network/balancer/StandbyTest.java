@@ -1,0 +1,37 @@
+package dev.keelson.agent.network.balancer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StandbyTest {
+  /** One character for each probe: o = the owner replies, b or r = a rival does, . = nobody, x = it was not sent. */
+  @ParameterizedTest(name = "{3}")
+  @CsvSource({
+      "1, ...................., --------------------, an address that never replied is in another network",
+      "1, o.....o.....o,        -------------,        lost probes change nothing",
+      "1, oxxxxxxxxxx,          -----------,          a probe that was not sent is no miss",
+      "1, o.......o.,           ------AA--,           the first successor stands in until the owner is back",
+      "2, o............o,       ------------A-,       the second waits twice as long",
+      "2, o.......r.......,     ----------------,     and does nothing when the first stands in",
+      "2, o............r,       ------------A-,       of two that stand in the second yields",
+      "1, o......bb.bbbb,       ------AAAAAAA-,       and the first only if the other insists",
+      "1, o......rrrrrrrr,      ------AAAAAAAA-,      of two firsts the one with the lower card waits longer",
+  })
+  void stands_in(int place, String probes, String expected, String what) {
+    var standby = new Standby();
+    var states = new StringBuilder();
+    probes.chars().forEach(probe -> {
+      if (probe != 'x') {
+        standby.asked();
+      }
+      if (probe != '.' && probe != 'x') {
+        standby.replied(Character.toString(probe));
+      }
+      standby.judge(place, "q");
+      states.append(standby.isActive() ? 'A' : '-');
+    });
+    assertEquals(expected, states.toString(), what);
+  }
+}
