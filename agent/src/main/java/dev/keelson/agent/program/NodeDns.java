@@ -1,13 +1,16 @@
 package dev.keelson.agent.program;
 
-import dev.keelson.agent.network.dns.DnsProcess;
 import dev.keelson.agent.network.dns.DnsProgram;
 import dev.keelson.agent.network.dns.DnsReplacement;
 import dev.keelson.agent.network.dns.DnsSettings;
+import dev.keelson.agent.network.dns.DnsSwitch;
 import dev.keelson.agent.network.proxy.EarlyDnsRedirect;
 import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.value.ClusterNetwork;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -24,28 +27,47 @@ import java.util.random.RandomGenerator;
  * answered, because static pods need outside names.
  *
  * @param settings empty without cluster DNS
- * @param listening completes when the server answers
+ * @param server empty likewise
  * @param firstStart completes when the server knows the services; empty if that of an earlier agent still runs
  */
-record NodeDns(ServiceBook services, Optional<DnsSettings> settings, CompletableFuture<Void> listening,
+record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Optional<DnsSwitch> server,
     Optional<CompletableFuture<Void>> firstStart) {
+  /** In the data directory, while the cluster has {@code --disable=dns}. */
+  static final String DISABLED_FILE = "dns-disabled";
   /** How long the first pods of a node wait for its DNS. */
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
-  static NodeDns start(AgentSettings.Cluster cluster, ApiClient client, RandomGenerator random, Readiness readiness,
+  static NodeDns start(AgentSettings agent, ApiClient client, RandomGenerator random, Readiness readiness,
       Closer parts) throws IOException, InterruptedException {
+    var cluster = agent.cluster();
     var services = parts.add(ServiceBook.start(client, random));
     if (cluster.dns().isEmpty()) {
       DnsProgram.stop(Connections.DNS_HANDOVER);
-      return new NodeDns(services, Optional.empty(), CompletableFuture.completedFuture(null), Optional.empty());
+      return new NodeDns(services, Optional.empty(), Optional.empty(), Optional.empty());
     }
     var settings = DnsSettings.of(cluster.dns(), cluster.domain(), cluster.resolvers());
     boolean running = Files.exists(Connections.DNS_HANDOVER);
-    var process = parts.add(
-        DnsProcess.start(settings, DnsMain.class, Connections.DNS_HANDOVER, services, readiness.part("cluster DNS")));
-    EarlyDnsRedirect.write(settings.tools(), settings.address());
-    return new NodeDns(services, Optional.of(settings), process.listening(),
-        running ? Optional.empty() : Optional.of(process.ready()));
+    var server = parts.add(new DnsSwitch(settings, DnsMain.class, Connections.DNS_HANDOVER,
+        agent.data().resolve(DISABLED_FILE), services, readiness.part("cluster DNS")));
+    if (server.resume()) {
+      EarlyDnsRedirect.write(settings.tools(), settings.address());
+    }
+    return new NodeDns(services, Optional.of(settings), Optional.of(server),
+        running ? Optional.empty() : Optional.of(server.ready()));
+  }
+
+  /** Turns the server off and on as the node's annotation says, until the informer is closed. */
+  void follow(Informer nodes, String nodeName) {
+    var _ = nodes.listen((_, after) -> {
+      if (server.isPresent() && after.isPresent() && ObjectKey.of(after.get()).name().equals(nodeName)) {
+        var _ = server.get().set(ClusterNetwork.of(after.get()).dns());
+      }
+    });
+  }
+
+  /** Completes when the server answers, or there is none. */
+  CompletableFuture<Void> listening() {
+    return server.map(DnsSwitch::listening).orElse(CompletableFuture.completedFuture(null));
   }
 
   Optional<InetSocketAddress> address() {
@@ -54,7 +76,7 @@ record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Completable
 
   /** Says whether the cluster has DNS pods of its own at present. */
   BooleanSupplier replacement() {
-    return address().<BooleanSupplier>map(server -> new DnsReplacement(services, server.getAddress()))
+    return address().<BooleanSupplier>map(own -> new DnsReplacement(services, own.getAddress()))
         .orElse(() -> false);
   }
 

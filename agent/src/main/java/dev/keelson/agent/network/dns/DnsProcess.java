@@ -29,7 +29,9 @@ public final class DnsProcess implements AutoCloseable {
   private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
   /** A small JVM. Its heap may grow as far as the agent's, which holds the same services in a larger form. */
   private static final List<String> JAVA_OPTIONS = List.of("-Xms4m", "-Xmx" + Runtime.getRuntime().maxMemory(),
-      "-Xmn2m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError");
+      "-Xmn2m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError",
+      "-XX:+UseCompactObjectHeaders", "--enable-native-access=ALL-UNNAMED", "-XX:+UnlockDiagnosticVMOptions",
+      "-XX:AsyncDeflationInterval=5000", "-XX:ArchiveRelocationMode=0");
 
   private final DnsSettings settings;
   private final Class<?> main;
@@ -40,6 +42,8 @@ public final class DnsProcess implements AutoCloseable {
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final AtomicBoolean closed = new AtomicBoolean();
   private final AtomicReference<Optional<Thread>> feeder = new AtomicReference<>(Optional.empty());
+  private final AtomicReference<Optional<Process>> server = new AtomicReference<>(Optional.empty());
+  private final Thread supervisor = Thread.ofPlatform().daemon().name("dns process").unstarted(this::supervise);
   private Duration pause = PAUSE_MIN;
 
   private DnsProcess(DnsSettings settings, Class<?> main, Path handover, ServiceBook services, PartHealth health) {
@@ -60,7 +64,7 @@ public final class DnsProcess implements AutoCloseable {
   public static DnsProcess start(DnsSettings settings, Class<?> main, Path handover, ServiceBook services,
       PartHealth health) {
     var dns = new DnsProcess(settings, main, handover, services, health);
-    Thread.ofPlatform().daemon().name("dns process").start(dns::supervise);
+    dns.supervisor.start();
     return dns;
   }
 
@@ -95,6 +99,7 @@ public final class DnsProcess implements AutoCloseable {
     claimAddress();
     Files.createDirectories(handover.getParent());
     var process = settings.tools().start(command());
+    server.set(Optional.of(process));
     var writing = Thread.ofPlatform().daemon().name("dns feed")
         .start(() -> RecordFeed.write(services, process.getOutputStream()));
     feeder.set(Optional.of(writing));
@@ -143,6 +148,16 @@ public final class DnsProcess implements AutoCloseable {
     var words = Stream.of(List.of("env", "CLASSPATH=" + System.getProperty("java.class.path"), "setsid", java),
         JAVA_OPTIONS, List.of(main.getName()), DnsProgram.arguments(settings, handover)).flatMap(List::stream).toList();
     return Scopes.around("dns", words).toArray(String[]::new);
+  }
+
+  /** Terminates the server, and returns when no other will be started. */
+  void stop() throws IOException, InterruptedException {
+    close();
+    supervisor.interrupt();
+    do {
+      server.get().ifPresent(process -> process.toHandle().destroy());
+      DnsRemoval.stop(main, handover); // also that of an earlier agent, and one that hangs
+    } while (!supervisor.join(PAUSE_MIN));
   }
 
   /** The server continues with the records that it has. */

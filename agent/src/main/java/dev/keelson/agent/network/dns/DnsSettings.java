@@ -2,6 +2,7 @@ package dev.keelson.agent.network.dns;
 
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.pod.environment.NodeResolvers;
+import dev.keelson.orchestrator.value.KubeletNodes;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
@@ -14,12 +15,9 @@ import java.net.InetSocketAddress;
  * @param tools run where the node's network is
  */
 public record DnsSettings(InetSocketAddress address, String domain, NodeResolvers resolvers, Tools tools) {
-  /** Not 53, which must stay free for dnsmasq and the like. The service proxy redirects queries to this port. */
-  private static final int LISTENING_PORT = 10_253;
-
-  /** For the machine on which this process runs. */
+  /** For the machine on which this process runs. The service proxy redirects queries to the port. */
   public static DnsSettings of(String address, String domain, NodeResolvers resolvers) {
-    return new DnsSettings(new InetSocketAddress(InetAddress.ofLiteral(address), LISTENING_PORT), domain, resolvers,
-        Tools.HERE);
+    return new DnsSettings(new InetSocketAddress(InetAddress.ofLiteral(address), KubeletNodes.DNS_PORT), domain,
+        resolvers, Tools.HERE);
   }
 }

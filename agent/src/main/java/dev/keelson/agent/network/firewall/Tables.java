@@ -52,6 +52,13 @@ public final class Tables {
     applied.put(family, rules);
   }
 
+  /** Deletes the table of these rules, also one of an earlier run. */
+  public void remove(RuleSet rules) throws ToolFailure, InterruptedException {
+    applied.remove(rules.family());
+    write(Transaction.none(rules));
+    watch.written(rules.family(), rules.table(), List.of());
+  }
+
   /** Lets the kernel check the rules, without applying them. */
   public void check(RuleSet rules) throws ToolFailure, InterruptedException {
     tools.feed(Transaction.first(rules, Map.of()), "nft", "--check", "-f", "-");

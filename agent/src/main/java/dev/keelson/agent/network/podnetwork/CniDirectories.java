@@ -3,12 +3,15 @@ package dev.keelson.agent.network.podnetwork;
 import dev.keelson.agent.linux.OwnedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The CNI directories of the agent's own containerd. containerd uses the first configuration by name, so a file that
@@ -20,6 +23,9 @@ import java.util.List;
  * @param own is valid until the next boot
  */
 public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
+  /** A second name of the agent's configuration, which sorts before those of other pod networks. */
+  static final String FIRST_FILE = "00-0-keelson.conflist";
+
   public Path configurations() {
     return own.resolve("net.d");
   }
@@ -28,12 +34,19 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
     return own.resolve("bin");
   }
 
+  /** A link to the directory of the reference plugins. Missing with {@code --runtime-endpoint}. */
+  private Path reference() {
+    return own.resolve("reference");
+  }
+
   /** Before containerd starts: links the reference plugins, and copies the configuration of an earlier run. */
   public CniDirectories prepare(Path referencePlugins) throws IOException {
     Files.createDirectories(configurations());
-    link(referencePlugins, true);
+    link(reference(), referencePlugins);
     if (PodNetwork.isConfigured(shared)) {
-      useOwn();
+      useOwn(Files.readAllBytes(PodNetwork.configuration(shared)));
+    } else {
+      linkPlugins(reference(), foreignPlugins);
     }
     return this;
   }
@@ -41,54 +54,87 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
   /** Writes the agent's configuration, also into the shared directory, where other container runtimes read it. */
   void write(byte[] configuration) throws IOException {
     replace(shared.resolve(CniConfiguration.FILE), configuration);
-    useOwn();
+    if (foreignFiles().stream().anyMatch(name -> name.compareTo(CniConfiguration.FILE) < 0)) {
+      replace(shared.resolve(FIRST_FILE), configuration);
+    } else {
+      Files.deleteIfExists(shared.resolve(FIRST_FILE));
+    }
+    useOwn(configuration);
   }
 
-  private void useOwn() throws IOException {
-    mirror(List.of(shared.resolve(CniConfiguration.FILE)));
+  /** Does not read the shared directory, in which Cilium renames the files of all other networks. */
+  private void useOwn(byte[] configuration) throws IOException {
+    linkPlugins(reference());
+    replace(configurations().resolve(CniConfiguration.FILE), configuration);
+    retain(configurations(), Set.of(CniConfiguration.FILE));
   }
 
   /** Removes the agent's configuration, and offers containerd what other pod networks have installed. */
   void useForeign() throws IOException {
+    Files.deleteIfExists(shared.resolve(FIRST_FILE));
     Files.deleteIfExists(shared.resolve(CniConfiguration.FILE));
-    link(foreignPlugins, false);
-    mirror(OwnedFiles.entries(shared).stream()
-        .filter(file -> file.toString().matches(".*\\.(conf|conflist|json)") && Files.isRegularFile(file)).toList());
-  }
-
-  private void link(Path directory, boolean replaces) throws IOException {
-    Files.createDirectories(plugins());
-    for (var plugin : Files.isDirectory(directory) ? OwnedFiles.entries(directory.toRealPath()) : List.<Path>of()) {
-      var link = plugins().resolve(plugin.getFileName());
-      boolean exists = Files.exists(link, LinkOption.NOFOLLOW_LINKS);
-      if (!exists || (replaces && !Files.readSymbolicLink(link).equals(plugin))) {
-        Files.deleteIfExists(link);
-        Files.createSymbolicLink(link, plugin);
-      }
-    }
-  }
-
-  /** Copies and not links, because containerd reloads only when its own directory changes. */
-  private void mirror(List<Path> files) throws IOException {
-    for (var file : files) {
-      try {
-        replace(configurations().resolve(file.getFileName()), Files.readAllBytes(file));
+    var names = foreignFiles(); // first, so that the programs that were installed before these files are linked
+    linkPlugins(reference(), foreignPlugins);
+    for (var name : names) {
+      try { // Copies and not links, because containerd reloads only when its own directory changes.
+        replace(configurations().resolve(name), Files.readAllBytes(shared.resolve(name)));
       } catch (NoSuchFileException deleted) {
         // Its owner is replacing it; the next round copies it.
       }
     }
-    for (var copy : OwnedFiles.entries(configurations())) {
-      if (!files.contains(shared.resolve(copy.getFileName()))) {
-        Files.delete(copy);
+    retain(configurations(), names);
+  }
+
+  /** The names of the configurations of other networks in the shared directory, sorted. */
+  List<String> foreignFiles() throws IOException {
+    return OwnedFiles.entries(shared).stream().filter(Files::isRegularFile).map(file -> file.getFileName().toString())
+        .filter(name -> name.matches(".*\\.(conf|conflist|json)") && !name.equals(CniConfiguration.FILE)
+            && !name.equals(FIRST_FILE)).sorted().toList();
+  }
+
+  /** A later directory wins: a network that brings its own portmap may need that version. */
+  private void linkPlugins(Path... directories) throws IOException {
+    Files.createDirectories(plugins());
+    var targets = new HashMap<String, Path>();
+    for (var directory : directories) {
+      for (var file : Files.isDirectory(directory) ? OwnedFiles.entries(directory.toRealPath()) : List.<Path>of()) {
+        if (Files.isExecutable(file) && Files.isRegularFile(file)) {
+          targets.put(file.getFileName().toString(), file);
+        }
+      }
+    }
+    for (var target : targets.entrySet()) {
+      link(plugins().resolve(target.getKey()), target.getValue());
+    }
+    retain(plugins(), targets.keySet());
+  }
+
+  /** In one step, because containerd may be starting a pod. */
+  private void link(Path link, Path target) throws IOException {
+    if (!Files.isSymbolicLink(link) || !Files.readSymbolicLink(link).equals(target)) {
+      var draft = own.resolve("link.new");
+      Files.deleteIfExists(draft);
+      Files.move(Files.createSymbolicLink(draft, target), link, StandardCopyOption.ATOMIC_MOVE);
+    }
+  }
+
+  private static void retain(Path directory, Collection<String> names) throws IOException {
+    for (var entry : OwnedFiles.entries(directory)) {
+      if (!names.contains(entry.getFileName().toString())) {
+        Files.delete(entry);
       }
     }
   }
 
-  private static void replace(Path file, byte[] content) throws IOException {
+  private void replace(Path file, byte[] content) throws IOException {
     if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), content)) {
       // The runtime reads whatever ends in .conflist, half written or not.
       var draft = file.resolveSibling(file.getFileName() + ".new");
       Files.createDirectories(draft.toAbsolutePath().getParent());
+      Files.write(draft, new byte[0]);
+      if (file.startsWith(own)) { // The configuration of another network may have credentials.
+        Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-------"));
+      }
       Files.write(draft, content);
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     }

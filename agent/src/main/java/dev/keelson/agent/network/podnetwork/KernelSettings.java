@@ -14,7 +14,7 @@ import java.util.List;
  * The kernel settings that pod networking needs. All of them are switches that must be on.
  *
  * @param net {@code /proc/sys/net}
- * @param bridge whether pods are on the agent's bridge
+ * @param bridge whether pods may be on a bridge
  * @param six whether pods have IPv6 addresses
  * @param proxy whether the service proxy runs
  */
@@ -42,15 +42,25 @@ public record KernelSettings(Path net, boolean bridge, boolean six, boolean prox
     return names;
   }
 
-  /** Turns on those that are off, and fails if one stays off. */
-  void apply(Tools tools) throws IOException, InterruptedException {
-    if (bridge && !tools.inside(() -> Files.exists(net.resolve(FILTER_BRIDGES)))) {
+  static boolean hasBridgeFilter(Path net, Tools tools) throws IOException {
+    return tools.inside(() -> Files.exists(net.resolve(FILTER_BRIDGES)));
+  }
+
+  static void loadBridgeFilter(Path net, Tools tools) throws IOException, InterruptedException {
+    if (!hasBridgeFilter(net, tools)) {
       try {
         tools.run("modprobe", "br_netfilter");
       } catch (ToolFailure failed) {
         throw new ToolFailure("network policies and services need the kernel module br_netfilter; install kmod and the"
             + " kernel's extra modules, then run \"modprobe br_netfilter\": " + failed.getMessage(), failed);
       }
+    }
+  }
+
+  /** Turns on those that are off, and fails if one stays off. */
+  void apply(Tools tools) throws IOException, InterruptedException {
+    if (bridge) {
+      loadBridgeFilter(net, tools);
     }
     for (var name : off(tools)) {
       try {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /** Removes the devices, routes and files of the pod network. */
 public final class NetworkRemoval {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Path ADDRESSES = Path.of("/var/lib/cni/networks");
+  private static final Path ADDRESSES = NetworkSettings.ADDRESS_STORES;
   private static final Path RESULTS = Path.of("/var/lib/cni/results");
   /** The cached result of a CNI call: network, sandbox, device. */
   private static final Pattern RESULT = Pattern.compile("(.+)-([0-9a-f]{64})-[^-]+");
@@ -73,7 +73,10 @@ public final class NetworkRemoval {
     files.delete(WireGuard.SOCKETS.resolve(WireGuard.DEVICE + ".sock"));
     files.delete(NetworkSettings.STATE);
     files.delete(ADDRESSES.resolve(CniConfiguration.NETWORK));
-    files.delete(configurations.resolve(CniConfiguration.FILE + ".new"));
-    files.delete(configurations.resolve(CniConfiguration.FILE));
+    for (var name : List.of(CniDirectories.FIRST_FILE, CniConfiguration.FILE)) {
+      for (var ending : List.of(".new", ".cilium_bak", "")) { // Cilium renames the files of other networks
+        files.delete(configurations.resolve(name + ending));
+      }
+    }
   }
 }

@@ -10,16 +10,19 @@ import java.nio.file.Path;
  * @param nodeName as the API has it
  * @param configurations where container runtimes look for their networks, usually {@code /etc/cni/net.d}
  * @param state the directory for what is valid until the next boot
+ * @param addressStores where the plugin host-local records the addresses of each network
  * @param tools run where the node's network is
  * @param client may annotate the node
  */
-public record NetworkSettings(String nodeName, Path configurations, Path state, Tools tools, ApiClient client) {
+public record NetworkSettings(String nodeName, Path configurations, Path state, Path addressStores, Tools tools,
+    ApiClient client) {
+  static final Path ADDRESS_STORES = Path.of("/var/lib/cni/networks");
   static final Path STATE = Path.of("/run/keelson/network");
   private static final Path FOREIGN_PLUGINS = Path.of("/opt/cni/bin");
 
   /** For the machine on which this process runs. */
   public static NetworkSettings of(String nodeName, Path configurations, ApiClient client) {
-    return new NetworkSettings(nodeName, configurations, STATE, Tools.HERE, client);
+    return new NetworkSettings(nodeName, configurations, STATE, ADDRESS_STORES, Tools.HERE, client);
   }
 
   public CniDirectories directories() {

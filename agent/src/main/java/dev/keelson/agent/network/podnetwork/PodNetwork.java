@@ -53,6 +53,8 @@ public final class PodNetwork implements AutoCloseable {
   private Optional<KernelSettings> kernel = Optional.empty();
   /** Whether the last round has left the pod network to another plugin. */
   private boolean foreign;
+  /** The CNI files of other networks that were last reported. */
+  private List<String> ignored = List.of();
 
   private PodNetwork(NetworkSettings settings, Informer nodes, CompletableFuture<Void> guarded, InstantSource clock,
       RuleReporter reporter) {
@@ -128,6 +130,8 @@ public final class PodNetwork implements AutoCloseable {
     public boolean isIntact() throws IOException {
       if (foreign) {
         settings.directories().useForeign(); // its installer may write its files at any time
+      } else if (kernel.isPresent() && !settings.directories().foreignFiles().equals(ignored)) {
+        return false;
       }
       return kernel.isEmpty() || (kernel.get().off(tools).isEmpty() && table.isIntact() && firewall.isUnchanged());
     }
@@ -152,6 +156,7 @@ public final class PodNetwork implements AutoCloseable {
       return;
     }
     foreign = false;
+    reportForeignFiles(node);
     var plan = routing.plan(topology);
     table.write(topology, plan.direct());
     openFirewall(openings(topology, node), node);
@@ -173,8 +178,15 @@ public final class PodNetwork implements AutoCloseable {
 
   /** Removes what would conflict with another pod network. The bridge stays for the pods that are still on it. */
   private void leave(Topology topology, ObjectNode node) throws IOException, InterruptedException {
+    if (isConfigured(settings.configurations()) && FormerBridge.pods(topology.links()) > 0) {
+      reporter.warn("v1", "Node", node, "PodNetworkChanged", "The cluster has changed to --pod-network=none, and the"
+          + " running pods of this node stay on the former network without its routes; reboot the node");
+    }
+    FormerBridge.removeIfUnused(settings, topology);
     settings.directories().useForeign();
     if (!foreign) {
+      loadBridgeFilter(node);
+      ignored = List.of();
       var plan = routing.plan(topology);
       routing.probe(plan, routing.apply(plan).keySet());
       table.remove();
@@ -185,8 +197,35 @@ public final class PodNetwork implements AutoCloseable {
     ready.complete(null);
   }
 
+  private void reportForeignFiles(ObjectNode node) throws IOException {
+    var names = settings.directories().foreignFiles();
+    if (!ignored.containsAll(names)) {
+      reporter.warn("v1", "Node", node, "CNIConfigIgnored", "Ignoring " + String.join(", ", names) + " in "
+          + settings.configurations() + ", because the built-in pod network is on; uninstall the other network and"
+          + " delete its files, or give the servers --pod-network=none");
+    }
+    ignored = names;
+  }
+
+  /** Whether rules of the agent must see the packets between two pods on a bridge, such as Flannel's. */
+  private static boolean hasRulesForPods(ObjectNode node) {
+    return ClusterNetwork.of(node).serviceProxy() || ClusterNetwork.of(node).networkPolicy();
+  }
+
+  private void loadBridgeFilter(ObjectNode node) throws IOException, InterruptedException {
+    try {
+      if (hasRulesForPods(node)) {
+        KernelSettings.loadBridgeFilter(KernelSettings.NET, tools);
+      }
+    } catch (ToolFailure failed) {
+      LOG.warn("If the pod network uses a bridge, {}", failed.getMessage());
+    }
+  }
+
   private void setKernel(Topology topology, ObjectNode node) throws IOException, InterruptedException {
-    var wanted = new KernelSettings(KernelSettings.NET, topology.mode() != Mode.NONE,
+    boolean bridge = topology.mode() != Mode.NONE
+        || (hasRulesForPods(node) && KernelSettings.hasBridgeFilter(KernelSettings.NET, tools));
+    var wanted = new KernelSettings(KernelSettings.NET, bridge,
         topology.self().podNetworks().stream().anyMatch(Peer::isSix), ClusterNetwork.of(node).serviceProxy());
     kernel = Optional.of(wanted);
     wanted.apply(tools);

@@ -62,7 +62,7 @@ final class PolicyRules {
     rules.add(side + "vmap @" + pods);
     rules.add("meta mark " + SelfTestMark.VALUE + " accept");
     // A pod that has just got its address is closed until its policies are known here.
-    protectedNode.podNetworks(draft.family()).forEach(network -> rules.add(side + network + " drop"));
+    protectedNode.exclusiveNetworks(draft.family(), here).forEach(network -> rules.add(side + network + " drop"));
     // Addresses by which pods on one bridge reach each other and that no policy can name.
     if (here.stream().anyMatch(member -> isIsolated(direction, member))) {
       direction.nameless(draft.family()).forEach(network -> rules.add(side + network + " drop"));

@@ -46,7 +46,7 @@ final class ReservedTraffic {
   private final Set<Integer> tcpPorts = ConcurrentHashMap.newKeySet();
   private Optional<RuleInputs> written = Optional.empty();
 
-  private record RuleInputs(NodeLocation place, NodeAddresses nodes, boolean proxying) {}
+  private record RuleInputs(NodeLocation place, NodeAddresses nodes, boolean proxying, boolean servesDns) {}
 
   ReservedTraffic(ProxySettings settings) {
     this.settings = settings;
@@ -71,7 +71,8 @@ final class ReservedTraffic {
     }
   }
 
-  void apply(PlanChange change, NodeAddresses nodes, boolean proxying) throws ToolFailure, InterruptedException {
+  void apply(PlanChange change, NodeAddresses nodes, boolean proxying, boolean servesDns)
+      throws ToolFailure, InterruptedException {
     boolean changed = false;
     for (var service : change.next().entrySet()) {
       var plans = service.getValue().stream().filter(plan -> !addresses(plan).isEmpty()).toList();
@@ -80,8 +81,8 @@ final class ReservedTraffic {
         services.put(service.getKey(), plans);
       }
     }
-    var inputs = Optional.of(new RuleInputs(change.place(), nodes, proxying));
-    if (!changed && written.equals(inputs)) {
+    var inputs = new RuleInputs(change.place(), nodes, proxying, servesDns);
+    if (!changed && written.equals(Optional.of(inputs))) {
       return;
     }
     written = Optional.empty();
@@ -89,10 +90,10 @@ final class ReservedTraffic {
     for (var family : Family.values()) {
       if (tables.has(family) || PlanChange.concerns(plans, family) || dns(family).isPresent()
           || !change.place().podNetworks(family).isEmpty()) {
-        tables.apply(rules(plans, nodes, family, proxying));
+        tables.apply(rules(plans, inputs, family));
       }
     }
-    written = inputs;
+    written = Optional.of(inputs);
   }
 
   void rewrite() throws ToolFailure, InterruptedException {
@@ -122,13 +123,15 @@ final class ReservedTraffic {
         dns.filter(plan.addresses().cluster()::contains).stream()).toList();
   }
 
-  private RuleSet rules(List<PortPlan> plans, NodeAddresses nodes, Family family, boolean proxying) {
+  private RuleSet rules(List<PortPlan> plans, RuleInputs inputs, Family family) {
+    var nodes = inputs.nodes();
+    var dns = dns(family).filter(_ -> inputs.servesDns());
     var table = new RuleSetBuilder(TABLE, family);
     table.container("served", Container.set("ADDRESS . inet_proto . inet_service"));
     table.container("addresses", Container.set("ADDRESS"));
     table.container("ports", Container.set("inet_proto . inet_service"));
     var addresses = new HashSet<InetAddress>();
-    dns(family).ifPresent(server -> addresses.add(server.getAddress()));
+    dns.ifPresent(server -> addresses.add(server.getAddress()));
     plans.stream().filter(plan -> plan.family() == family).forEach(plan -> addresses(plan).forEach(address -> {
       addresses.add(InetAddress.ofLiteral(address));
       if (!plan.everywhere().isEmpty()) {
@@ -143,23 +146,36 @@ final class ReservedTraffic {
     // Before the services, at -110 or -100, and the host ports, at -100.
     table.baseChain("prerouting", "nat hook prerouting priority -120", List.of("fib daddr type local jump reserve"));
     table.baseChain("output", "nat hook output priority -120", List.of("fib daddr type local jump reserve"));
-    table.chain("reserve", () -> chain(family));
-    if (!proxying) { // route_localnet stays on when the proxy is switched off, and the proxy's guard is gone
+    table.chain("reserve", () -> chain(family, dns));
+    table.chain("share-dns", () -> dns.filter(_ -> nodes.hasKubelets()).stream()
+        .flatMap(server -> shareDns(inputs, family, server)).toList());
+    if (!inputs.proxying()) { // route_localnet stays on when the proxy is switched off, and the proxy's guard is gone
       Frame.guardLoopback(table);
     }
     return table.build();
   }
 
-  private List<String> chain(Family family) {
+  /** Lets nodes with a kubelet query this node's DNS server at the node's address. Other machines may not. */
+  private static Stream<String> shareDns(RuleInputs inputs, Family family, InetSocketAddress server) {
+    var nodes = inputs.nodes().agentPorts().keySet().stream().filter(address -> Family.of(address) == family)
+        .map(InetAddress::getHostAddress).sorted().toList();
+    var endpoint = new Endpoint(server.getAddress().getHostAddress(), server.getPort(), true);
+    return Stream.of(nodes, inputs.place().podNetworks(family)).filter(clients -> !clients.isEmpty())
+        .map(clients -> "%s saddr { %s } meta l4proto { tcp, udp } th dport %d dnat to %s"
+            .formatted(family.ip(), String.join(", ", clients), server.getPort(), endpoint));
+  }
+
+  private static List<String> chain(Family family, Optional<InetSocketAddress> dns) {
     var destination = family.ip() + " daddr";
     var rules = new ArrayList<String>();
     // This includes DNS pods behind a service that has the DNS address.
     rules.add(destination + " . meta l4proto . th dport @served return");
-    dns(family).ifPresent(server -> {
+    dns.ifPresent(server -> {
       var address = server.getAddress().getHostAddress();
       rules.add("%s %s meta l4proto { tcp, udp } th dport %d dnat to %s".formatted(
           destination, address, DNS_PORT, new Endpoint(address, server.getPort(), true)));
     });
+    rules.add("jump share-dns");
     rules.add(destination + " @addresses dnat to " + destination);
     rules.add("meta l4proto . th dport @ports dnat to " + destination);
     return rules;

@@ -51,6 +51,7 @@ public final class ServiceProxy implements AutoCloseable {
   /** Whether the backend has been given rules; empty before the first round. */
   private Optional<Boolean> proxying = Optional.empty();
   private final AtomicBoolean enabled = new AtomicBoolean(true);
+  private final AtomicBoolean servesDns = new AtomicBoolean(true);
   private final ClusterAddresses addresses;
   private final ServicePlans plans;
   private final ReservedTraffic reserved;
@@ -114,10 +115,11 @@ public final class ServiceProxy implements AutoCloseable {
 
   /** A Node changes every few seconds, but its location rarely does. */
   private void follow(ObjectNode node) {
-    boolean on = ClusterNetwork.of(node).serviceProxy();
-    boolean switched = enabled.getAndSet(on) != on;
+    var cluster = ClusterNetwork.of(node);
+    boolean proxySwitched = enabled.getAndSet(cluster.serviceProxy()) != cluster.serviceProxy();
+    boolean dnsSwitched = servesDns.getAndSet(cluster.dns()) != cluster.dns();
     var now = Optional.of(NodeLocation.of(node));
-    if (!place.getAndSet(now).equals(now) || switched) {
+    if (!place.getAndSet(now).equals(now) || proxySwitched || dnsSwitched) {
       rounds.news();
     }
   }
@@ -207,7 +209,7 @@ public final class ServiceProxy implements AutoCloseable {
     if (!ready.isDone() || change.former().containsKey(ClusterAddresses.SERVERS)) {
       reserved.findServers(addresses.serverPorts());
     }
-    reserved.apply(change, nodeAddresses, on);
+    reserved.apply(change, nodeAddresses, on, servesDns.get());
     if (on && !ready.isDone()) {
       // An earlier agent may have used the other mode, whose endpoints would stay what they were.
       backend(settings.mode() != ProxySettings.Mode.IPTABLES).remove();

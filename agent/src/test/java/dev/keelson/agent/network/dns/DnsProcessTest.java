@@ -77,10 +77,18 @@ class DnsProcessTest {
     new SampleCluster().service("web", "{clusterIP: '%1$s', clusterIPs: ['%1$s']}".formatted(address)).put(api);
   }
 
+  private DnsSettings settings() {
+    return new DnsSettings(LISTENING, "cluster.local", NodeResolvers.of(directory.resolve("resolv.conf").toString()),
+        network.machine(1).tools());
+  }
+
   private DnsProcess start(ServiceBook services) {
-    var settings = new DnsSettings(LISTENING, "cluster.local",
-        NodeResolvers.of(directory.resolve("resolv.conf").toString()), network.machine(1).tools());
-    return DnsProcess.start(settings, DnsMain.class, directory.resolve("dns.sock"), services, reports);
+    return DnsProcess.start(settings(), DnsMain.class, directory.resolve("dns.sock"), services, reports);
+  }
+
+  private DnsSwitch newSwitch(ServiceBook services) {
+    return new DnsSwitch(settings(), DnsMain.class, directory.resolve("dns.sock"), directory.resolve("off"), services,
+        reports);
   }
 
   private List<ProcessHandle> servers() throws Exception {
@@ -129,6 +137,27 @@ class DnsProcessTest {
       dns.ready().get();
       first.onExit().get();
       assertEquals("10.96.1.2", ask("web.default.svc"));
+    }
+  }
+
+  @Test
+  void disabled_dns_leaves_no_process_and_no_address_and_can_be_enabled_again() throws Exception {
+    try (var services = ServiceBook.start(api, new Random(1))) {
+      try (var dns = newSwitch(services)) {
+        assertTrue(dns.resume());
+        dns.ready().get();
+        dns.set(false).get();
+      }
+      assertEquals(List.of(), servers());
+      assertEquals("", network.machine(1).tools().run("ip", "addr", "show", "to", "10.96.0.10"));
+      try (var dns = newSwitch(services)) {
+        assertFalse(dns.resume(), "the next agent remembers");
+        dns.set(true).get();
+        dns.ready().get();
+      }
+      EarlyDnsRedirect.write(network.machine(1).tools(), LISTENING);
+      assertEquals("10.96.1.1", ask("web.default.svc"));
+      assertFalse(Files.exists(directory.resolve("off")));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.keelson.agent.network.podnetwork;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -7,6 +8,8 @@ import dev.keelson.agent.linux.OwnedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +21,7 @@ class CniDirectoriesTest {
   private Path write(String name, String text) throws IOException {
     var file = root.resolve(name);
     Files.createDirectories(file.resolveSibling(""));
-    return Files.writeString(file, text);
+    return Files.setPosixFilePermissions(Files.writeString(file, text), PosixFilePermissions.fromString("rwx------"));
   }
 
   private CniDirectories prepare() throws IOException {
@@ -53,5 +56,32 @@ class CniDirectoriesTest {
     Files.delete(root.resolve("etc/10-flannel.conflist"));
     directories.useForeign();
     assertFalse(Files.exists(copy));
+  }
+
+  @Test
+  void the_plugins_of_another_network_win_only_while_it_is_used() throws IOException {
+    var directories = prepare();
+    var bridge = directories.plugins().resolve("bridge");
+    var newer = write("opt/bridge", "newer");
+    directories.useForeign();
+    assertEquals("newer", Files.readString(bridge));
+    directories.write("ours".getBytes(UTF_8));
+    assertEquals("reference", Files.readString(prepare().plugins().resolve("bridge")));
+    directories.useForeign();
+    Files.delete(newer);
+    directories.useForeign();
+    assertEquals("reference", Files.readString(bridge));
+  }
+
+  @Test
+  void another_runtime_finds_the_agents_configuration_first() throws IOException {
+    var directories = prepare();
+    var foreign = write("etc/00-multus.conf", "foreign");
+    directories.write("ours".getBytes(UTF_8));
+    assertEquals("ours", Files.readString(Collections.min(OwnedFiles.entries(directories.shared()))));
+    assertEquals(List.of("00-multus.conf"), directories.foreignFiles());
+    Files.delete(foreign);
+    directories.write("ours".getBytes(UTF_8));
+    assertEquals(List.of(PodNetwork.configuration(directories.shared())), OwnedFiles.entries(directories.shared()));
   }
 }

@@ -164,12 +164,31 @@ class PathsBetweenNodesTest {
     Files.writeString(Files.createDirectories(directories.shared()).resolve("05-cilium.conflist"), "{}");
     nodes.start(1).ready().get();
     assertEquals(List.of(CniConfiguration.FILE), names(directories.configurations()));
+    assertTrue(nodes.reports.nextEvent().contains("CNIConfigIgnored Node m1: Ignoring 05-cilium.conflist"));
     nodes.stopAgents();
     nodes.setMode("none");
     nodes.start(1).ready().get();
     assertEquals(List.of("05-cilium.conflist"), names(directories.configurations()));
     assertEquals(List.of("05-cilium.conflist"), names(directories.shared()));
     assertEquals("", tools.run("sh", "-c", "nft list tables; ip route show proto 75; ip link show type vxlan"));
+  }
+
+  @Test
+  void none_removes_the_bridge_and_its_addresses_when_no_pod_uses_them() throws Exception {
+    var tools = network.machine(1).tools();
+    var addresses = Files.createDirectories(nodes.settings(1, tools).addressStores().resolve("keelson"));
+    Files.writeString(addresses.resolve("10.244.1.2"), "a sandbox");
+    nodes.start(1).ready().get();
+    nodes.stopAgents();
+    nodes.setMode("none");
+    nodes.start(1).ready().get();
+    assertTrue(nodes.reports.nextEvent().contains("PodNetworkChanged Node m1"));
+    assertEquals(List.of("10.244.1.2"), names(addresses));
+    nodes.stopAgents();
+    tools.run("sh", "-c", "ip -br link show master cni0 | sed 's/[@ ].*//' | xargs -n 1 ip link del");
+    nodes.start(1).ready().get();
+    assertEquals("", tools.run("ip", "link", "show", "type", "bridge"));
+    assertEquals(List.of(), names(addresses.resolveSibling("")));
   }
 
   private static List<String> names(Path directory) throws Exception {

@@ -167,7 +167,7 @@ class PodNetworkTest {
 
   private PodNetwork start(TestNetwork network, Informer nodes, int number, SampleReporter reports) {
     var settings = new NetworkSettings("m" + number, directory.resolve("m" + number),
-        directory.resolve("state" + number), network.machine(number).tools(), api);
+        directory.resolve("state" + number), directory.resolve("addresses"), network.machine(number).tools(), api);
     return PodNetwork.start(settings, nodes, CompletableFuture.completedFuture(null), InstantSource.system(),
         reports.reporter());
   }

@@ -97,7 +97,7 @@ final class SampleNodes implements AutoCloseable {
 
   NetworkSettings settings(int number, Tools tools) {
     return new NetworkSettings("m" + number, directory.resolve("m" + number), directory.resolve("state" + number),
-        tools, new UnsupportedApi() {
+        directory.resolve("addresses" + number), tools, new UnsupportedApi() {
           @Override
           public ObjectNode patch(ResourceType type, ObjectKey key, Patch patch) {
             return annotate(key.name(), (ObjectNode) patch.body().at("/metadata/annotations"));

@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 
 /** Pods, namespaces and policies as lines of text. */
 final class SamplePolicies {
-  private static final ProtectedNode HOME = new ProtectedNode("m1", List.of("10.244.1.0/24", "fd00:0:1::/48"));
+  private static final ProtectedNode HOME =
+      new ProtectedNode("m1", List.of("10.244.1.0/24", "fd00:0:1::/48"), false);
 
   private final List<ObjectNode> pods = new ArrayList<>();
   private final List<ObjectNode> policies = new ArrayList<>();

@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.keelson.agent.linux.tool.Answerer;
 import dev.keelson.agent.linux.tool.TestNetwork;
 import dev.keelson.agent.network.podnetwork.KernelSettings;
@@ -26,6 +28,8 @@ import dev.keelson.orchestrator.client.informer.Informer;
 import dev.keelson.orchestrator.value.ClusterNetwork;
 import dev.keelson.seeds.Seeds;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -96,7 +101,7 @@ class OddObjectsTest {
     var node = api.list(NODES, Selection.ALL).items().getFirst();
     var off = node.deepCopy();
     off.withObject("/metadata/annotations")
-        .setAll(new ClusterNetwork(ClusterNetwork.Mode.AUTO, false, false).changedAnnotations(node));
+        .setAll(new ClusterNetwork(ClusterNetwork.Mode.AUTO, false, false, true).changedAnnotations(node));
     api.put(NODES, off);
     awaitAnswer("guarded to 10.244.1.3", network.pod(1, 3), "10.244.1.2", 8080);
     awaitAnswer("silence", network.pod(1, 3), "10.96.1.1", 80);
@@ -104,6 +109,45 @@ class OddObjectsTest {
     api.put(NODES, node);
     awaitAnswer("web to 10.244.1.3", network.pod(1, 3), "10.96.1.1", 80);
     awaitAnswer("silence", network.pod(1, 3), "10.244.1.2", 8080);
+  }
+
+  private void changeNode(String name, String fields) throws IOException {
+    var node = api.list(NODES, Selection.ALL).items().stream()
+        .filter(each -> each.at("/metadata/name").asText().equals(name)).findFirst().orElseThrow();
+    var merger = new ObjectMapper();
+    merger.configOverride(ArrayNode.class).setMergeable(false);
+    api.put(NODES, merger.readerForUpdating(node.deepCopy()).readValue(SampleCluster.read(fields)));
+  }
+
+  @Test
+  void dns_is_shared_with_nodes_that_have_a_kubelet_until_it_is_switched_off() throws Exception {
+    network.build(3, 2);
+    addBystander();
+    changeNode("m2", "{status: {nodeInfo: {kubeletVersion: 'v1.34.3', containerRuntimeVersion: 'cri-o://1'}}}");
+    startFirstNode(ProxySettings.Mode.NFTABLES);
+    network.machine(1).tools().run("ip", "addr", "add", "10.96.0.10/32", "dev", "lo");
+    start(Answerer.start(network.machine(1), "dns", new InetSocketAddress("10.96.0.10", 10_253)));
+    assertEquals("dns to 10.99.0.2", ask(network.machine(2), "10.99.0.1", 10_253));
+    assertEquals("refused", ask(network.machine(3), "10.99.0.1", 10_253), "not a node");
+    changeNode("m1", "{metadata: {annotations: {'keelson.dev/disable-dns': 'true'}}}");
+    var refused = new ConnectException("Connection refused").toString();
+    awaitAnswer(refused, network.pod(1, 3), "10.96.0.10", 53);
+    assertEquals("refused", ask(network.machine(2), "10.99.0.1", 10_253));
+  }
+
+  /** As with Calico: the first node's pods have addresses outside its pod CIDR, and another node's inside. */
+  @Test
+  void proxy_and_policies_work_on_a_network_that_ignores_pod_cidrs() throws Exception {
+    network.build(2, 2);
+    addBystander();
+    changeNode("m1", "{metadata: {annotations: {'keelson.dev/pod-network': 'none'}},"
+        + " spec: {podCIDRs: ['10.244.2.128/25']}}");
+    network.machine(1).tools().run("ip", "route", "add", "10.244.2.0/24", "via", "10.99.0.2");
+    network.pod(2, 2).tools().run("ip", "addr", "add", "10.244.2.200/24", "dev", "eth0");
+    startFirstNode(ProxySettings.Mode.NFTABLES);
+    awaitAnswer("silence", network.pod(1, 3), "10.244.1.2", 8080);
+    assertEquals("web to 10.244.1.3", ask(network.pod(1, 3), "10.96.1.1", 80));
+    assertEquals("web to 10.244.1.3", ask(network.pod(1, 3), "10.244.2.200", 8080));
   }
 
   private void play(long seed, ProxySettings.Mode mode) throws Exception {
@@ -154,8 +198,8 @@ class OddObjectsTest {
     var nodes = start(Informer.start(api, NODES, Selection.ALL, new Random(1)));
     var policies = start(
         NetworkPolicies.start(new PolicySettings("m1", tools), api, nodes, clock, new Random(1), reports.reporter()));
-    var routes = start(PodNetwork.start(new NetworkSettings("m1", directory, directory.resolve("state"), tools, api),
-        nodes, policies.ready(), clock, reports.reporter()));
+    var settings = new NetworkSettings("m1", directory, directory.resolve("state"), directory, tools, api);
+    var routes = start(PodNetwork.start(settings, nodes, policies.ready(), clock, reports.reporter()));
     start(ServiceProxy.start(SampleProxy.settings("m1", mode, tools), start(ServiceBook.start(api, new Random(1))),
         nodes, clock, reports.reporter())).ready().get();
     routes.ready().get();

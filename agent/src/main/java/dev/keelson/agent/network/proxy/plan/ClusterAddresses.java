@@ -6,6 +6,7 @@ import dev.keelson.agent.network.address.PodRanges;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.value.IpSyntax;
+import dev.keelson.orchestrator.value.KubeletNodes;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -29,6 +30,8 @@ import java.util.stream.Stream;
 public final class ClusterAddresses {
   /** The service of the API servers. */
   public static final ObjectKey SERVERS = new ObjectKey("default", "kubernetes");
+  /** Has the DNS address for the nodes without an agent, so it gets no warning for that. */
+  private static final ObjectKey NODE_DNS = new ObjectKey("kube-system", KubeletNodes.DNS_SERVICE);
 
   private final Optional<InetAddress> dns;
   private final Holders<InetAddress> clusterIps = new Holders<>();
@@ -148,6 +151,9 @@ public final class ClusterAddresses {
     var permitted = new ArrayList<String>();
     for (var address : external ? plan.addresses().external() : plan.addresses().balancer()) {
       var destination = Destination.of(plan, address);
+      if (key.equals(NODE_DNS) && dns.equals(Optional.of(destination.address()))) {
+        continue;
+      }
       ofTheCluster(key, destination).or(() -> ofAnotherService(key, destination, external)).ifPresentOrElse(
           owner -> ignored.accept("%s %s is ignored for port %d/%s: it is %s".formatted(
               external ? "External IP" : "Load balancer IP", IpSyntax.text(destination.address()),

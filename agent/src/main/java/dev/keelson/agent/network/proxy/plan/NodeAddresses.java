@@ -2,6 +2,7 @@ package dev.keelson.agent.network.proxy.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.network.address.PodRanges;
+import dev.keelson.orchestrator.value.KubeletNodes;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,8 +15,9 @@ import java.util.Set;
  * The addresses of all nodes and their pods.
  *
  * @param agentPorts for each address of a node, the port of its agent's API
+ * @param hasKubelets whether some node runs a kubelet, and so needs the DNS servers of others
  */
-public record NodeAddresses(Map<InetAddress, Set<Integer>> agentPorts, PodRanges pods) {
+public record NodeAddresses(Map<InetAddress, Set<Integer>> agentPorts, PodRanges pods, boolean hasKubelets) {
   /** Before any node is known. */
   public static final NodeAddresses NONE = of(List.of(), "");
 
@@ -26,12 +28,12 @@ public record NodeAddresses(Map<InetAddress, Set<Integer>> agentPorts, PodRanges
       PodRanges.Claim.of(node).addresses()
           .forEach(address -> ports.computeIfAbsent(address, _ -> new HashSet<>()).add(agentPort(node)));
     }
-    return new NodeAddresses(ports, PodRanges.of(nodes, self));
+    return new NodeAddresses(ports, PodRanges.of(nodes, self), nodes.stream().anyMatch(KubeletNodes::hasKubelet));
   }
 
   /** The fields of a node that {@link #of} reads. Nodes change all the time, but these hardly ever. */
   public static List<Object> inputs(JsonNode node) {
-    return List.of(PodRanges.Claim.of(node), agentPort(node));
+    return List.of(PodRanges.Claim.of(node), agentPort(node), KubeletNodes.hasKubelet(node));
   }
 
   private static int agentPort(JsonNode node) {

@@ -2,15 +2,18 @@ package dev.keelson.agent.network.proxy.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.network.address.Network;
+import dev.keelson.agent.network.address.PodRanges;
 import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.value.ClusterNetwork;
 import java.util.List;
 
 /**
  * The location of this node in the cluster.
  *
  * @param zone empty when it is in none
- * @param podNetworks whose packets come from pods of this node
+ * @param podNetworks whose packets come from pods of this node. Another pod network may give them any address of the
+ *     cluster's range, as Calico does.
  */
 public record NodeLocation(String node, String zone, List<String> podNetworks) {
   public NodeLocation {
@@ -19,9 +22,11 @@ public record NodeLocation(String node, String zone, List<String> podNetworks) {
 
   /** As the API has the node. */
   public static NodeLocation of(JsonNode node) {
+    var claim = PodRanges.Claim.of(node);
+    boolean anywhere = ClusterNetwork.of(node).mode() == ClusterNetwork.Mode.NONE && !claim.cluster().isEmpty();
     return new NodeLocation(Metadata.name(node),
         node.path("metadata").path("labels").path("topology.kubernetes.io/zone").asText(""),
-        Network.parseAll(node.path("spec").path("podCIDRs")).stream().map(Network::toString).toList());
+        (anywhere ? claim.cluster() : claim.networks()).stream().map(Network::toString).toList());
   }
 
   /** Those of one kind. */

@@ -1,0 +1,128 @@
+package dev.keelson.agent.network.dns;
+
+import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.node.readiness.PartHealth;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the node's DNS server unless the cluster has {@code --disable=dns}. One thread applies the changes. */
+public final class DnsSwitch implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DnsSwitch.class);
+
+  private final DnsSettings settings;
+  private final Class<?> main;
+  private final Path handover;
+  private final Path marker;
+  private final ServiceBook services;
+  private final PartHealth health;
+  private final ExecutorService changes = Executors.newSingleThreadExecutor(Thread.ofVirtual().name("dns").factory());
+  private final CompletableFuture<Void> listening = new CompletableFuture<>();
+  private final CompletableFuture<Void> ready = new CompletableFuture<>();
+  private final AtomicReference<Optional<DnsProcess>> process = new AtomicReference<>(Optional.empty());
+  /** Empty after a failure, so that the next call tries again. */
+  private Optional<Boolean> applied = Optional.empty();
+
+  /**
+   * Starts nothing yet. See {@link DnsProcess#start} for the other parameters.
+   *
+   * @param marker exists while DNS is disabled, because the next agent decides before an API server has answered
+   */
+  public DnsSwitch(DnsSettings settings, Class<?> main, Path handover, Path marker, ServiceBook services,
+      PartHealth health) {
+    this.settings = settings;
+    this.main = main;
+    this.handover = handover;
+    this.marker = marker;
+    this.services = services;
+    this.health = health;
+  }
+
+  /** Continues as the last agent ended, and returns whether that is with a server. Call it before {@link #set}. */
+  public boolean resume() {
+    boolean on = !Files.exists(marker);
+    if (on) {
+      start();
+    }
+    return on;
+  }
+
+  /** Completes when the change is applied. Any thread. */
+  public Future<?> set(boolean on) {
+    try {
+      return changes.submit(() -> apply(on));
+    } catch (RejectedExecutionException closed) {
+      return CompletableFuture.failedFuture(closed); // The agent is stopping; the next one applies the setting.
+    }
+  }
+
+  private void apply(boolean on) {
+    if (applied.equals(Optional.of(on))) {
+      return;
+    }
+    applied = Optional.empty();
+    try {
+      if (on) {
+        start();
+        Files.deleteIfExists(marker);
+      } else {
+        stop();
+        Files.write(marker, new byte[0]);
+      }
+      applied = Optional.of(on);
+    } catch (IOException | RuntimeException failed) {
+      LOG.warn("Failed to turn cluster DNS {}; will retry: {}", on ? "on" : "off", failed.toString());
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void start() {
+    if (process.get().isEmpty()) {
+      var started = DnsProcess.start(settings, main, handover, services, health);
+      process.set(Optional.of(started));
+      var _ = started.listening().thenAccept(listening::complete);
+      var _ = started.ready().thenAccept(ready::complete);
+    }
+  }
+
+  private void stop() throws IOException, InterruptedException {
+    listening.complete(null);
+    ready.complete(null);
+    var running = process.getAndSet(Optional.empty());
+    if (running.isPresent()) {
+      LOG.info("Stopping the DNS server, because the cluster has --disable=dns");
+      running.get().stop();
+    }
+    health.working();
+    DnsRemoval.stop(main, handover);
+    DnsRemoval.release(settings.tools(), List.of(settings.address().getAddress().getHostAddress()));
+  }
+
+  /** Completes when the first server answers, or DNS is disabled. */
+  public CompletableFuture<Void> listening() {
+    return listening;
+  }
+
+  /** Completes when that server also knows all services, or DNS is disabled. */
+  public CompletableFuture<Void> ready() {
+    return ready;
+  }
+
+  /** A server continues with the records that it has. */
+  @Override
+  public void close() {
+    changes.shutdownNow();
+    process.get().ifPresent(DnsProcess::close);
+  }
+}
