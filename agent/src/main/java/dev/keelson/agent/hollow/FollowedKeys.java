@@ -39,9 +39,7 @@ final class FollowedKeys implements StoredKeys, AutoCloseable {
   }
 
   private static Informer follow(ApiClient client, ResourceType type, RandomGenerator random) {
-    var informer = Informer.start(client, type, Selection.ALL, random);
-    informer.listen((_, after) -> after.ifPresent(FollowedKeys::empty));
-    return informer;
+    return Informer.start(client, type, Selection.ALL, random, FollowedKeys::empty);
   }
 
   private static void empty(ObjectNode object) {

@@ -49,8 +49,13 @@ public final class HollowVolumes implements AutoCloseable {
     worker = Thread.ofVirtual().name("hollow-volumes").start(this::work);
   }
 
-  /** Creates the storage class unless it exists, and starts. */
+  /** Creates the driver and the storage class unless they exist, and starts. */
   public static HollowVolumes start(ApiClient client, InstantSource clock, RandomGenerator random) {
+    // Nobody would process the VolumeAttachments of these volumes.
+    var driver = JsonNodeFactory.instance.objectNode();
+    driver.putObject("metadata").put("name", PROVISIONER);
+    driver.putObject("spec").put("attachRequired", false);
+    client.createIfAbsent(ResourceTypes.CSI_DRIVERS, "", driver);
     var classes = client.list(ResourceTypes.STORAGE_CLASSES, Selection.ALL).items();
     if (classes.stream().noneMatch(each -> Metadata.name(each).equals(CLASS))) {
       boolean first = classes.stream().noneMatch(each -> annotation(each, DEFAULT).equals("true"));

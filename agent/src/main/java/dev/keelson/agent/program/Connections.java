@@ -55,6 +55,7 @@ final class Connections {
         SystemTime.CLOCK, random, reporter("network policy enforcement")));
     var network = parts.add(
         PodNetwork.start(podNetwork, nodes, policies.ready(), SystemTime.CLOCK, reporter("pod network")));
+    dns.follow(nodes, settings.name());
     var services = dns.services();
     var cluster = settings.cluster();
     var _ = services.listen(key -> { // ends with the book
@@ -65,7 +66,7 @@ final class Connections {
     var proxy = parts.add(ServiceProxy.start(new ProxySettings(settings.name(), cluster.proxyMode(), cluster.chains(),
         settings.port(), dns.address(), Tools.HERE), services, nodes, SystemTime.CLOCK,
         reporter("service proxy")));
-    parts.add(selfTest.start(nodes, dns, network.ready()));
+    parts.add(selfTest.start(podNetwork, nodes, dns, network.ready()));
     parts.add(ProxyListeners.start(settings.name(), cluster.proxyMode(), proxy, services, nodes, SystemTime.CLOCK,
         () -> metrics.withProcess(proxy.metrics())));
     metrics.add(proxy::metrics);

@@ -9,8 +9,10 @@ import dev.keelson.agent.admission.GroupsPolicy;
 import dev.keelson.agent.admission.OperatingSystem;
 import dev.keelson.agent.cgroup.CgroupDriver;
 import dev.keelson.agent.cgroup.PodCgroups;
+import dev.keelson.agent.csi.CsiDrivers;
 import dev.keelson.agent.device.Devices;
 import dev.keelson.agent.device.Drivers;
+import dev.keelson.agent.device.plugin.DevicePlugins;
 import dev.keelson.agent.linux.OomScore;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.metrics.PodMetrics;
@@ -157,6 +159,7 @@ final class NodeAgent {
     OomScore.protect(Path.of("/proc/self"), "the agent");
     var cgroups = new NodeCgroups(settings);
     NodeBaseline.record(settings);
+    NodeBaseline.podsMount().create(settings.data().resolve("pods"));
     var socket = socket(cgroups);
     var cri = parts.add(Cri.open(socket));
     var runtime = RuntimeStart.await(cri, socket, settings.runtime().isEmpty(), SystemTime.CLOCK);
@@ -166,33 +169,33 @@ final class NodeAgent {
     var contents = new CriContents(cri, LOGS, settings.containers().pauseImage(), archives::images);
     endOldShims(socket, cri, contents);
     var machine = LinuxMachine.open(MachinePaths.USUAL, settings.data());
-    int podsMax = settings.limits().podsMax();
-    var allocatable = machine.allocatable(podsMax, cgroups.reserve(machine));
+    var allocatable = machine.allocatable(settings.limits().podsMax(), cgroups.reserve(machine));
     var podGroups = cgroups.open(cri, machine);
     var pressures = new AtomicReference<Set<Pressure>>(Set.of());
     var selfTest = new NodeSelfTest(settings, readiness, events);
     var vitals = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
-    var heartbeats = register(machine, runtime, allocatable, vitals, events);
+    var devices = new NodeDevices(settings, parts, metrics);
+    var heartbeats = register(machine, runtime, allocatable, vitals, events, devices.plugins());
     vitals.start(heartbeats::reportNow);
     var nodes = parts.add(Informer.start(cluster, ResourceTypes.NODES, Selection.ALL, random));
     var _ = nodes.listen(heartbeats::nodeChanged); // ends with the informer
-    var names = NodeDns.start(settings.cluster(), cluster, random, readiness, parts);
-    var equipment = equipment(cri, allocatable, podGroups);
+    var names = NodeDns.start(settings, cluster, random, readiness, parts);
+    var equipment = equipment(cri, allocatable, podGroups, devices);
     equipment.volumes().reportTo(events, readiness.part("volume setup"));
+    var _ = nodes.listen(equipment.volumes().drivers()::nodeChanged);
     var place = runtimeSettings(machine, runtime.getRuntimeName());
     var reports = parts.add(
         Reports.start(client, REPORTS_IN_FLIGHT, SystemTime.CLOCK, settings.data().resolve("reports")));
-    var mirrors = parts.add(MirrorPods.start(
-        client, () -> nodes.indexer().get(ObjectKey.of(settings.name())), reports::offer, SystemTime.CLOCK));
+    var mirrors = parts.add(MirrorPods.start(client, () -> ownNode(nodes), reports::offer, SystemTime.CLOCK));
     var statics = parts.add(new StaticPods(settings.manifests(), settings.name(), mirrors, SystemTime.CLOCK));
     life.started();
     archives.awaitImported();
-    var admission = new PreemptingAdmission(life.guard(gate(nodes, vitals)), nodes, settings.name());
+    var admission = new PreemptingAdmission(life.guard(gate(nodes, vitals, devices)), nodes, settings.name());
     var node = parts.add(PodNode.start(equipment, place, new PodNode.Dependencies(
         statics.reports(reports::offer), events, admission, SystemTime.CLOCK, fault::complete)));
-    life.supervise(new NodeShutdown(new PodShutdown(node, cri), readiness, reports,
-        () -> nodes.indexer().get(ObjectKey.of(settings.name()))));
+    life.supervise(new NodeShutdown(new PodShutdown(node, cri), readiness, reports, () -> ownNode(nodes)));
     followPodNetwork(nodes, node);
+    devices.report(heartbeats, nodes, node, equipment.devices());
     statics.start(node::podChanged);
 
     // From here on the cluster is needed. It may be one of the static pods that serves it.
@@ -213,12 +216,16 @@ final class NodeAgent {
     startServer(cri, pods, upkeep.figures(machine, parts), podGroups.driver(), nodes, equipment);
   }
 
+  private Optional<ObjectNode> ownNode(Informer nodes) {
+    return nodes.indexer().get(ObjectKey.of(settings.name()));
+  }
+
   private Heartbeats register(LinuxMachine machine, VersionResponse runtime, Map<String, String> allocatable,
-      RuntimeHealth vitals, EventRecorder events) throws IOException {
+      RuntimeHealth vitals, EventRecorder events, DevicePlugins plugins) throws IOException {
     var info = new NodeInfo(settings.name(), settings.addresses(), machine.capacity(settings.limits().podsMax()),
         settings.labels(), settings.taints(), machine.machine(nameAndVersion(runtime), KUBELET_VERSION));
     return parts.add(Heartbeats.start(client,
-        new LiveNode(info, allocatable, machine.ids(), settings.port(), vitals, events),
+        new LiveNode(info, allocatable, machine.ids(), settings.port(), vitals, events, plugins::counts),
         new StoredRegistration(settings.data(), new RemovedNodes(client), fault::completeExceptionally),
         SystemTime.CLOCK, random));
   }
@@ -256,25 +263,27 @@ final class NodeAgent {
         settings.containers().options().seccompDefault(), settings.containers().options().verifiesPulls());
   }
 
-  private PodDependencies equipment(Cri cri, Map<String, String> allocatable, PodCgroups cgroups) throws IOException {
+  private PodDependencies equipment(Cri cri, Map<String, String> allocatable, PodCgroups cgroups,
+      NodeDevices devices) throws IOException {
     var commands = new CriCommands(cri);
     var objects = new ReferencedObjects(client);
     long memoryBytes = Quantity.parse(allocatable.getOrDefault("memory", "0")).value();
-    var volumes = parts.add(
-        Volumes.open(settings.data().resolve("pods"), client, settings.name(), memoryBytes, SystemTime.CLOCK));
+    var volumes = parts.add(Volumes.open(settings.data().resolve("pods"), client, settings.name(), memoryBytes,
+        SystemTime.CLOCK, PluginDirectories.HERE));
     var calls = new RuntimeMetrics(SystemTime.CLOCK);
     cri.reportTo(calls);
     metrics.add(calls::families);
     var podMetrics = new PodMetrics(SystemTime.CLOCK);
     metrics.add(podMetrics::families);
     return new PodDependencies(cri, cgroups, volumes, objects, new Environment(objects, allocatable),
-        parts.add(Prober.start(commands, SystemTime.CLOCK, random)), new Hooks(commands, SystemTime.CLOCK), devices(),
-        podMetrics);
+        parts.add(Prober.start(commands, SystemTime.CLOCK, random)), new Hooks(commands, SystemTime.CLOCK),
+        devices(volumes.drivers(), devices.plugins()), devices.allocations(), podMetrics);
   }
 
-  private Devices devices() throws IOException {
+  private Devices devices(CsiDrivers storage, DevicePlugins plugins) throws IOException {
     var drivers = parts.add(new Drivers(client, settings.name(), DRIVER_GRACE));
-    parts.add(PluginRegistry.start(PluginDirectories.HERE, Map.of(Drivers.PLUGIN_TYPE, drivers)));
+    parts.add(PluginRegistry.start(PluginDirectories.HERE,
+        Map.of(Drivers.PLUGIN_TYPE, drivers, CsiDrivers.PLUGIN_TYPE, storage, DevicePlugins.PLUGIN_TYPE, plugins)));
     drivers.removeStaleSlices();
     return parts.add(new Devices(settings.data().resolve("devices"), client, drivers));
   }
@@ -285,7 +294,7 @@ final class NodeAgent {
 
   private Path socket(NodeCgroups cgroups) throws IOException, InterruptedException {
     if (settings.runtime().isPresent()) {
-      ToolPaths.HERE.create(settings.runtime().get(), settings.data());
+      ToolPaths.HERE.create(settings.runtime().get());
       return settings.runtime().get();
     }
     var root = settings.data().resolve("containerd");
@@ -296,7 +305,7 @@ final class NodeAgent {
         .withDropIns(settings.containers().dropIns());
     Tools.HERE.run(config.ociRuntime(), "--version"); // containerd would only say with each pod that it is missing
     parts.add(Containerd.start(config, settings.data().resolve("containerd.log")));
-    ToolPaths.HERE.create(config.socket(), settings.data());
+    ToolPaths.HERE.create(config.socket());
     return config.socket();
   }
 
@@ -305,10 +314,11 @@ final class NodeAgent {
   }
 
   /** While the node object is unknown, the checks that need it are skipped. */
-  private PodAdmission gate(Informer nodes, RuntimeHealth vitals) {
+  private PodAdmission gate(Informer nodes, RuntimeHealth vitals, NodeDevices devices) {
     boolean confines = AppArmor.isEnabled(MachinePaths.USUAL.sys());
     return (running, pod) -> OperatingSystem.refusal(pod)
-        .or(() -> nodes.indexer().get(ObjectKey.of(settings.name()))
+        .or(() -> devices.refusal(running, pod))
+        .or(() -> ownNode(nodes).map(node -> devices.remainder(node, pod))
             .flatMap(node -> AdmissionChecks.refusal(node, running, pod, vitals.pressures())))
         .or(() -> settings.limits().sysctls().refusal(pod))
         .or(() -> vitals.hasGroupsPolicy().flatMap(supported -> GroupsPolicy.refusal(supported, pod)))

@@ -1,5 +1,6 @@
 package dev.keelson.agent.program;
 
+import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.agent.linux.baseline.Baseline;
 import dev.keelson.agent.linux.baseline.Baseline.Scope;
@@ -11,6 +12,7 @@ import dev.keelson.agent.network.podnetwork.NetworkRemoval;
 import dev.keelson.agent.network.podnetwork.PodNetwork;
 import dev.keelson.agent.network.proxy.IptablesRemoval;
 import dev.keelson.agent.plugin.PluginDirectories;
+import dev.keelson.agent.plugin.PodsMount;
 import dev.keelson.agent.runtime.containerd.ContainerdRemoval;
 import dev.keelson.agent.runtime.gc.LogLinks;
 import dev.keelson.gotext.Causes;
@@ -47,6 +49,10 @@ record NodeBaseline(Baseline stored) {
   static NodeBaseline read(Path data) throws IOException {
     return new NodeBaseline(Baseline.read(data, Files.readAllLines(Path.of("/proc/sys/kernel/random/boot_id"))
         .getFirst()));
+  }
+
+  static PodsMount podsMount() {
+    return new PodsMount(new NativeLinux(), PluginDirectories.HERE, RUN.resolve("mounts"));
   }
 
   /** Must run before the agent changes anything. What is recorded already is kept. */

@@ -43,7 +43,7 @@ public final class NodeReset {
   public static final List<String> DATA_ENTRIES = List.of("containerd", "containerd.log", "containerd.log.1", "pods",
       "volumes", "devices", "reports", "reserve", "images", "image-pulls", "imported-images.json", "servers.json",
       "pki", StoredRegistration.UID_FILE, StoredRegistration.REMOVED_FILE, NodeAddress.FALLBACK_FILE,
-      Baseline.FILE + ".new", Baseline.FILE, "lock");
+      NodeDns.DISABLED_FILE, Baseline.FILE + ".new", Baseline.FILE, "lock");
   /** Lets a database in a hostPath volume close its files. */
   private static final Duration POD_GRACE = Duration.ofSeconds(2);
   /** Of agents that recorded none. */
@@ -114,6 +114,8 @@ public final class NodeReset {
         files.unmountBelow(data.resolve("containerd/io.containerd.grpc.v1.cri"));
       }
     }
+    NodeBaseline.podsMount().remove();
+    PluginDirectories.HERE.removeVolumes(files, pods, baseline::had);
   }
 
   private Set<String> podUids() throws IOException {
@@ -166,7 +168,7 @@ public final class NodeReset {
       }
     }
     NetworkRemoval.removeFiles(files, Connections.NETWORKS, containerd.resources());
-    ToolPaths.HERE.remove(files);
+    ToolPaths.HERE.remove();
     PluginDirectories.HERE.remove(files, baseline::had, notices);
     for (var path : baseline.newPaths()) {
       try {

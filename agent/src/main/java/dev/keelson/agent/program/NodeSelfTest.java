@@ -3,6 +3,7 @@ package dev.keelson.agent.program;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.address.PodRanges;
+import dev.keelson.agent.network.podnetwork.NetworkSettings;
 import dev.keelson.agent.network.podnetwork.PodNetwork;
 import dev.keelson.agent.network.selftest.Check;
 import dev.keelson.agent.network.selftest.SelfTest;
@@ -28,7 +29,6 @@ import java.util.concurrent.CompletableFuture;
 /** Connects the self-test to the node's readiness, events and network. */
 final class NodeSelfTest {
   static final Path FAILURE_MARKER = NodeBaseline.RUN.resolve("self-test-failed");
-  private static final Path ADDRESS_STORES = Path.of("/var/lib/cni/networks");
 
   private final String nodeName;
   private final Readiness readiness;
@@ -54,13 +54,14 @@ final class NodeSelfTest {
    *
    * @param network completes when pods can be attached
    */
-  SelfTest start(Informer nodes, NodeDns dns, CompletableFuture<Void> network) {
+  SelfTest start(NetworkSettings podNetwork, Informer nodes, NodeDns dns, CompletableFuture<Void> network) {
     var replacement = dns.replacement();
     // A loopback address serves only pods with hostNetwork.
     var server = dns.settings().filter(own -> !own.address().getAddress().isLoopbackAddress())
         .map(own -> new SelfTestSettings.Dns(own.address(), own.domain(), DatagramChannel::open));
-    var settings = new SelfTestSettings(PodNetwork.configuration(Connections.NETWORKS), ADDRESS_STORES, FAILURE_MARKER,
-        server, () -> scope(nodes.indexer().get(ObjectKey.of(nodeName)), replacement.getAsBoolean()),
+    var settings = new SelfTestSettings(PodNetwork.configuration(podNetwork.directories().configurations()),
+        podNetwork.addressStores(), FAILURE_MARKER, server,
+        () -> scope(nodes.indexer().get(ObjectKey.of(nodeName)), replacement.getAsBoolean()),
         SelfTestSettings.Timing.DEFAULT, Tools.HERE);
     var start = new SelfTest.Start(network, dns.listening(), decided);
     return SelfTest.start(settings, start, readiness, SystemTime.CLOCK, new SecureRandom());
@@ -74,7 +75,7 @@ final class NodeSelfTest {
       case FORWARDING -> false;
       case POLICIES -> !cluster.networkPolicy();
       case SERVICES -> !cluster.serviceProxy();
-      case DNS -> dnsIsReplaced;
+      case DNS -> dnsIsReplaced || !cluster.dns();
     });
     return new Scope(checks, node.map(own -> PodRanges.Claim.of(own).cluster()).orElse(List.of()));
   }

@@ -1,6 +1,8 @@
 package dev.keelson.agent.runtime;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.device.plugin.DeviceHealth;
 import dev.keelson.agent.metrics.Timer;
 import dev.keelson.agent.pod.Action;
 import dev.keelson.agent.pod.PodRun;
@@ -12,6 +14,7 @@ import dev.keelson.agent.pod.resize.ResizeResult;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.runtime.SandboxState.Absent;
 import dev.keelson.agent.runtime.SandboxState.Present;
+import dev.keelson.agent.runtime.config.PluginEdits;
 import dev.keelson.agent.runtime.container.ContainerWork;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.container.PodDependencies;
@@ -61,6 +64,8 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
     this.settings = settings;
     this.before = before;
     before.sandboxes().forEach(each -> awaited.add(Inventory.podUid(each)));
+    before.containerById().values().stream().filter(each -> before.runs(each.getId()))
+        .forEach(each -> PluginEdits.recover(each, podDependencies.pluginDevices()));
     this.threads = threads;
     this.signalSender = signalSender;
     this.sandboxes =
@@ -90,6 +95,15 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   @Override
   public List<String> hostAddresses(RuntimePod pod) {
     return settings.nodeAddresses();
+  }
+
+  @Override
+  public void addDeviceHealth(RuntimePod pod, ObjectNode status, JsonNode reported) {
+    if (pod.run().hasEnded()) {
+      DeviceHealth.keep(status, reported);
+    } else {
+      new DeviceHealth(podDependencies.pluginDevices()).addTo(status, pod.uid());
+    }
   }
 
   /** The pod's status says what ran; the next periodic check shows whether it still does. */

@@ -49,6 +49,7 @@ final class Leftovers {
         .<Work>map(pod -> () -> remove(pod.getKey(), pod.getValue(), known.contains(pod.getKey()))).toList());
     podDependencies.volumes().removeOthers(known);
     podDependencies.devices().releaseOthers(known);
+    podDependencies.pluginDevices().releaseOthers(known);
   }
 
   /** Of a pod that exists, only the unusable sandboxes are removed. */

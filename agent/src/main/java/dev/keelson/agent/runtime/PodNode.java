@@ -102,6 +102,17 @@ public final class PodNode implements AutoCloseable {
     loop.post(() -> formerNetworks = List.copyOf(networks));
   }
 
+  /** Has the health of devices reported again. */
+  public void devicesChanged() {
+    loop.post(() -> lifecycle.pods().stream().filter(pod -> !podDependencies.pluginDevices().of(pod.uid()).isEmpty())
+        .toList().forEach(pod -> lifecycle.handle(pod, new Signal.Tick())));
+  }
+
+  /** The pods that have not terminated, without their current status. Blocks. */
+  public List<ObjectNode> activePods() {
+    return ask(pods -> pods.pods().stream().filter(pod -> !pod.run().hasEnded()).map(RuntimePod::pod).toList());
+  }
+
   /** Ends a pod that the node cannot keep. It gets its own grace period, but at most {@code graceMax}. */
   public void refuse(String uid, String reason, String message, Duration graceMax) {
     loop.post(() -> lifecycle.pods().stream().filter(pod -> pod.uid().equals(uid)).findFirst()

@@ -34,6 +34,8 @@ final class RuntimePod extends TrackedPod {
     Optional<Sandbox> sandbox = Optional.empty();
     /** How often in a row the runtime has failed to create the sandbox. */
     int sandboxRefusals;
+    /** How often in a row the pod has not got the devices of plugins. */
+    int allocationFailures;
   }
 
   /** @param sandboxAttempts how many sandboxes the pod has had */

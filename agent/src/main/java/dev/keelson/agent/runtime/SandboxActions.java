@@ -1,12 +1,14 @@
 package dev.keelson.agent.runtime;
 
 import dev.keelson.agent.device.DeviceFailure;
+import dev.keelson.agent.device.plugin.AllocationFailure;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.runtime.PodThreads.Work;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.container.Sandbox;
 import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.agent.volume.VolumeFailure;
 import dev.keelson.orchestrator.value.Backoff;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.time.Duration;
@@ -22,6 +24,7 @@ final class SandboxActions {
   /** The delay before the next attempt to create, inspect or remove a sandbox. */
   private static final Duration RETRY = Duration.ofSeconds(5);
   private static final Backoff REFUSED = new Backoff(RETRY, Duration.ofSeconds(30));
+  private static final Backoff UNALLOCATED = new Backoff(Duration.ofMillis(500), RETRY);
 
   private final SandboxWork sandboxes;
   private final AdmittedPods admittedPods;
@@ -48,11 +51,19 @@ final class SandboxActions {
     int attempt = pod.nextSandboxAttempt();
     pod.tasks.then(() -> {
       try {
+        sandboxes.allocateDevices(object);
+        pod.taskState.allocationFailures = 0;
         var sandbox = sandboxes.make(object, attempt);
         pod.taskState.sandboxRefusals = 0;
         pod.taskState.sandbox = Optional.of(sandbox);
         signalSender.then(() -> made(pod, sandbox));
+      } catch (AllocationFailure failed) {
+        notAllocated(pod, failed);
       } catch (SandboxWork.SandboxFailure failed) {
+        if (failed.reason().equals(VolumeFailure.OVER_LIMIT)) {
+          signalSender.post(pod, new Signal.PodRejected(failed.reason(), failed.text()));
+          return;
+        }
         signalSender.warn(pod, failed.reason(), failed.text());
         var delay = failed.isRefusedByRuntime() ? backoff(pod.taskState.sandboxRefusals++) : RETRY;
         signalSender.after(delay, () -> again(pod));
@@ -61,6 +72,19 @@ final class SandboxActions {
         signalSender.after(RETRY, () -> again(pod));
       }
     });
+  }
+
+  /** In a task of the pod. The first failure is no news: the previous user of a device may still be stopping. */
+  private void notAllocated(RuntimePod pod, AllocationFailure failed) {
+    if (failed.isPermanent()) {
+      signalSender.post(pod, new Signal.PodRejected(AllocationFailure.REJECTED, failed.rejection()));
+      return;
+    }
+    int failures = ++pod.taskState.allocationFailures;
+    if (failures > 1) {
+      signalSender.warn(pod, "FailedAllocateDevices", "Waiting for devices: " + failed.text());
+    }
+    signalSender.after(UNALLOCATED.after(failures), () -> again(pod));
   }
 
   /** 5, 5, 10, 20 and then 30 seconds. */
@@ -169,15 +193,20 @@ final class SandboxActions {
   void clearAll(RuntimePod pod) {
     pod.dropSandbox();
     var uid = pod.uid();
+    sandboxes.abandon(uid);
     pod.tasks.then(() -> {
       pod.taskState.sandbox = Optional.empty();
       try {
         sandboxes.clearAll(uid);
         sandboxes.releaseDevices(uid);
+        sandboxes.unpublishVolumes(uid);
         sandboxes.release(uid);
         signalSender.post(pod, new Signal.SandboxRemoved());
       } catch (CriFailure failed) {
         warnNotRemoved(pod, failed);
+        clearAllLater(pod);
+      } catch (VolumeFailure failed) {
+        signalSender.warn(pod, "FailedUnmount", failed.text());
         clearAllLater(pod);
       } catch (DeviceFailure failed) {
         signalSender.warn(
@@ -204,6 +233,7 @@ final class SandboxActions {
     pod.dropSandbox();
     var object = pod.pod();
     var uid = pod.uid();
+    sandboxes.abandon(uid);
     pod.tasks.thenRemove(() -> {
       end.run();
       sandboxes.clearOrphans(uid);

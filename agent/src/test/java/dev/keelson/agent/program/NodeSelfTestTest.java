@@ -21,6 +21,7 @@ class NodeSelfTestTest {
       "{}                                             | [{addresses: ['1.2.3.4']}] | FORWARDING POLICIES SERVICES",
       "{'keelson.dev/disable-network-policy': 'true'} | []                         | FORWARDING SERVICES DNS",
       "{'keelson.dev/disable-kube-proxy': 'true'}     | []                         | FORWARDING POLICIES DNS",
+      "{'keelson.dev/disable-dns': 'true'}            | []                         | FORWARDING POLICIES SERVICES",
       "{'keelson.dev/pod-network': 'none'}            | []                         | \"\""})
   void what_other_programs_provide_is_not_tested(String annotations, String dnsPods, String checks) throws Exception {
     var api = new MemoryApi();

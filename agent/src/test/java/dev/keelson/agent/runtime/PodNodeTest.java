@@ -9,7 +9,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.device.Devices;
 import dev.keelson.agent.device.Drivers;
+import dev.keelson.agent.device.plugin.Allocations;
+import dev.keelson.agent.device.plugin.DevicePlugins;
 import dev.keelson.agent.metrics.PodMetrics;
+import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.environment.Environment;
 import dev.keelson.agent.pod.environment.FakeApi;
@@ -80,6 +83,7 @@ final class PodNodeTest {
   private PodCgroups cgroups;
   private Volumes volumes;
   private Devices devices;
+  private Allocations allocations;
   private FakeApi shelf;
 
   @BeforeEach
@@ -93,12 +97,15 @@ final class PodNodeTest {
     Files.writeString(proc.resolve("mountinfo"), lines);
     cgroups = PodCgroups.open(directory.resolve("proc"), Map.of("cpu", "2", "memory", "1Gi"), Quantity.ZERO, -1);
     shelf = new FakeApi();
-    volumes = Volumes.open(directory.resolve("pods"), shelf, "n1", 1 << 30, clock);
+    volumes = Volumes.open(directory.resolve("pods"), shelf, "n1", 1 << 30, clock, new PluginDirectories(directory));
     devices = new Devices(directory.resolve("devices"), shelf, new Drivers(shelf, "n1", Duration.ZERO));
+    allocations = new Allocations(directory.resolve("devices/pods"),
+        new DevicePlugins(directory.resolve("devices/resources"), DevicePlugins.Timeouts.USUAL), clock);
   }
 
   @AfterEach
   void nothing_has_broken() {
+    allocations.plugins().close();
     volumes.close();
     assertEquals("no fault", fault.getNow(new Throwable("no fault")).getMessage());
     assertEquals(List.of(), events.stream().filter(event -> event.contains("FailedSync")).toList());
@@ -117,7 +124,8 @@ final class PodNodeTest {
     var objects = new ReferencedObjects(shelf);
     var commands = new CriCommands(cri);
     return new PodDependencies(cri, cgroups, volumes, objects, new Environment(objects, Map.of()),
-        Prober.start(commands, clock, new Random(1)), new Hooks(commands, clock), devices, new PodMetrics(clock));
+        Prober.start(commands, clock, new Random(1)), new Hooks(commands, clock), devices, allocations,
+        new PodMetrics(clock));
   }
 
   private RuntimeSettings settings() {

@@ -13,6 +13,7 @@ import dev.keelson.agent.pod.status.PodStatus;
 import dev.keelson.agent.pod.status.ResizeStatus;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.value.frozen.FrozenTrees;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -169,13 +170,14 @@ public final class PodLifecycle<S extends TrackedPod> {
   private void report(S tracked) {
     var status = PodStatus.of(tracked.run, tracked.pod, tracked.reported, runtime.hostAddresses(tracked), timers.now());
     ResizeStatus.addTo(status, tracked.resize, tracked.run, tracked.pod, tracked.reported, timers.now());
+    runtime.addDeviceHealth(tracked, status, tracked.reported);
     boolean remove = tracked.run.isRemovable() && !tracked.removed;
     if (remove || tracked.overruled || !Coverage.covers(tracked.reported, status)) {
       tracked.wasResized |= !Coverage.resizeConditions(tracked.reported).isEmpty();
       if (hasStarted(status) && !hasStarted(tracked.reported)) {
         runtime.started(tracked);
       }
-      tracked.reported = status;
+      tracked.reported = FrozenTrees.freeze(status); // kept as long as the pod
       tracked.overruled = false;
       tracked.removed = remove;
       var patch = tracked.wasResized ? StatusPatch.removingResizeConditions(status) : status;

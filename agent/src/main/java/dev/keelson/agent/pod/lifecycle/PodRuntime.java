@@ -1,5 +1,6 @@
 package dev.keelson.agent.pod.lifecycle;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Action;
 import dev.keelson.agent.pod.PodRun;
@@ -45,6 +46,9 @@ public interface PodRuntime<S extends TrackedPod> {
 
   /** Of the node that the pod is on. */
   List<String> hostAddresses(S tracked);
+
+  /** Adds the health of the containers' devices to a new status. */
+  default void addDeviceHealth(S tracked, ObjectNode status, JsonNode reported) {}
 
   /** The pod has left the phase Pending, and has not failed. */
   default void started(S pod) {}

@@ -144,7 +144,7 @@ public final class Reports implements AutoCloseable {
   }
 
   private void write(ObjectKey key, Report report) {
-    client.patch(ResourceTypes.PODS, key, Patch.strategic(StatusPatch.of(report)).status());
+    client.sendPatch(ResourceTypes.PODS, key, Patch.strategic(StatusPatch.of(report)).status());
     if (report.remove()) {
       client.delete(ResourceTypes.PODS, key, Deletion.usual().graceSeconds(0).ifUid(report.uid()));
     }

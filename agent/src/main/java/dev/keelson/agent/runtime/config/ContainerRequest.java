@@ -18,6 +18,7 @@ import dev.keelson.agent.runtime.cri.proto.Mount;
 import dev.keelson.agent.runtime.cri.proto.MountPropagation;
 import dev.keelson.agent.runtime.cri.proto.Signal;
 import dev.keelson.agent.runtime.cri.proto.UserNamespace;
+import dev.keelson.agent.volume.BlockDevice;
 import dev.keelson.agent.volume.MountPoint;
 import dev.keelson.orchestrator.object.Metadata;
 import java.util.List;
@@ -104,6 +105,13 @@ public record ContainerRequest(
         .map(mount -> mount.path("name").asText()).toList();
     return pod.path("spec").path("volumes").valueStream().filter(volume -> names.contains(volume.path("name").asText()))
         .allMatch(volume -> PRIVATE_VOLUMES.stream().anyMatch(volume::has));
+  }
+
+  public static ContainerConfig withBlockDevices(ContainerConfig config, List<BlockDevice> devices) {
+    var builder = config.toBuilder();
+    devices.forEach(device -> builder.addDevicesBuilder().setContainerPath(absolute(device.containerPath()))
+        .setHostPath(device.hostPath()).setPermissions(device.readOnly() ? "r" : "mrw"));
+    return builder.build();
   }
 
   private static String absolute(String path) {

@@ -13,6 +13,9 @@ public final class Labels {
   /** Our own annotation of a container: the ids of the images that it mounts, separated by commas. */
   public static final String VOLUME_IMAGES = "keelson.dev/volume-images";
 
+  /** Our own annotation of a container, in JSON: the IDs of its devices, by the resource of their plugin. */
+  static final String DEVICES = "keelson.dev/devices";
+
   /** Annotations, in JSON: with them a container's hook can run when nothing else is known of its pod. */
   public static final String PRE_STOP = "io.kubernetes.container.preStopHandler";
   public static final String PORTS = "io.kubernetes.container.ports";

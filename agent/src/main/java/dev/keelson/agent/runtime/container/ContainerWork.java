@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.GroupsPolicy;
 import dev.keelson.agent.device.CdiSpecs;
 import dev.keelson.agent.device.DeviceFailure;
+import dev.keelson.agent.device.plugin.AllocationFailure;
 import dev.keelson.agent.pod.ContainerUser;
 import dev.keelson.agent.pod.End;
 import dev.keelson.agent.pod.Instance;
@@ -15,6 +16,7 @@ import dev.keelson.agent.pod.hook.HookFailure;
 import dev.keelson.agent.runtime.config.ContainerRequest;
 import dev.keelson.agent.runtime.config.Labels;
 import dev.keelson.agent.runtime.config.Namespaces;
+import dev.keelson.agent.runtime.config.PluginEdits;
 import dev.keelson.agent.runtime.config.SandboxConfig;
 import dev.keelson.agent.runtime.config.SecurityContext;
 import dev.keelson.agent.runtime.cri.CriFailure;
@@ -194,7 +196,9 @@ public final class ContainerWork {
       var addresses = new Addresses(sandbox.addresses(), settings.nodeAddresses());
       requireGroupsPolicy(pod);
       var volumes = podDependencies.volumes();
-      var environment = podDependencies.environment().of(pod, container, addresses, volumes.envFiles(pod));
+      var own = podDependencies.environment().of(pod, container, addresses, volumes.envFiles(pod));
+      var edits = new PluginEdits(podDependencies.pluginDevices().beforeStart(pod, container.path("name").asText()));
+      var environment = edits.environment(own);
       var mounts = new ArrayList<>(new ImageMounts(podDependencies.cri()).resolve(
           recursiveMounts.resolve(volumes.mounts(pod, container, environment), container, sandbox.id())));
       mounts.addAll(files.mounts(pod, container, place.attempt(), sandbox.addresses()));
@@ -204,10 +208,13 @@ public final class ContainerWork {
               settings.seccompDefault()),
           podDependencies.cgroups().resources(pod, container, settings.memoryBytes()));
       var withDevices = new CdiDevices(podDependencies.cri(), CdiSpecs.HERE)
-          .add(podDependencies.devices().cdiNames(pod, container), config);
+          .add(edits.cdiNames(podDependencies.devices().cdiNames(pod, container)),
+              edits.applyTo(ContainerRequest.withBlockDevices(config, volumes.devices(pod, container))));
       return podDependencies.cri().containers()
           .create(sandbox.id(), withDevices, SandboxConfig.current(sandbox.config(), pod));
     } catch (ConfigFailure failed) {
+      throw new StartFailure("CreateContainerConfigError", failed.text());
+    } catch (AllocationFailure failed) {
       throw new StartFailure("CreateContainerConfigError", failed.text());
     } catch (DeviceFailure failed) {
       throw new StartFailure("CreateContainerConfigError", failed.text());

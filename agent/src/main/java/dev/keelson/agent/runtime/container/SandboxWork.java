@@ -2,6 +2,7 @@ package dev.keelson.agent.runtime.container;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.device.DeviceFailure;
+import dev.keelson.agent.device.plugin.AllocationFailure;
 import dev.keelson.agent.node.NodeRuntimeHandler;
 import dev.keelson.agent.pod.environment.DnsConfig;
 import dev.keelson.agent.pod.environment.PodDns;
@@ -74,6 +75,11 @@ public final class SandboxWork {
     public String text() {
       return String.valueOf(getMessage());
     }
+  }
+
+  /** Before {@link #make}: a CNI plugin may ask the pod resources API for the pod's devices. */
+  public void allocateDevices(ObjectNode pod) throws AllocationFailure, InterruptedException {
+    podDependencies.pluginDevices().allocate(pod);
   }
 
   public Sandbox make(ObjectNode pod, int attempt) throws SandboxFailure, InterruptedException {
@@ -249,13 +255,24 @@ public final class SandboxWork {
     }
   }
 
+  /** For a pod that has ended: its sandbox no longer waits for volumes. Does not block. */
+  public void abandon(String uid) {
+    podDependencies.volumes().abandon(uid);
+  }
+
   /** A pod stays in the API until this has succeeded. */
+  public void unpublishVolumes(String uid) throws VolumeFailure, InterruptedException {
+    podDependencies.volumes().unpublish(uid);
+  }
+
+  /** Likewise. */
   public void releaseDevices(String uid) throws DeviceFailure, InterruptedException {
     podDependencies.devices().release(uid);
   }
 
   /** Removes the pod's volumes and cgroups, and has its remaining devices unprepared. Its logs stay. */
   public void release(String uid) {
+    podDependencies.pluginDevices().release(uid);
     podDependencies.devices().releaseEventually(uid);
     podDependencies.volumes().remove(uid);
     try (var _ = podDependencies.metrics().cgroup("destroy")) {

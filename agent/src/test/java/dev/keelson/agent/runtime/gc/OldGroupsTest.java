@@ -8,6 +8,7 @@ import dev.keelson.agent.linux.FakeLinux;
 import dev.keelson.agent.linux.OddTrees;
 import dev.keelson.agent.node.machine.Gauge;
 import dev.keelson.agent.node.machine.MachinePaths;
+import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.stats.DiskUsage;
 import dev.keelson.agent.stats.NodeStatsProvider;
@@ -76,7 +77,8 @@ final class OldGroupsTest {
       cgroups.prepare(pod);
     }
     Files.createDirectory(directory.resolve("memory/kubepods/besteffort/podbad/memory.stat"));
-    try (var volumes = Volumes.open(directory.resolve("pods"), new FakeApi(), "n1", 0, InstantSource.system());
+    try (var volumes = Volumes.open(directory.resolve("pods"), new FakeApi(), "n1", 0, InstantSource.system(),
+            new PluginDirectories(directory));
         var history = UsageHistory.start(cgroups::nodeUsage, InstantSource.system())) {
       var stats = new NodeStatsProvider(
           new NodeStatsProvider.About("n1", directory.resolve("proc"), 1, 1, Instant.EPOCH),
