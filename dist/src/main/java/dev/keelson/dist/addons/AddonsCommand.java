@@ -1,13 +1,15 @@
 package dev.keelson.dist.addons;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 
 import dev.keelson.agent.program.DurationConverter;
 import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.apply.ObjectId;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.setup.addons.Addon;
-import dev.keelson.setup.addons.ClusterAddons;
+import dev.keelson.setup.addons.ClusterAddon;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Servers;
 import dev.keelson.setup.status.SystemTime;
@@ -39,8 +41,6 @@ import picocli.CommandLine.Spec;
         "Example: sudo keelson addons enable registry"
     })
 public final class AddonsCommand implements Callable<Integer> {
-  private static final String ROW = "%-12s %-21s %-16s %s";
-
   @Spec
   private @Nullable CommandSpec spec;
 
@@ -66,16 +66,19 @@ public final class AddonsCommand implements Callable<Integer> {
   @Command(name = "list", aliases = "ls", mixinStandardHelpOptions = true,
       description = "Lists the add-ons with their status and the images that they need (the default command).")
   void list(@Mixin ClusterOptions own) throws IOException {
-    var rows = new ArrayList<>(List.of(ROW.formatted("NAME", "STATUS", "IMAGES", "DESCRIPTION")));
+    int width = Addon.ALL.stream().mapToInt(addon -> String.join(",", addon.images()).length()).max().orElseThrow();
+    var row = "%-12s %-21s %-" + (width + 2) + "s %s";
+    var rows = new ArrayList<>(List.of(row.formatted("NAME", "STATUS", "IMAGES", "DESCRIPTION")));
     try (var transport = connect(own)) {
       for (var addon : Addon.ALL) {
-        var status = switch (addons(transport).state(addon)) {
+        var status = switch (in(transport, addon).state()) {
           case DISABLED -> "disabled";
           case DISABLED_WITH_DATA -> "disabled, data kept";
           case NOT_READY -> "not ready";
           case ENABLED -> "enabled";
+          case FROM_DIRECTORY -> "manifests directory";
         };
-        rows.add(ROW.formatted(addon.name(), status, String.join(",", addon.images()), addon.description()));
+        rows.add(row.formatted(addon.name(), status, String.join(",", addon.images()), addon.description()));
       }
     }
     rows.forEach(this::print);
@@ -86,9 +89,14 @@ public final class AddonsCommand implements Callable<Integer> {
   void enable(@Mixin Change change, @Mixin ClusterOptions own) throws IOException, InterruptedException {
     var addon = Addon.named(change.name);
     try (var transport = connect(own)) {
-      addons(transport).enable(addon, change.timeout);
+      var leftOut = in(transport, addon).enable(change.timeout);
+      print("Enabled " + addon.name() + " in the namespace " + addon.namespace() + ".\n" + addon.usage());
+      if (!leftOut.isEmpty()) {
+        print("Left out, because the cluster does not serve their kinds: "
+            + leftOut.stream().map(ObjectId::toString).collect(joining(", "))
+            + ". To add them, install their CRDs and run the command again.");
+      }
     }
-    print("Enabled " + addon.name() + " in the namespace " + addon.namespace() + ".\n" + addon.usage());
   }
 
   @Command(name = "disable", mixinStandardHelpOptions = true,
@@ -98,11 +106,27 @@ public final class AddonsCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     var addon = Addon.named(change.name);
     try (var transport = connect(own)) {
-      var addons = addons(transport);
-      addons.disable(addon, wipe, change.timeout);
-      print("Disabled " + addon.name() + "." + (addons.state(addon) == ClusterAddons.State.DISABLED_WITH_DATA
+      var installed = in(transport, addon);
+      installed.disable(wipe, change.timeout);
+      print("Disabled " + addon.name() + "." + (installed.state() == ClusterAddon.State.DISABLED_WITH_DATA
           ? " Its data is kept; \"keelson addons disable " + addon.name() + " --wipe\" deletes it." : ""));
     }
+  }
+
+  @Command(name = "images", mixinStandardHelpOptions = true,
+      description = "Prints the images that add-ons need, one on each line. Needs no cluster.")
+  void images(@Parameters(paramLabel = "NAME", arity = "0..*", description = "Add-ons (default: all).")
+      @Nullable List<String> names) {
+    var addons = names == null ? Addon.ALL : names.stream().map(Addon::named).toList();
+    addons.stream().flatMap(addon -> addon.images().stream()).distinct().forEach(this::print);
+  }
+
+  @Command(name = "manifest", mixinStandardHelpOptions = true,
+      description = "Prints the manifest of an add-on, to edit it and put it into the manifests directory. Needs no"
+          + " cluster.")
+  void manifest(@Parameters(paramLabel = "NAME", description = "Name of the add-on.") String name) {
+    command().getOut().print(Addon.named(name).manifest());
+    command().getOut().flush();
   }
 
   /** The flags may come before or after the subcommand. */
@@ -114,8 +138,8 @@ public final class AddonsCommand implements Callable<Integer> {
     return HttpsTransport.patient(Kubeconfig.read(file), "keelson", Servers.PATIENT);
   }
 
-  private static ClusterAddons addons(HttpsTransport transport) {
-    return new ClusterAddons(new RestClient(transport), SystemTime.CLOCK);
+  private static ClusterAddon in(HttpsTransport transport, Addon addon) {
+    return new ClusterAddon(addon, new RestClient(transport), SystemTime.CLOCK);
   }
 
   private void print(String line) {

@@ -21,8 +21,17 @@ final class AddonsCommandTest {
 
   @Test
   void an_unknown_addon_is_reported_before_a_cluster_is_needed() {
-    assertError("there is no add-on \"heapster\"; the add-ons are: registry",
+    assertError("there is no add-on \"heapster\"; the add-ons are: ingress, logging, monitoring, registry",
         "enable", "heapster", "--kubeconfig=/missing");
+  }
+
+  @Test
+  void images_and_manifests_are_printed_without_a_cluster() {
+    var out = new StringWriter();
+    var command = new CommandLine(new AddonsCommand()).setOut(new PrintWriter(out));
+    assertEquals(0, command.execute("images", "registry"));
+    assertEquals(0, command.execute("manifest", "registry"));
+    assertTrue(out.toString().startsWith("registry:2.8.3\napiVersion: v1\nkind: Namespace\n"), out::toString);
   }
 
   @Test

@@ -59,7 +59,7 @@ final class Catalogue {
             new ImageSettings().cmd("sh")),
         new Sample(tags("alpine", "3 3.18 3.19 3.20"), List.of(busybox), new ImageSettings().cmd("sh")),
         new Sample(tags("nginx", "1 1.7.9 1.9.1 1.14 1.14.2 1.15 1.15.3-alpine 1.16 1.16.0 1.16.1 1.17 1.19 1.21"
-            + " 1.25 1.27 alpine stable"), web, serving(80)),
+            + " 1.25 1.27 1.30.6 alpine stable"), web, serving(80)),
         page(tags("johscheuer/go-webserver", ""), web, 8000, "text/plain", "Hello from $hostname ($server_addr)"),
         page(List.of(ImageName.of("elasticsearch:2")), web, 9200, "application/json",
             "{\"name\": \"$hostname\", \"tagline\": \"You Know, for Search\"}"),

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -32,7 +31,7 @@ public final class Minikube implements Runnable {
   /** minikube's exit code of {@code status} when host, cluster and Kubernetes are all stopped. */
   private static final int STOPPED = 7;
   private static final String DASHBOARD = "kubernetes-dashboard";
-  private static final Set<String> METRICS_ADDONS = Set.of("heapster", "metrics-server");
+  private static final String MONITORING = "monitoring";
 
   @Spec
   private @Nullable CommandSpec spec;
@@ -137,8 +136,9 @@ public final class Minikube implements Runnable {
   @Command(name = "addons", customSynopsis = "minikube addons [list | enable NAME | disable NAME | open NAME]",
       description = "Lists, enables and disables add-ons (keelson addons).")
   int addons(@Parameters(hidden = true) @Nullable List<String> given) throws IOException {
-    var words = given == null ? List.of("list") : given;
-    if (words.size() == 2 && METRICS_ADDONS.contains(words.getLast())) {
+    var words = given == null ? List.of("list")
+        : given.stream().map(word -> word.equals("heapster") ? MONITORING : word).toList();
+    if (words.size() == 2 && words.getLast().equals("metrics-server")) {
       var builtIn = "resource metrics are built in and have no web page: use \"kubectl top nodes\" and \"kubectl top"
           + " pods\"";
       if (!words.getFirst().equals("enable")) {
@@ -148,14 +148,28 @@ public final class Minikube implements Runnable {
       return 0;
     }
     if (words.size() == 2 && words.getFirst().equals("open")) {
-      printUrls(named(words.getLast()).orElseThrow(() -> new UserError("there is no Service \"" + words.getLast()
-          + "\": enable the add-on first; \"minikube addons list\" shows the names")), false);
+      open(words.getLast());
       return 0;
     }
     var command = new ArrayList<>(List.of("addons"));
     command.addAll(words);
     command.add("--dir=" + cluster().directory());
     return keelson.applyAsInt(command);
+  }
+
+  private void open(String addon) throws IOException {
+    if (addon.equals("logging")) {
+      throw new UserError("the search page of logging has no address of its own: run \"kubectl -n keelson-logging"
+          + " port-forward deploy/store 8080\", and open http://localhost:8080");
+    }
+    var service = addon.equals(MONITORING) ? find("keelson-" + MONITORING, "prometheus") : named(addon);
+    var found = service.orElseThrow(() -> new UserError("there is no Service for \"" + addon
+        + "\": enable the add-on first; \"minikube addons list\" shows the names"));
+    if (addon.equals(MONITORING)) {
+      urls(found, false).forEach(url -> out().println(url + "/user/"));
+    } else {
+      printUrls(found, false);
+    }
   }
 
   @Command(name = "dashboard", description = "Prints a one-time link to the web console (keelson console), or the URL"
@@ -177,8 +191,8 @@ public final class Minikube implements Runnable {
           description = "Namespace of the Service (default: default; for list: all).") @Nullable String namespace,
       @Option(names = "--https", description = "Print https URLs.") boolean https,
       @Mixin UrlFlag url) throws IOException {
-    var services = new ClusterApi(cluster()).list(ResourceTypes.SERVICES);
     if (name.equals("list")) {
+      var services = new ClusterApi(cluster()).list(ResourceTypes.SERVICES);
       var row = "%-16s %-24s %s%n";
       out().printf(row, "NAMESPACE", "NAME", "URL");
       services.stream().filter(each -> namespace == null || Metadata.namespace(each).equals(namespace)).forEach(each ->
@@ -186,11 +200,16 @@ public final class Minikube implements Runnable {
       return;
     }
     var wanted = namespace == null ? "default" : namespace;
-    printUrls(services.stream().filter(each -> Metadata.name(each).equals(name))
-        .filter(each -> Metadata.namespace(each).equals(wanted)).findFirst()
+    printUrls(find(wanted, name)
         .orElseThrow(() -> new UserError("there is no Service \"" + name + "\" in the namespace " + wanted
             + ": \"minikube service list\" shows all, and -n selects a namespace")), https);
     url.explain(err());
+  }
+
+  private Optional<? extends JsonNode> find(String namespace, String name) throws IOException {
+    return new ClusterApi(cluster()).list(ResourceTypes.SERVICES).stream()
+        .filter(service -> Metadata.namespace(service).equals(namespace) && Metadata.name(service).equals(name))
+        .findFirst();
   }
 
   /** In any namespace. */

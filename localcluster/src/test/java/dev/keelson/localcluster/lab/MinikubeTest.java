@@ -56,6 +56,7 @@ final class MinikubeTest {
       version                     | version
       addons                      | addons,list,DIR
       addons disable registry --wipe | addons,disable,registry,--wipe,DIR
+      addons enable heapster      | addons,enable,monitoring,DIR
       """)
   void a_command_is_carried_out_by_one_of_keelson(String line, String call) {
     assertEquals(KEELSONS_EXIT, minikube(line), printed::toString);
@@ -65,8 +66,10 @@ final class MinikubeTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       status                 | 7 | host: Stopped
-      addons enable heapster | 0 | kubectl top nodes
-      addons open heapster   | 1 | kubectl top nodes
+      addons enable metrics-server | 0 | kubectl top nodes
+      addons open metrics-server   | 1 | kubectl top nodes
+      addons open heapster   | 1 | start it with "minikube start"
+      addons open logging    | 1 | port-forward deploy/store
       service web --url      | 1 | start it with "minikube start"
       dashboard              | 1 | start it with "minikube start"
       delete --all           | 2 | Unknown option

@@ -1,16 +1,12 @@
 package dev.keelson.setup.addons;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.gotext.UserError;
-import dev.keelson.orchestrator.codec.Codec;
-import dev.keelson.orchestrator.codec.Format;
-import dev.keelson.orchestrator.object.Metadata;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.keelson.orchestrator.codec.encode.YamlText;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,12 +17,18 @@ import java.util.stream.Stream;
  */
 public record Addon(String name, String description, String usage) {
   public static final List<Addon> ALL = List.of(
+      new Addon("ingress", "Traefik, for Ingress and the Gateway API", """
+          The address of all routes: kubectl -n keelson-ingress get service traefik
+          It stays <pending> if the servers have no --load-balancer-pool; use the Service's node ports then."""),
+      new Addon("logging", "Collects the logs of all pods, and has a page to search them", """
+          To search the logs, run "kubectl -n keelson-logging port-forward deploy/store 8080",
+          and open http://localhost:8080."""),
+      new Addon("monitoring", "Prometheus, with alerts and dashboards for store, API and nodes", """
+          For the dashboards, run "kubectl -n keelson-monitoring port-forward svc/prometheus 9090",
+          and open http://localhost:9090/user/. Every pod can read the metrics."""),
       new Addon("registry", "Image registry on port 30050 of every node", """
           Push images to NODE-ADDRESS:30050/NAME over plain HTTP, and run them as localhost:30050/NAME.
           The registry has no authentication: anyone who can reach a node can read and replace its images."""));
-
-  /** Distinguishes the objects of an add-on from a user's objects with the same names. */
-  static final String LABEL = "keelson.dev/addon";
 
   public static Addon named(String name) {
     return ALL.stream().filter(addon -> addon.name.equals(name)).findFirst().orElseThrow(() -> new UserError(
@@ -40,25 +42,19 @@ public record Addon(String name, String description, String usage) {
 
   /** The images that its pods need. */
   public List<String> images() {
-    return objects().stream().flatMap(object -> object.body().findValuesAsText("image").stream()).distinct().toList();
+    return objects().stream().map(object -> object.path("spec"))
+        .flatMap(spec -> Stream.of("initContainers", "containers").flatMap(list -> spec.findValues(list).stream()))
+        .filter(JsonNode::isArray).flatMap(JsonNode::valueStream).map(container -> container.path("image").asText())
+        .distinct().toList();
   }
 
-  /** In the order in which they are created. */
-  List<AddonObject> objects() {
-    try (var manifest = requireNonNull(Addon.class.getResourceAsStream(name + ".yaml"), name)) {
-      return Stream.of(new String(manifest.readAllBytes(), UTF_8).split("(?m)^---\n", -1)).map(this::parse).toList();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+  /** The manifest as YAML that needs no other file. */
+  public String manifest() {
+    return objects().stream().map(object -> new String(YamlText.of(object), UTF_8)).collect(joining("---\n"));
   }
 
-  private AddonObject parse(String document) {
-    var body = (ObjectNode) Codec.parse(document.getBytes(UTF_8), Format.YAML).root();
-    Metadata.of(body).withObjectProperty("labels").put(LABEL, name);
-    return AddonObject.of(body);
-  }
-
-  boolean owns(ObjectNode object) {
-    return object.path("metadata").path("labels").path(LABEL).asText().equals(name);
+  /** In the order in which they are applied. */
+  List<ObjectNode> objects() {
+    return AddonManifest.read(name + ".yaml");
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Add-ons: manifests that come with the product, and their installation through the API. Whether an add-on is enabled
- * is read from its objects in the cluster, and stored nowhere else.
+ * is read from its objects in the cluster; its inventory only says what to prune.
  *
  * <p>One thread. Must not know: the files and processes of the machine.
  */

@@ -5,10 +5,13 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ResourceType;
+import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.fixture.Yaml;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,11 +25,14 @@ final class FakeApi implements Transport {
   String pods = "[]";
   String invalidKind = "";
   String unansweredKind = "";
+  boolean forbidsClusterRoles;
   boolean hasDefaultClass = true;
   boolean finishesDeletions = true;
 
+  /** Without the inventory. */
   List<String> kinds() {
-    return objects.values().stream().map(object -> object.path("kind").asText()).sorted().toList();
+    return objects.entrySet().stream().filter(entry -> !entry.getKey().contains("/kube-system/secrets/"))
+        .map(entry -> entry.getValue().path("kind").asText()).sorted().toList();
   }
 
   @Override
@@ -35,8 +41,24 @@ final class FakeApi implements Transport {
     if (request.method().equals("PATCH")) {
       return apply(path, request);
     }
+    if (forbidsClusterRoles && path.contains("/clusterroles/")) {
+      return answer(403, Yaml.object("{kind: Status, code: 403, reason: Forbidden, message: forbidden}"));
+    }
     if (path.endsWith("/pods")) {
       return answer(200, Yaml.object("{items: " + pods + "}"));
+    }
+    if (path.endsWith("/storageclasses")) {
+      return answer(200, Yaml.object("{items: [{metadata: {annotations: {storageclass.kubernetes.io/is-default-class: '"
+          + hasDefaultClass + "'}}}]}"));
+    }
+    if (path.endsWith("/persistentvolumeclaims")) {
+      var list = Yaml.object("{items: []}");
+      objects.entrySet().stream().filter(entry -> entry.getKey().startsWith(path))
+          .forEach(entry -> list.withArrayProperty("items").add(entry.getValue()));
+      return answer(200, list);
+    }
+    if (path.matches("/api/v1|/apis/[^/]+(/v1)?")) {
+      return discover(path.equals("/api/v1") ? "" : path.split("/", -1)[2]);
     }
     if (!objects.containsKey(path)) {
       return answer(404, Yaml.object("{kind: Status, code: 404, reason: NotFound, message: not found}"));
@@ -49,6 +71,20 @@ final class FakeApi implements Transport {
       }
     }
     return answer(200, object);
+  }
+
+  /** One document for both the group and its version. */
+  private Answer discover(String group) {
+    var document = Yaml.object("{versions: [{groupVersion: " + group + "/v1}], resources: []}");
+    var types = new ArrayList<>(ResourceTypes.ALL);
+    types.add(new ResourceType("apiextensions.k8s.io", "v1", "customresourcedefinitions", "CustomResourceDefinition"));
+    if (kinds().contains("CustomResourceDefinition")) {
+      types.add(new ResourceType("example.com", "v1", "routes", "Route"));
+    }
+    types.stream().filter(type -> type.group().equals(group)).forEach(type -> document.withArrayProperty("resources")
+        .addObject().put("name", type.plural()).put("kind", type.kind())
+        .put("namespaced", !type.kind().matches("Namespace|Cluster.*|CustomResourceDefinition")));
+    return answer(200, document);
   }
 
   private Answer apply(String path, Request request) {

@@ -1,0 +1,100 @@
+# shellcheck shell=bash
+# ./dev images --addons, also for ./dev test. Sourced by ./dev, in the root of the checkout.
+# Packs Debian's and conda-forge's builds of the add-ons' programs into images with the names that the manifests use.
+# Nothing is installed. The images are cached, and their layers are not compressed, which saves CPU time at each pull.
+
+readonly addon_cache=${XDG_CACHE_HOME:-$HOME/.cache}/keelson/addon-images
+
+# An image that cannot be built does not keep the others from being built.
+need_addon_images() {
+  local status=0
+  need_packages busybox:busybox-static /usr/share/keyrings/debian-archive-keyring.gpg:debian-archive-keyring
+  addon_image library/traefik:v3.7.9 unpack_conda traefik=3.7.1 || status=1
+  addon_image prom/prometheus:v3.5.3 unpack_debian unstable prometheus promtool || status=1
+  addon_image library/influxdb:1.12.4 unpack_debian trixie influxdb influxdb-client || status=1
+  addon_image balabit/syslog-ng:4.11.0 unpack_debian trixie syslog-ng-core syslog-ng-mod-http || status=1
+  return $status
+}
+
+# addon_image REPOSITORY:TAG COMMAND...: COMMAND adds the programs to ./root, in an empty directory.
+addon_image() (
+  local name=$1 cached=$addon_cache/${1//[\/:]/_} storage=$PWD/${images:?}/docker/registry/v2 recipe
+  shift
+  recipe=$({ echo "$*" && declare -f "$1" pack_image; } | sha256sum)
+  mkdir -p "$addon_cache" "$storage" && exec 9>"$addon_cache/lock" && flock 9 || exit
+  if [[ $(cat "$cached/recipe" 2>/dev/null) != "$recipe" ]]; then
+    say "building a stand-in for the image ${name#library/}"
+    rm -rf "$cached" && mkdir -p "$cached/work/root" && cd "$cached/work" || exit
+    if ! { "$@" && pack_image "$name"; } >log 2>&1; then
+      tail -n 10 log >&2
+      say "could not build a stand-in for the image ${name#library/}: see above"
+      exit 1
+    fi
+    cd .. && mv work/{blobs,repositories} . && rm -r work && echo "$recipe" >recipe || exit
+  fi
+  # Blobs never change, so hard links will do. A push overwrites the files of a tag.
+  { cp -rlf "$cached/blobs" "$storage" 2>/dev/null || cp -ru "$cached/blobs" "$storage"; } &&
+    cp -r "$cached/repositories" "$storage"
+)
+
+# unpack_conda NAME=VERSION: for a package whose program has the package's name, and needs the loader but no library.
+unpack_conda() {
+  local loader
+  command -v micromamba || { echo "micromamba is not installed, and Debian has no package for ${1%=*}" && return 1; }
+  micromamba create --yes --quiet --no-deps --prefix "$PWD/prefix" --channel conda-forge "$1" &&
+    install -D "prefix/bin/${1%=*}" "root/usr/local/bin/${1%=*}" &&
+    loader=$(ldd /bin/sh | awk '/ld-linux/ { print $1 }') && install -D "$loader" "root/usr$loader"
+}
+
+# unpack_debian SUITE PACKAGE...: also unpacks their libraries. apt gets a state of its own, and verifies the packages.
+unpack_debian() {
+  local suite=$1 mirror libraries package
+  shift
+  mirror=$(debian_mirror) || { echo "apt has no source for Debian's archive on this machine" && return 1; }
+  local apt=(apt-get -q -o "Dir::Etc::SourceList=$PWD/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::Cache=$PWD"
+    -o "Dir::State::Lists=$PWD/lists" -o Dir::State::status=/dev/null -o Acquire::Languages=none)
+  echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $suite main" >sources.list
+  mkdir -p lists/partial && "${apt[@]}" update --error-on=any &&
+    "${apt[@]}" install --simulate --no-install-recommends "$@" >plan || return
+  mapfile -t libraries < <(awk '$1 == "Inst" && $2 ~ /^z?lib/ { print $2 }' plan)
+  "${apt[@]}" download "$@" "${libraries[@]}" || return
+  for package in ./*.deb; do dpkg-deb -x "$package" root || return; done
+  rm -rf root/usr/share/{locale,man} root/usr/lib/*/gconv
+}
+
+# The mirror from which this machine installs its own release of Debian.
+debian_mirror() {
+  # shellcheck disable=SC2016 # a field of apt's format
+  apt-get indextargets --no-release-info --format '$(REPO_URI)' 'Component: main' \
+    "Release: $(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)" | grep '/debian/$' | sed -n 1p | grep .
+}
+
+# pack_image REPOSITORY:TAG: adds busybox to ./root, and writes the image in the directory layout of docker-registry.
+pack_image() {
+  local repository=repositories/${1%:*} name layer config manifest type=application/vnd.oci.image
+  mkdir -p root/{etc,tmp,usr/{bin,sbin,lib,lib64}} && chmod 1777 root/tmp && ln -s usr/{bin,sbin,lib,lib64} root &&
+    cp "$(command -v busybox)" root/usr/bin || return
+  for name in $(busybox --list); do [[ -e root/usr/bin/$name ]] || ln -s busybox "root/usr/bin/$name"; done
+  tar -C root --sort=name --owner=0 --group=0 --mode=a+rX --mtime=@0 -cf content . || return
+  layer=$(add_blob "$repository/_layers") || return
+  cat >content <<END
+{"architecture": "$(dpkg --print-architecture)", "os": "linux", "rootfs": {"type": "layers", "diff_ids": [${layer%%,*}]},
+ "config": {"Env": ["PATH=/usr/local/bin:/usr/sbin:/usr/bin"], "Labels": {"dev.keelson.stand-in": "true"}}}
+END
+  config=$(add_blob "$repository/_layers") || return
+  cat >content <<END
+{"schemaVersion": 2, "mediaType": "$type.manifest.v1+json", "config": {"mediaType": "$type.config.v1+json", "digest": $config},
+ "layers": [{"mediaType": "$type.layer.v1.tar", "digest": $layer}]}
+END
+  manifest=$(add_blob "$repository/_manifests/revisions" | cut -d '"' -f 2) &&
+    mkdir -p "$repository/_manifests/tags/${1##*:}/current" &&
+    printf %s "$manifest" >"$repository/_manifests/tags/${1##*:}/current/link"
+}
+
+# add_blob DIRECTORY: moves ./content to the blobs, links it in DIRECTORY, and prints its digest and size for a descriptor.
+add_blob() {
+  local sum
+  sum=$(sha256sum content) && sum=${sum%% *} && mkdir -p "blobs/sha256/${sum:0:2}/$sum" "$1/sha256/$sum" &&
+    printf %s "sha256:$sum" >"$1/sha256/$sum/link" && echo "\"sha256:$sum\", \"size\": $(stat -c %s content)" &&
+    mv content "blobs/sha256/${sum:0:2}/$sum/data"
+}

@@ -1,0 +1,67 @@
+package dev.keelson.setup.addons;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.TextFile;
+import dev.keelson.orchestrator.client.apply.ObjectId;
+import dev.keelson.orchestrator.codec.ManifestText;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.user.VerifiedCache;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the manifest of an add-on from the product's resources. */
+final class AddonManifest {
+  /** A field of a ConfigMap: the paths of resources that become its entries, under their file names. */
+  private static final String DATA_FILES = "dataFiles";
+  /** On a pod template, so that the pods are replaced when those entries change. */
+  private static final String CHECKSUM = "keelson.dev/config-checksum";
+
+  private AddonManifest() {}
+
+  /** In the order in which they are applied. */
+  static List<ObjectNode> read(String resource) {
+    try {
+      var objects = ManifestText.objects(text(resource));
+      var filled = new HashMap<String, String>();
+      for (var object : objects) {
+        if (object.has(DATA_FILES)) {
+          fill(object);
+          filled.put(Metadata.name(object), object.path("data").toString());
+        }
+      }
+      objects.forEach(object -> addChecksum(object, filled));
+      return objects.stream().sorted(Comparator.comparingInt(object -> ObjectId.of(object).stage())).toList();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  private static void fill(ObjectNode configMap) throws IOException {
+    for (var path : configMap.remove(DATA_FILES)) {
+      configMap.withObjectProperty("data").put(path.asText().replaceFirst(".*/", ""), text(path.asText()).text());
+    }
+  }
+
+  private static void addChecksum(ObjectNode object, Map<String, String> configMaps) {
+    var mounted = String.join("", object.at("/spec/template/spec/volumes").findValues("configMap").stream()
+        .map(source -> configMaps.getOrDefault(source.path("name").asText(), "")).toList());
+    if (!mounted.isEmpty()) {
+      object.withObject("/spec/template/metadata/annotations")
+          .put(CHECKSUM, HexFormat.of().formatHex(VerifiedCache.sha256(mounted.getBytes(UTF_8))));
+    }
+  }
+
+  private static TextFile text(String resource) throws IOException {
+    try (var in = requireNonNull(AddonManifest.class.getResourceAsStream(resource), resource)) {
+      return TextFile.decode(resource, in.readAllBytes());
+    }
+  }
+}
