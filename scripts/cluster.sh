@@ -142,8 +142,9 @@ wipe() {
 stop_nodes() { any_runs m1 m2 m3 || cluster_down "$@"; }
 
 images() {
-  (($# == 0)) || die "images takes no arguments; see ./dev help"
+  [[ $* =~ ^(--addons)?$ ]] || die "images accepts only --addons; see ./dev help"
   need_packages "${node_packages[@]}"
+  (($# == 0)) || need_addon_images || die "some images of the add-ons are missing: see above"
   is_built || build
   need_jdk
   "$product/bin/keelson" images --storage "$images"

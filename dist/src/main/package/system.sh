@@ -100,7 +100,7 @@ case ${1:-} in
       done
     fi
     stop_training
-    rm -f "$home"/lib/*.aot "$home"/lib/*.aot.id
+    rm -f "$home"/lib/*.aot "$home"/lib/*.aot.*
     ;;
   *)
     echo "usage: system.sh upgrading|installed|upgraded|removing" >&2

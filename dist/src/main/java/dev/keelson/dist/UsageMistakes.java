@@ -18,6 +18,9 @@ final class UsageMistakes {
   /** {@code keelson server} passes the words that it does not know to the parser of etcd's flags. */
   private static final String ETCD_HELP = ". See 'etcd --help'.";
   private static final Pattern UNDEFINED = Pattern.compile("flag provided but not defined: (\\S+)");
+  /** Flags of servers that one may expect of an agent. */
+  private static final List<String> OF_THE_CLUSTER =
+      List.of("--pod-network", "--disable-network-policy", "--disable-kube-proxy", "--disable");
 
   private UsageMistakes() {}
 
@@ -66,6 +69,12 @@ final class UsageMistakes {
   }
 
   private static String suggestion(String word, Collection<String> known) {
+    if (word.matches("--?flannel-backend") && known.contains("--pod-network")) { // of k3s
+      return " (did you mean --pod-network?)";
+    }
+    if (OF_THE_CLUSTER.contains(word)) {
+      return " (the servers set it for all nodes)";
+    }
     return Spelling.nearest(word, known).map(meant -> " (did you mean " + meant + "?)").orElse("");
   }
 

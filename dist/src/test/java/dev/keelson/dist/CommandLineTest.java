@@ -53,6 +53,10 @@ final class CommandLineTest {
     assertMistake("keelson: unknown command 'stauts' (did you mean status?); see 'keelson --help'", "help", "stauts");
     assertMistake("keelson agent: unknown flag --jion (did you mean --join?); see 'keelson agent --help'",
         "agent", "--jion=secret");
+    assertMistake("keelson agent: unknown flag --disable (the servers set it for all nodes); see 'keelson agent"
+        + " --help'", "agent", "--disable=dns");
+    assertMistake("keelson init: unknown flag --flannel-backend (did you mean --pod-network?); see 'keelson init"
+        + " --help'", "init", "--flannel-backend=none");
     assertMistake("keelson reset: unexpected argument 'now'; see 'keelson reset --help'", "reset", "now");
     assertMistake("keelson remove: missing required parameter: 'NAME'; see 'keelson remove --help'", "remove");
     assertMistake("keelson status: --output must be text or json, not 'xml'; see 'keelson status --help'",

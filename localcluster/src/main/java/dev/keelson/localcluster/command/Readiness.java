@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.localcluster.machine.Executor;
 import dev.keelson.localcluster.machine.SystemTime;
 import dev.keelson.localcluster.plan.Layout;
+import dev.keelson.localcluster.plan.Setting;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
@@ -17,6 +18,7 @@ import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.client.join.JoinTokens;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.value.ClusterNetwork;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -92,11 +94,12 @@ final class Readiness implements AutoCloseable {
       var name = Layout.node(i);
       await(name, serviceLog(i, "agent"), () -> {
         var node = hasReported(name) ? find(ResourceTypes.NODES, "", name) : Optional.<JsonNode>empty();
-        ranges.put(i, node.filter(Readiness::isReady).stream()
+        ranges.put(i, node.filter(each -> isReady(each) || ClusterNetwork.awaitsPlugin(each)).stream()
             .flatMap(ready -> ready.at("/spec/podCIDRs").valueStream()).map(JsonNode::asText).toList());
         return !ranges.getOrDefault(i, List.of()).isEmpty();
       });
-      executor.say("  " + name + " is ready to run pods");
+      executor.say("  " + name + (layout.settings().get(Setting.POD_NETWORK).equals("none")
+          ? " is registered, and becomes Ready when a pod network runs on it" : " is ready to run pods"));
     }
     return ranges;
   }

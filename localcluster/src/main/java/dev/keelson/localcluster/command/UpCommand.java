@@ -10,6 +10,8 @@ import dev.keelson.localcluster.machine.SavedSettings;
 import dev.keelson.localcluster.plan.Layout;
 import dev.keelson.localcluster.plan.Setting;
 import dev.keelson.localcluster.plan.Settings;
+import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.value.OptionalPart;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -49,6 +51,23 @@ public final class UpCommand implements Callable<Integer> {
       description = "With --proxy-mode=iptables: use the chain names and layout of Kubernetes 1.16 and earlier, which"
           + " many tutorials show (default: false).")
   private @Nullable Boolean classicNames;
+
+  @Option(names = "--pod-network", paramLabel = "MODE",
+      description = "Backend for pod traffic between nodes: " + ClusterNetwork.Mode.CHOICES + ", to install another"
+          + " CNI plugin (default: auto).")
+  private @Nullable String podNetwork;
+
+  @Option(names = "--disable-network-policy", arity = "0..1", paramLabel = "true|false",
+      description = "Do not enforce network policies (default: false).")
+  private @Nullable Boolean disableNetworkPolicy;
+
+  @Option(names = "--disable-kube-proxy", arity = "0..1", paramLabel = "true|false",
+      description = "Do not run the service proxy (default: false).")
+  private @Nullable Boolean disableKubeProxy;
+
+  @Option(names = "--disable", paramLabel = "PART,...",
+      description = "Built-in parts to turn off: " + OptionalPart.CHOICES + " (default: none).")
+  private @Nullable String disable;
 
   @Option(names = "--egress", arity = "0..1", paramLabel = "true|false",
       description = "Give pods access to external networks, by enabling IPv4 forwarding and masquerading on this"
@@ -162,6 +181,10 @@ public final class UpCommand implements Callable<Integer> {
       case OCI_RUNTIME -> ociRuntime;
       case PROXY_MODE -> proxyMode;
       case CLASSIC_NAMES -> classicNames;
+      case POD_NETWORK -> podNetwork;
+      case DISABLE_NETWORK_POLICY -> disableNetworkPolicy;
+      case DISABLE_KUBE_PROXY -> disableKubeProxy;
+      case DISABLE -> disable;
       case EGRESS -> egress;
       case DNS -> dns;
       case HOLLOW -> hollow;

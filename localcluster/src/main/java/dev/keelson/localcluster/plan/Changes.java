@@ -7,12 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Combines the flags of {@code up} with the settings that the cluster remembers. */
 public final class Changes {
-  private static final List<Setting> FIXED = List.of(Setting.NODES, Setting.NETWORK, Setting.PORT_BASE);
-  private static final List<Setting> FOR_CONTAINERS =
-      List.of(Setting.PROXY_MODE, Setting.CLASSIC_NAMES, Setting.EGRESS, Setting.DNS);
+  /** After a restart, pods would start on the former pod network before the agents learn of another. */
+  private static final List<Setting> FIXED =
+      List.of(Setting.NODES, Setting.NETWORK, Setting.PORT_BASE, Setting.POD_NETWORK);
+  private static final List<Setting> FOR_CONTAINERS = Stream.concat(Services.SWITCHES.stream(),
+      Stream.of(Setting.PROXY_MODE, Setting.CLASSIC_NAMES, Setting.EGRESS, Setting.DNS)).toList();
 
   /** Files that {@code up} would overwrite, and {@code down --wipe} delete, whoever made them. */
   private static final Set<String> TELLING_FILES = Set.of("pki", "images", "join", "network", "node.sh", "node-bin");

@@ -8,6 +8,10 @@ import java.util.stream.Collectors;
 
 /** The command lines of servers and agents. Those in nodes are scripts, which anybody can read and change. */
 final class Services {
+  /** The settings that are flags of the servers, with the same names. */
+  static final List<Setting> SWITCHES =
+      List.of(Setting.POD_NETWORK, Setting.DISABLE_NETWORK_POLICY, Setting.DISABLE_KUBE_PROXY, Setting.DISABLE);
+
   private Services() {}
 
   /**
@@ -27,13 +31,15 @@ final class Services {
           --initial-cluster %5$s --initial-cluster-token keelson-dev --initial-cluster-state new \\
           --advertise-address %4$s --cluster-cidr %6$s \\
           --service-cluster-ip-range %7$s \\
-          --load-balancer-pool %8$s \\
+          --load-balancer-pool %8$s%11$s \\
           --cert-dir %9$s --write-kubeconfig %10$s
         """.formatted(word(host.product().program()), Layout.member(index),
         word(layout.file(Layout.node(index) + "/member")), address,
         list(layout.indexes(), i -> Layout.member(i) + "=https://" + layout.four().node(i) + ":2380"),
         list(families, Addresses::pods), list(families, Addresses::services), list(families, Addresses::balancers),
-        word(layout.file("pki")), word(layout.kubeconfig(index)));
+        word(layout.file("pki")), word(layout.kubeconfig(index)),
+        SWITCHES.stream().flatMap(each -> layout.settings().find(each).map(value -> " --" + each.key() + "=" + value)
+            .stream()).collect(Collectors.joining()));
   }
 
   static String agent(Layout layout, Host host, int index) {

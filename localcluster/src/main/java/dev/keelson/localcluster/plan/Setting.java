@@ -1,9 +1,12 @@
 package dev.keelson.localcluster.plan;
 
+import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.value.OptionalPart;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A setting that a local cluster remembers. Most are flags of {@code keelson up}. */
 public enum Setting {
@@ -15,6 +18,11 @@ public enum Setting {
       "one OCI runtime or three, such as runc or crun,runc,crun"),
   PROXY_MODE("nftables", "", matches("nftables|iptables"), "nftables or iptables"),
   CLASSIC_NAMES("false", "", matches("true|false"), "true or false"),
+  POD_NETWORK("auto", "", mode -> ClusterNetwork.Mode.parse(mode).isPresent(), ClusterNetwork.Mode.CHOICES),
+  DISABLE_NETWORK_POLICY("false", "", matches("true|false"), "true or false"),
+  DISABLE_KUBE_PROXY("false", "", matches("true|false"), "true or false"),
+  DISABLE("", "", parts -> Stream.of(parts.split(",", -1)).allMatch(part -> OptionalPart.parse(part).isPresent()),
+      OptionalPart.CHOICES + ", separated by commas"),
   EGRESS("false", "", matches("true|false"), "true or false"),
   DNS("", "", Setting::isAddressList, "IPv4 addresses other than loopback, separated by commas"),
   HOLLOW("0", "", matches("0|[1-9]\\d{0,5}"), "a number of nodes, such as 100"),

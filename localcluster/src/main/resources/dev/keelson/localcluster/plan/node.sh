@@ -21,6 +21,11 @@ done
 mkdir -p "$own"/{etc,work,lib,log/pods,config}
 cd "$own"
 mount -t overlay -o "lowerdir=/etc,upperdir=$own/etc,workdir=$own/work" overlay /etc
+# Pod networks install their programs in /opt/cni/bin. A layer cannot lie inside the directory that it covers.
+mkdir -p opt work-opt
+for covered in /opt/cni /opt; do
+  ! mount -t overlay -o "lowerdir=$covered,upperdir=$own/opt,workdir=$own/work-opt" overlay "$covered" 2>/dev/null || break
+done
 mkdir -p /etc/keelson
 mount --no-canonicalize --bind config /etc/keelson # the machine may belong to another cluster
 mount --no-canonicalize --bind lib /var/lib

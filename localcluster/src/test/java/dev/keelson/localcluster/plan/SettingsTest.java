@@ -30,6 +30,8 @@ final class SettingsTest {
       PROXY_MODE  | iptables       | ipvs
       DNS         | 1.2.3.4,5.6.7.8| 1.2.3.4,
       DNS         | 10.0.0.53      | 127.0.0.53
+      POD_NETWORK | none           | flannel
+      DISABLE     | dns,servicelb  | dns,traefik
       HOLLOW      | 0              | -1
       """)
   void values_are_checked(Setting setting, String valid, String invalid) {

@@ -37,6 +37,7 @@ public record MachineChecks(MachineLayout layout, Probe probe, Systemd systemd) 
     findings.addAll(attempt(Check.VERSIONS, programs::versions));
     findings.addAll(attempt(Check.UNITS, () -> units(needs)));
     findings.addAll(attempt(Check.DIRECTORIES, storage::directories));
+    findings.addAll(attempt(Check.DIRECTORIES, storage::kubeletPods));
     findings.addAll(attempt(Check.DISK, storage::disks));
     findings.addAll(attempt(Check.PORTS, new Ports(root, probe, systemd, needs)::check));
     findings.addAll(attempt(Check.FIREWALL, new Firewall(root, probe, needs)::check));

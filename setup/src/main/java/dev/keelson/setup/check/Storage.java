@@ -2,6 +2,8 @@ package dev.keelson.setup.check;
 
 import dev.keelson.agent.eviction.Threshold;
 import dev.keelson.agent.node.machine.Resource;
+import dev.keelson.agent.plugin.PluginDirectories;
+import dev.keelson.agent.plugin.PodsMount;
 import dev.keelson.setup.config.Program;
 import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;
@@ -37,6 +39,15 @@ record Storage(MachineLayout layout, Probe probe, Needs needs, Distribution dist
     var names = directories.stream().map(Path::toString).collect(Collectors.joining(", "));
     return List.of(root ? Check.DIRECTORIES.ok("writable: " + names)
         : Check.DIRECTORIES.skipped("only root can test whether " + names + " can be written", MachineChecks.AS_ROOT));
+  }
+
+  List<Finding> kubeletPods() throws IOException {
+    var data = needs.data().get(Program.AGENT);
+    var usual = PluginDirectories.HERE.pods();
+    return data == null || !probe.isRoot()
+        || !PodsMount.isTaken(layout.root().resolve(usual.toString().substring(1)), data.resolve("pods")) ? List.of()
+        : List.of(Check.DIRECTORIES.warning(usual + " belongs to another program, such as kubelet or k3s, so CSI"
+            + " volumes will not work; if it is no longer used, move it away", "mv " + usual + " " + usual + ".old"));
   }
 
   private Optional<Finding> problem(Path directory, boolean root) {

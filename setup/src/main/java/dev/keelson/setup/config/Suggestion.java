@@ -13,6 +13,7 @@ final class Suggestion {
       "token", Keys.JOIN,
       "service-cidr", "service-cluster-ip-range",
       "pod-network-cidr", "cluster-cidr",
+      "flannel-backend", "pod-network",
       "https-listen-port", "secure-port",
       "hostname-override", "node-name",
       "container-runtime-endpoint", "runtime-endpoint");

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.orchestrator.value.Labels;
 import dev.keelson.orchestrator.value.Names;
+import dev.keelson.orchestrator.value.OptionalPart;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,7 @@ public final class ValueRules {
       case "cluster-cidr", "service-cluster-ip-range" ->
           unless(IpSyntax.network(item).isEmpty(), "give a range in CIDR notation, such as 10.96.0.0/12");
       case "pod-network" -> unless(ClusterNetwork.Mode.parse(item).isPresent(), "use " + ClusterNetwork.Mode.CHOICES);
+      case "disable" -> unless(item.isEmpty() || OptionalPart.parse(item).isPresent(), "use " + OptionalPart.CHOICES);
       case "port", "secure-port" -> unless(isPort(item), "give a port from 1 to " + PORT_MAX);
       case "service-node-port-range" -> unless(isPortRange(item), "give a range of ports, such as 30000-32767");
       case "node-name" -> unless(isNodeName(item),

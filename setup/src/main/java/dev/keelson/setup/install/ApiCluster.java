@@ -22,6 +22,7 @@ import dev.keelson.orchestrator.program.join.ReturningServer;
 import dev.keelson.orchestrator.program.status.ServerView;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.value.ClusterNetwork;
 import dev.keelson.setup.status.Installation;
 import dev.keelson.setup.status.Servers;
 import dev.keelson.setup.status.Target;
@@ -149,6 +150,9 @@ final class ApiCluster implements Cluster, AutoCloseable {
     if (ready.isEmpty() || Instant.parse(ready.get().path("lastHeartbeatTime").asText(Instant.EPOCH.toString()))
         .isBefore(since.truncatedTo(ChronoUnit.SECONDS))) {
       return Optional.of("the agent has not reported since its start");
+    }
+    if (ClusterNetwork.awaitsPlugin(node)) {
+      return Optional.of(Readiness.NO_POD_NETWORK);
     }
     if (!ready.get().path("status").asText().equals("True")) {
       return Optional.of(ready.get().path("message").asText("the node is not Ready"));

@@ -3,6 +3,7 @@ package dev.keelson.setup.install;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.value.OptionalPart;
 import dev.keelson.setup.check.Needs;
 import java.io.IOException;
 import java.util.List;
@@ -49,8 +50,21 @@ public final class InitCommand implements Callable<Integer> {
   List<String> serviceRanges = List.of();
 
   @Option(names = "--pod-network", paramLabel = "MODE",
-      description = "Backend for pod traffic between nodes: " + ClusterNetwork.Mode.CHOICES + " (default: auto).")
+      description = "Backend for pod traffic between nodes: " + ClusterNetwork.Mode.CHOICES + ", to install another"
+          + " CNI plugin (default: auto).")
   @Nullable String podNetwork;
+
+  @Option(names = "--disable-network-policy", paramLabel = "BOOL", arity = "0..1", fallbackValue = "true",
+      description = "Do not enforce network policies (default: false).")
+  boolean disableNetworkPolicy;
+
+  @Option(names = "--disable-kube-proxy", paramLabel = "BOOL", arity = "0..1", fallbackValue = "true",
+      description = "Do not run the service proxy (default: false).")
+  boolean disableKubeProxy;
+
+  @Option(names = "--disable", paramLabel = "PART",
+      description = "Built-in parts to turn off, separated by commas: " + OptionalPart.CHOICES + " (default: none).")
+  List<String> disabled = List.of();
 
   @Option(names = "--load-balancer-pool", paramLabel = "RANGE",
       description = "Unused IP addresses for services of type LoadBalancer, for example 10.0.0.200-10.0.0.250"

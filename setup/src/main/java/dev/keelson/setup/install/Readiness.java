@@ -8,10 +8,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** Waits until the started programs can run pods. */
 final class Readiness {
+  /** The one reason that ends the wait: the user installs the pod network after this command. */
+  static final String NO_POD_NETWORK = "no pod network is installed";
   private static final Duration POLL = Duration.ofMillis(100);
   /** Each look at a unit runs systemctl, and the programs need the processors. */
   private static final Duration UNIT_POLL = Duration.ofSeconds(1);
@@ -51,11 +54,17 @@ final class Readiness {
           : "The server is ready, and is a voting member");
       units.forgetFailures(Program.AGENT); // it may have given up on a server that was slow to start
     }
-    await("node " + name, plan.role().programs(), () -> cluster.nodePending(files, name, agentStart));
+    var needsNetwork = new AtomicBoolean();
+    await("node " + name, plan.role().programs(), () -> {
+      var reason = cluster.nodePending(files, name, agentStart);
+      needsNetwork.set(reason.equals(Optional.of(NO_POD_NETWORK)));
+      return reason.filter(_ -> !needsNetwork.get());
+    });
     if (plan.role().isServer()) {
       await("the controllers", List.of(Program.SERVER), () -> cluster.podsPending(files));
     }
-    progress.step("Node " + name + " is Ready");
+    progress.step("Node " + name + (!needsNetwork.get() ? " is Ready" : " is registered. The cluster has"
+        + " --pod-network=none, so the node becomes Ready when a pod network, such as Flannel, runs on it"));
   }
 
   private void await(String what, List<Program> needed, Supplier<Optional<String>> pending)

@@ -50,6 +50,7 @@ record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> 
       }
     }
     deleteEntries(data, SERVER_ENTRIES);
+    files.deleteIfEmpty(data.resolve("manifests"));
     if (Files.isRegularFile(installation.adminKubeconfig(), LinkOption.NOFOLLOW_LINKS)) {
       files.delete(installation.adminKubeconfig());
     }

@@ -24,4 +24,17 @@ final class ApiClusterTest {
         """.formatted(taint, status, heartbeat));
     assertEquals(Optional.ofNullable(pending), ApiCluster.unready(node, Instant.parse("2027-01-01T00:00:10.5Z")));
   }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"none | container runtime network not ready: x | true",
+      "auto | container runtime network not ready: x | false",
+      "none | [container runtime network not ready: x, no DNS] | false"})
+  void a_node_may_lack_only_the_pod_network_that_the_user_installs(String mode, String message, boolean isDone)
+      throws IOException {
+    var node = new ObjectMapper().readTree("""
+        {"metadata": {"annotations": {"keelson.dev/pod-network": "%s"}},
+         "status": {"conditions": [{"type": "Ready", "status": "False", "message": "%s"}]}}
+        """.formatted(mode, message));
+    assertEquals(Optional.of(isDone ? Readiness.NO_POD_NETWORK : message), ApiCluster.unready(node, Instant.EPOCH));
+  }
 }

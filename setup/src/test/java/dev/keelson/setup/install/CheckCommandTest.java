@@ -136,6 +136,14 @@ final class CheckCommandTest {
   }
 
   @Test
+  void the_pods_of_another_kubelet_are_a_warning() throws Exception {
+    Files.createDirectories(directory.resolve("var/lib/kubelet/pods"));
+    shows("", "0 errors, 0 warnings");
+    machine.put("var/lib/kubelet/pods/1/etc-hosts", "");
+    shows("", "warning directories /var/lib/kubelet/pods belongs to another program", "0 errors, 1 warning");
+  }
+
+  @Test
   void the_role_decides_whether_a_port_matters() throws Exception {
     machine.listeners.put(2379, "etcd (pid 7)");
     machine.put("proc/7/cgroup", "0::/system.slice/etcd.service\n");

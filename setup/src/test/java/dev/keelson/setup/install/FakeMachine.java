@@ -48,6 +48,7 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
   boolean hasSystemd = true;
   boolean hasUnits = true;
   boolean becomesReady = true;
+  String notReady = "the runtime is down";
   /** The time at which the server has registered its tokens. Until then, the agent exits after each start. */
   Duration tokensRegistered = Duration.ZERO;
   String hostName = "M2";
@@ -283,7 +284,7 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
     if (elapsed.compareTo(tokensRegistered) < 0) {
       return Optional.of("the node is not registered yet");
     }
-    return becomesReady ? pending(Unit.AGENT) : Optional.of("the runtime is down");
+    return becomesReady ? pending(Unit.AGENT) : Optional.of(notReady);
   }
 
   @Override

@@ -471,6 +471,16 @@ final class InstallerTest {
   }
 
   @Test
+  void the_wait_ends_when_only_the_users_pod_network_is_missing() throws Exception {
+    machine.becomesReady = false;
+    machine.notReady = Readiness.NO_POD_NETWORK;
+    var printed = machine.run("init", "--pod-network=none", "--disable=coredns,servicelb", "--disable-kube-proxy");
+    assertTrue(printed.contains("becomes Ready when a pod network"), printed);
+    assertTrue(machine.config().flags(Program.SERVER).containsAll(
+        List.of("--pod-network=none", "--disable=coredns", "--disable=servicelb", "--disable-kube-proxy=true")));
+  }
+
+  @Test
   void the_timeout_says_what_is_missing() {
     machine.becomesReady = false;
     var message = String.valueOf(

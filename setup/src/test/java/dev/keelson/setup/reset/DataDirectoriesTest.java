@@ -80,6 +80,16 @@ final class DataDirectoriesTest {
   }
 
   @Test
+  void manifests_are_deleted_only_with_the_default_directory() throws IOException {
+    create("var/lib/keelson/manifests/app.yaml");
+    assertEquals(List.of(), reset(""));
+    Files.createDirectories(root.resolve("srv/manifests"));
+    assertEquals(List.of(), reset("server:\n  data-dir: srv\n"));
+    create("srv/manifests/app.yaml");
+    assertEquals(List.of("srv/manifests/app.yaml"), reset("server:\n  data-dir: srv\n"));
+  }
+
+  @Test
   void a_directory_in_which_no_agent_has_run_keeps_entries_of_the_same_names() throws IOException {
     create("home/images/holiday.jpg", "home/volumes/1");
     assertEquals(List.of("home/images/holiday.jpg", "home/volumes/1"), reset("agent:\n  data-dir: home\n"));
