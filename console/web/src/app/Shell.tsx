@@ -1,6 +1,6 @@
 import './shell.css';
 import type {ComponentChildren, JSX} from 'preact';
-import {useEffect, useState} from 'preact/hooks';
+import {useLayoutEffect, useState} from 'preact/hooks';
 import {asError, connected} from '../api/http';
 import {logOut, useSession} from '../api/session';
 import {Icon, Logo} from '../ui/Icon';
@@ -20,7 +20,7 @@ export function Shell({children}: {children: ComponentChildren}): JSX.Element {
   const [showsMenu, setShowsMenu] = useState(false);
   const isDark = useShared(theme) === 'dark';
   const isConnected = useShared(connected);
-  useEffect(() => setShowsMenu(false), [pathname]);
+  useLayoutEffect(() => setShowsMenu(false), [pathname]);
 
   return <div class="shell">
     <button class="skip" onClick={() => document.querySelector('main')?.focus()}>Skip to content</button>

@@ -1,5 +1,5 @@
 import type {JSX} from 'preact';
-import {useEffect, useMemo, useState} from 'preact/hooks';
+import {useLayoutEffect, useMemo, useState} from 'preact/hooks';
 import {useCan} from '../../api/access';
 import {ApiError} from '../../api/http';
 import {withQuery} from '../../api/paths';
@@ -61,7 +61,8 @@ export default function ListPage({kind}: {kind: Kind}): JSX.Element {
 function LabelSelector(): JSX.Element {
   const [selector, setSelector] = useParameter('labels');
   const [draft, setDraft] = useState(selector);
-  useEffect(() => setDraft(selector), [selector]);
+  // A plain effect runs after the field is shown, and would erase what has been typed by then.
+  useLayoutEffect(() => setDraft(selector), [selector]);
   return <input class="label-selector" aria-label="Label selector" placeholder="Label selector: app=web"
     spellcheck={false} autocapitalize="off" value={draft} onInput={event => setDraft(event.currentTarget.value)}
     onChange={event => setSelector(event.currentTarget.value.trim())} />;
