@@ -1,5 +1,6 @@
 package dev.keelson.bench;
 
+import dev.keelson.bench.peer.Contestant;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,7 +36,11 @@ final class Arguments {
   }
 
   int number(String name, int otherwise) {
-    return value(name).map(Integer::parseInt).orElse(otherwise);
+    var text = value(name);
+    if (text.isPresent() && !text.get().matches("[1-9]\\d{0,8}")) {
+      throw new IllegalArgumentException(name + " must be a positive number, not " + text.get());
+    }
+    return text.map(Integer::parseInt).orElse(otherwise);
   }
 
   /** The parts that {@code --only} names, or all. */
@@ -56,9 +61,13 @@ final class Arguments {
     return Path.of(value("--keelson").orElse("dist/target/keelson/bin/keelson"));
   }
 
-  /** The real one. */
-  Path etcd() {
-    return Path.of(value("--etcd").orElse("/usr/bin/etcd"));
+  Contestant ours() {
+    return Contestant.keelson("Keelson", keelson());
+  }
+
+  /** Another build of Keelson. */
+  Optional<Contestant> baseline() {
+    return value("--against").map(product -> Contestant.keelson("baseline", Path.of(product, "bin", "keelson")));
   }
 
   /** Where data directories are made. */

@@ -19,6 +19,6 @@ record FleetOptions(Path program, Path under, int nodes, int pods) {
   }
 
   FleetBench bench() {
-    return new FleetBench(program, under, nodes, pods, new SystemTime(), System.out::println);
+    return new FleetBench(program, under, nodes, pods, new SystemTime(), System.err::println);
   }
 }

@@ -39,7 +39,7 @@ record ProfileOptions(Path program, Path under, String workload, Optional<Path> 
 
   List<Table> run() throws IOException, InterruptedException {
     var bench = new ProfileBench(new Peer("keelson", program), new Window(Duration.ZERO, measured), under,
-        new SystemTime(), System.out::println);
+        new SystemTime(), System.err::println);
     if (workload.equals(CREATES)) {
       return bench.ofCreates();
     }

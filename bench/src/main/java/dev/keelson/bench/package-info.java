@@ -2,7 +2,7 @@
  * Benchmarks that run the same load on Keelson and on etcd, on the same machine in the same run.
  *
  * <p>Enter at {@link dev.keelson.bench.Main}. Below it: {@code wire} (encoded calls), {@code load} (workloads), {@code
- * peer} (the servers as processes), {@code contest} (the order of measurements), {@code profile} (where the time goes),
+ * peer} (the servers as processes), {@code contest} (the store beside etcd), {@code profile} (where the time goes),
  * {@code kube} (the Kubernetes API), {@code growth} (more and more data), {@code report} (tables).
  *
  * <p>Must not know: how Keelson works inside. It is measured from outside, as etcd is.

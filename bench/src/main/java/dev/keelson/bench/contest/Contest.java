@@ -1,95 +1,51 @@
 package dev.keelson.bench.contest;
 
-import dev.keelson.bench.load.Workloads;
-import dev.keelson.bench.measure.Outcome;
 import dev.keelson.bench.measure.Time;
-import dev.keelson.bench.measure.Window;
-import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.peer.Cluster;
-import dev.keelson.bench.peer.Peer;
+import dev.keelson.bench.peer.Contestant;
+import dev.keelson.bench.report.Comparison;
+import dev.keelson.bench.report.Goal;
+import dev.keelson.bench.report.Report;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Map;
 
-/**
- * Measures the programs in turn, A B A B, so that changes of the machine's speed affect both. Only one of them runs at
- * a time, and every round starts with new members.
- */
-public final class Contest {
-  private static final int MEMBERS = 3;
+/** What all parts of a comparison share. The sides take turns, so that changes of the machine's speed affect both. */
+public record Contest(Contestant ours, Contestant theirs, Plan plan, Time time, Report report) {
+  static final int MEMBERS = 3;
 
-  /** Every workload runs once unmeasured, so that none pays for what is done once. */
-  private static final Window WARM_UP = new Window(Duration.ZERO, Duration.ofSeconds(2));
-
-  /** How long members are young: what users see after a start. */
-  private static final Window YOUTH = new Window(Duration.ZERO, Duration.ofSeconds(30));
-
-  private final Plan plan;
-  private final Time time;
-  private final Consumer<String> progress;
-  private final List<Measured> measured = new ArrayList<>();
-  private final List<Figure> figures = new ArrayList<>();
-
-  /** @param progress gets a line after each measurement */
-  public Contest(Plan plan, Time time, Consumer<String> progress) {
-    this.plan = plan;
-    this.time = time;
-    this.progress = progress;
+  public List<Contestant> sides() {
+    return List.of(ours, theirs);
   }
 
-  public Results run() throws IOException, InterruptedException {
-    for (var round = 1; round <= plan.rounds() && !plan.workloads().isEmpty(); round++) {
-      for (var peer : plan.peers()) {
-        round(peer, round);
-      }
-    }
-    for (var scenario : plan.scenarios()) {
-      for (var peer : plan.peers()) {
-        scenario(scenario, peer);
-      }
-    }
-    return new Results(measured, figures);
+  /** A B, then B A: a steady drift favours neither side. */
+  public List<Contestant> sides(int round) {
+    return round % 2 == 0 ? sides() : sides().reversed();
   }
 
-  private void round(Peer peer, int round) throws IOException, InterruptedException {
-    try (var cluster = Cluster.start(peer, MEMBERS, plan.under(), time)) {
-      Workloads.fill(peer.name(), cluster.target());
-      if (plan.ages()) {
-        measure(peer, round, cluster, Workloads.young(), YOUTH);
-        new Settling(plan.workloads(), time, progress).run(peer.name(), cluster.target());
-      } else {
-        for (var workload : plan.workloads()) {
-          workload.run(cluster.target(), WARM_UP);
-        }
-      }
-      for (var workload : plan.workloads()) {
-        measure(peer, round, cluster, workload, plan.window());
-      }
-    }
+  public Comparison ofStores() {
+    return new Comparison(ours.name(), theirs.name(), report.progress());
   }
 
-  private void measure(Peer peer, int round, Cluster cluster, Workload workload, Window window)
-      throws InterruptedException {
-    var outcome = workload.run(cluster.target(), window);
-    measured.add(new Measured(peer.name(), round, workload.name(), outcome));
-    progress.accept("%-8s %d  %-32s %s".formatted(peer.name(), round, workload.title(), line(outcome)));
+  public Comparison ofControlPlanes() {
+    return new Comparison(ours.serverName(), theirs.serverName(), report.progress());
   }
 
-  private static String line(Outcome outcome) {
-    return outcome.errors() > 0
-        ? "NO RESULT: " + outcome.error()
-        : "%,10.0f/s  p50 %8.2f ms  p99 %8.2f ms  cpu %6.1f us/op  rss %,5.0f MB".formatted(
-            outcome.operationsPerSecond(), outcome.p50Micros() / 1e3, outcome.p99Micros() / 1e3,
-            outcome.cpuMicrosPerOperation(), outcome.rssBytesMax() / 1e6);
+  /** Targets apply to comparisons with etcd and Kubernetes, not with another Keelson. */
+  public void print(String heading, String method, Comparison figures, Map<String, Goal> goals) {
+    report.table(heading, method, figures.table(theirs.isKeelson() ? Map.of() : goals));
   }
 
-  private void scenario(Scenario scenario, Peer peer) throws IOException, InterruptedException {
-    for (var figure : scenario.run(peer, plan.under(), time)) {
-      figures.add(figure);
-      progress.accept("%-8s    %-44s %,10.1f %s".formatted(
-          figure.peer(), figure.title(), figure.value(), figure.unit()));
-    }
+  public void progress(String line) {
+    report.progress().accept(line);
+  }
+
+  Cluster start(Contestant side, int size, boolean tls, String... flags) throws IOException, InterruptedException {
+    return Cluster.start(side.store(), size, plan.under(), time, Cluster.Arguments.of(tls, flags));
+  }
+
+  /** For titles. */
+  static String suffix(boolean tls) {
+    return tls ? ", TLS" : "";
   }
 }

@@ -1,29 +1,24 @@
 package dev.keelson.bench.contest;
 
 import dev.keelson.bench.measure.Window;
-import dev.keelson.bench.measure.Workload;
-import dev.keelson.bench.peer.Peer;
 import java.nio.file.Path;
-import java.util.List;
+import java.time.Duration;
 
 /**
- * What to measure.
+ * How long and how often to measure.
  *
- * @param peers measured in turn, in every round
- * @param ages whether members are measured young, and then once their compilers are idle; else half a minute old
+ * @param rounds how often the sides take turns
+ * @param measured the duration of one measurement under load
+ * @param idle how long cold members are idle before their first request
+ * @param warmUp the longest warm-up
+ * @param rest how long processes are left alone before and while they are measured at rest
+ * @param repeats of short measurements, such as starts and faults
  * @param under where data directories are made
  */
 public record Plan(
-    List<Peer> peers,
-    int rounds,
-    List<Workload> workloads,
-    Window window,
-    boolean ages,
-    List<Scenario> scenarios,
-    Path under) {
-  public Plan {
-    peers = List.copyOf(peers);
-    workloads = List.copyOf(workloads);
-    scenarios = List.copyOf(scenarios);
+    int rounds, Duration measured, Duration idle, Duration warmUp, Window rest, int repeats, Path under) {
+  /** The rows with TLS have no targets, and get half the time. */
+  int rounds(boolean tls) {
+    return tls ? Math.ceilDiv(rounds, 2) : rounds;
   }
 }

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Keeps members busy until Java's compilers have nothing more to do, which is how servers are for all but the first
- * minutes of their lives. Programs that are not Java's are settled after one pass.
+ * Keeps members busy until the JIT compilers are idle, and for at least half of the longest time: C2 also pauses
+ * between thresholds. Programs that are not written in Java get one pass of the workloads.
  */
 public final class Settling {
   /** Of the members' processor time. */
@@ -23,7 +23,7 @@ public final class Settling {
   /** For all workloads together, unless there are so many that each would get less than {@link #LEAST}. */
   private static final Duration PASS = Duration.ofSeconds(12);
 
-  private static final Duration LEAST = Duration.ofSeconds(2);
+  private static final Duration LEAST = Duration.ofSeconds(1);
 
   /** Who compiles for longer compiles something again and again, which belongs to its figures. */
   private static final Duration LONGEST = Duration.ofMinutes(5);
@@ -40,11 +40,18 @@ public final class Settling {
   }
 
   public void run(String peer, Target target) throws InterruptedException {
+    run(peer, target, LONGEST);
+  }
+
+  /** Runs every workload at least once, and begins no further pass after {@code longest}. */
+  public void run(String peer, Target target, Duration longest) throws InterruptedException {
     var began = time.nanos();
-    var busiest = pass(target);
-    while (busiest.compilersShare() > IDLE && time.nanos() - began < LONGEST.toNanos()) {
-      busiest = pass(target);
-      progress.accept("%-8s    warming up for %3d s: %,.0f/s, cpu %.1f us/op, %.0f %% of it in JIT compilers"
+    var pass = Collections.min(List.of(PASS, longest));
+    var busiest = pass(target, pass);
+    long leastNanos = target.usage().get().compilerNanos() > 0 ? longest.toNanos() / 2 : 0;
+    while (time.nanos() - began < (busiest.compilersShare() > IDLE ? longest.toNanos() : leastNanos)) {
+      busiest = pass(target, pass);
+      progress.accept("%-18s warming up for %3d s: %,.0f/s, cpu %.1f us/op, %.0f %% of it in JIT compilers"
           .formatted(peer,
           Duration.ofNanos(time.nanos() - began).toSeconds(), busiest.operationsPerSecond(),
           busiest.cpuMicrosPerOperation(), busiest.compilersShare() * 100));
@@ -52,8 +59,8 @@ public final class Settling {
   }
 
   /** Runs every workload; gives what was measured where the compilers took most. */
-  private Outcome pass(Target target) throws InterruptedException {
-    var each = PASS.dividedBy(workloads.size());
+  private Outcome pass(Target target, Duration pass) throws InterruptedException {
+    var each = pass.dividedBy(workloads.size());
     var window = new Window(Duration.ZERO, each.compareTo(LEAST) < 0 ? LEAST : each);
     var outcomes = new ArrayList<Outcome>();
     for (var workload : workloads) {

@@ -1,9 +1,10 @@
 /**
- * Runs the comparison: rounds that alternate between the programs, and the steps of a round.
+ * The parts of the comparison that measure the store and etcdctl.
  *
- * <p>Enter at {@link dev.keelson.bench.contest.Contest}. A round owns its cluster; results are values.
+ * <p>Enter at {@link dev.keelson.bench.contest.Contest}, which all parts share. Each part owns its clusters and its
+ * figures, and prints its tables when it ends.
  *
- * <p>Must not know: how results are printed.
+ * <p>Must not know: the Kubernetes API.
  */
 @NullMarked
 package dev.keelson.bench.contest;

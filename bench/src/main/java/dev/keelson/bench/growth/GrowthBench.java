@@ -6,61 +6,63 @@ import dev.keelson.bench.measure.Target;
 import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.peer.Cluster;
+import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.KubeCluster;
 import dev.keelson.bench.peer.Peer;
-import dev.keelson.bench.report.Table;
+import dev.keelson.bench.peer.Programs;
+import dev.keelson.bench.wire.Keys;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** One member with more and more of one thing. Where growth is linear, the time for one of them stays the same. */
 public final class GrowthBench {
-  private static final List<String> HEAD = List.of("workload", "count", "seconds", "us each", "RSS MB");
   private static final Window WINDOW = new Window(Duration.ofSeconds(3), Duration.ofSeconds(5));
   private static final int KEYS_BETWEEN_PROGRESS = 1_000_000;
-  private static final Cluster.Arguments NO_QUOTA =
-      new Cluster.Arguments(List.of(), _ -> List.of("--quota-backend-bytes=" + (1L << 40)));
 
-  private final Path program;
+  /** 400 MB. */
+  private static final int DELETED_VALUES = 6_100;
+
+  private static final Cluster.Arguments NO_QUOTA = Cluster.Arguments.of(false, "--quota-backend-bytes=" + (1L << 40));
+
+  private final Contestant side;
+  private final Path etcdctl;
   private final Path under;
   private final Sizes sizes;
-  private final Set<Part> parts;
   private final Time time;
   private final Consumer<String> progress;
-  private final List<List<String>> rows = new ArrayList<>();
+  private final List<Step> steps = new ArrayList<>();
 
   /** What can be chosen. */
-  public enum Part { KEYS, WATCHERS, OBJECTS }
+  public enum Part { KEYS, WATCHERS, OBJECTS, LARGE }
 
-  /** Each in ascending order. */
-  public record Sizes(List<Integer> keys, List<Integer> watchers, List<Integer> objects) {}
+  /** Each list in ascending order; {@code megabytes} is the size of the large data. */
+  public record Sizes(List<Integer> keys, List<Integer> watchers, List<Integer> objects, int megabytes) {}
 
-  /** The program is the one that serves the Kubernetes API; {@code etcd} lies beside it. */
-  public GrowthBench(Path program, Path under, Sizes sizes, Set<Part> parts, Time time, Consumer<String> progress) {
-    this.program = program;
+  /** The etcdctl is the same for all sides, so that only the members differ. */
+  public GrowthBench(Contestant side, Path etcdctl, Path under, Sizes sizes, Time time, Consumer<String> progress) {
+    this.side = side;
+    this.etcdctl = etcdctl;
     this.under = under;
     this.sizes = sizes;
-    this.parts = Set.copyOf(parts);
     this.time = time;
     this.progress = progress;
   }
 
-  public Table run() throws IOException, InterruptedException {
-    var store = new Peer("keelson", program.resolveSibling("etcd"));
-    if (parts.contains(Part.KEYS)) {
-      keys(store);
+  /** Runs once. */
+  public List<Step> run(Part part) throws IOException, InterruptedException {
+    switch (part) {
+      case KEYS -> keys(side.store());
+      case WATCHERS -> watchers(side.store());
+      case OBJECTS -> objects();
+      case LARGE -> large(side.store());
     }
-    if (parts.contains(Part.WATCHERS)) {
-      watchers(store);
-    }
-    if (parts.contains(Part.OBJECTS)) {
-      objects();
-    }
-    return new Table(HEAD, rows);
+    return steps;
   }
 
   private void keys(Peer store) throws IOException, InterruptedException {
@@ -95,7 +97,7 @@ public final class GrowthBench {
   }
 
   private void objects() throws IOException, InterruptedException {
-    try (var cluster = KubeCluster.start(program, 1, under, time)) {
+    try (var cluster = KubeCluster.start(side.server().orElseThrow().program(), 1, under, time)) {
       var loads = ApiLoads.prepare(cluster);
       double seconds = 0;
       for (int objects : sizes.objects()) {
@@ -109,14 +111,41 @@ public final class GrowthBench {
     }
   }
 
+  private void large(Peer store) throws IOException, InterruptedException {
+    int values = (int) (sizes.megabytes() * 1_000_000L / Workloads.LARGE_BYTES);
+    try (var cluster = Cluster.start(store, 1, under, time, NO_QUOTA)) {
+      long began = time.nanos();
+      Workloads.fillLarge(store.name(), cluster.target(), values, 0);
+      add("values of 64 KB: write", values, time.secondsSince(began), cluster.target());
+      began = time.nanos();
+      Workloads.fillLarge(store.name(), cluster.target(), values / 10, values);
+      add("values of 64 KB: overwrite", values / 10, time.secondsSince(began), cluster.target());
+      add("values of 64 KB: kill -9 to ready", values, cluster.killAndRestart().toNanos() / 1e9, cluster.target());
+      etcdctl(cluster, "compact", values, "compaction", "--physical", Integer.toString(values + values / 10));
+      etcdctl(cluster, "save a snapshot", values, "snapshot", "save", cluster.home().resolve("snapshot").toString());
+      int deleted = Math.min(values, DELETED_VALUES);
+      etcdctl(cluster, "delete at once", deleted, "del", key(0), key(deleted));
+    }
+  }
+
+  private static String key(int number) {
+    return new String(Keys.key(Workloads.SPACE, number), StandardCharsets.US_ASCII);
+  }
+
+  private void etcdctl(Cluster cluster, String work, int count, String... words)
+      throws IOException, InterruptedException {
+    var patient = Stream.concat(Stream.of("--command-timeout=1h"), Stream.of(words)).toArray(String[]::new);
+    long began = time.nanos();
+    Programs.run(cluster.etcdctl(etcdctl, patient));
+    add("values of 64 KB: " + work, count, time.secondsSince(began), cluster.target());
+  }
+
   private void add(String work, int count, double seconds, Target target) {
     add(work, count, seconds, target.usage().get().rssBytesMax());
   }
 
   private void add(String work, int count, double seconds, long rssBytes) {
-    var row = List.of(work, "%,d".formatted(count), "%.4g".formatted(seconds), "%.2f".formatted(seconds * 1e6 / count),
-        "%.0f".formatted(rssBytes / 1e6));
-    rows.add(row);
-    progress.accept(String.join("  ", row));
+    steps.add(new Step(work, count, seconds, rssBytes));
+    progress.accept(side.name() + "  " + String.join("  ", steps.getLast().cells()));
   }
 }

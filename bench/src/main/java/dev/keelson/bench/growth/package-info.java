@@ -1,5 +1,5 @@
 /**
- * How time and memory grow with the number of keys, watchers and objects, which {@code ./dev bench growth} prints.
+ * How time and memory grow with the number of keys, watchers, objects and large values: {@code ./dev bench growth}.
  *
  * <p>Enter at {@link dev.keelson.bench.growth.GrowthBench}. Each part starts its own member and stops it.
  *

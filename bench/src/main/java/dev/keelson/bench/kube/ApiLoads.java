@@ -29,9 +29,8 @@ public final class ApiLoads {
     this.servers = servers;
   }
 
-  /** Waits for the servers, and creates what the workloads need. */
+  /** Creates what the workloads need. */
   public static ApiLoads prepare(ApiServers servers) throws IOException, InterruptedException {
-    new Readiness(servers.target().endpoints(), servers.target().time()).await();
     Setup.letReaderRead(servers);
     return new ApiLoads(servers);
   }

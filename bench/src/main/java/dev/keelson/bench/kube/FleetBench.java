@@ -1,7 +1,6 @@
 package dev.keelson.bench.kube;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.measure.Work;
 import dev.keelson.bench.peer.Cluster;
@@ -63,10 +62,9 @@ public final class FleetBench {
   /** The same, with the last roll-out in the hands of the observer. */
   public Table run(Observer observer) throws IOException, InterruptedException {
     try (var cluster = KubeCluster.start(program, 1, under, time)) {
-      new Readiness(cluster.target().endpoints(), time).await();
       var began = time.nanos();
-      try (var fleet = HollowNodes.start(program, nodes, cluster.kubeconfig(), under, time);
-          var transport = new HttpsTransport(Kubeconfig.read(cluster.kubeconfig()), "keelson")) {
+      try (var fleet = HollowNodes.start(program, nodes, cluster.kubeconfig(0), under, time);
+          var transport = new HttpsTransport(Kubeconfig.read(cluster.kubeconfig(0)), "keelson")) {
         add(Line.ofSeconds("%,d nodes registered".formatted(nodes), time.secondsSince(began), "-"));
         measure(cluster, fleet, new RestClient(transport), observer);
       }
@@ -81,7 +79,7 @@ public final class FleetBench {
     try (var informer = Informer.start(client, ResourceTypes.PODS, Selection.of("default"), new SplittableRandom())) {
       informer.listen(census::changed);
       informer.synced().join();
-      client.create(ResourceTypes.DEPLOYMENTS, "default", deployment("scaled", 0));
+      client.create(ResourceTypes.DEPLOYMENTS, "default", Manifests.deployment("scaled", 0));
       time.pause(SETTLE);
       var began = time.nanos();
       scale(client, "scaled", SCALED_TO);
@@ -100,7 +98,7 @@ public final class FleetBench {
   private void rollOut(ApiClient client, PodCensus census) throws IOException, InterruptedException {
     var began = time.nanos();
     for (int i = 0; i < DEPLOYMENTS; i++) {
-      client.create(ResourceTypes.DEPLOYMENTS, "default", deployment("load-" + i, pods / DEPLOYMENTS));
+      client.create(ResourceTypes.DEPLOYMENTS, "default", Manifests.deployment("load-" + i, pods / DEPLOYMENTS));
     }
     census.await(pods / DEPLOYMENTS * DEPLOYMENTS, ROLL_OUT_MAX);
     add(Line.ofSeconds("%,d pods in %d Deployments, all Running".formatted(pods, DEPLOYMENTS),
@@ -140,18 +138,6 @@ public final class FleetBench {
     var body = JsonNodeFactory.instance.objectNode();
     body.putObject("spec").put("replicas", replicas);
     client.patch(ResourceTypes.DEPLOYMENTS, new ObjectKey("default", name), Patch.merge(body));
-  }
-
-  private static ObjectNode deployment(String name, int replicas) {
-    var deployment = JsonNodeFactory.instance.objectNode();
-    deployment.putObject("metadata").put("name", name).put("namespace", "default");
-    var spec = deployment.putObject("spec").put("replicas", replicas);
-    spec.putObject("selector").putObject("matchLabels").put("app", name);
-    var template = spec.putObject("template");
-    template.putObject("metadata").putObject("labels").put("app", name);
-    template.putObject("spec").putArray("containers").addObject().put("name", "c").put("image", "nginx:1.25")
-        .putObject("resources").putObject("requests").put("cpu", "10m").put("memory", "10Mi");
-    return deployment;
   }
 
   /** Leases of all nodes, and nothing else; Java still compiles what is new to it the first time. */

@@ -6,11 +6,8 @@ import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.peer.ApiServers;
-import dev.keelson.bench.peer.Cluster;
-import dev.keelson.bench.peer.KubeApiserver;
 import dev.keelson.bench.peer.KubeCluster;
 import dev.keelson.bench.peer.Pauses;
-import dev.keelson.bench.peer.Peer;
 import dev.keelson.bench.report.Table;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -39,18 +35,14 @@ public final class KubeBench {
   private final List<Line> lines = new ArrayList<>();
 
   /** What can be chosen. */
-  public enum Part { IDLE, CREATES, GETS, LIST, WATCH, THREE, DEFINITIONS, HISTORY, FAIRNESS, UPSTREAM }
-
-  /** Kubernetes' own API server, and the stores that it runs on in turn. */
-  public record Upstream(Peer apiserver, Peer ours, Peer etcd) {}
+  public enum Part { IDLE, CREATES, GETS, LIST, WATCH, THREE, DEFINITIONS, HISTORY, FAIRNESS }
 
   /**
    * What to measure.
    *
    * @param settled whether members work until Java's compilers are idle before they are measured
    */
-  public record Choice(
-      Path program, Optional<Upstream> upstream, Path under, Window window, boolean settled, Set<Part> parts) {}
+  public record Choice(Path program, Path under, Window window, boolean settled, Set<Part> parts) {}
 
   public KubeBench(Choice choice, Time time, Consumer<String> progress) {
     this.choice = choice;
@@ -72,9 +64,6 @@ public final class KubeBench {
     if (wants(Part.HISTORY)) {
       new HistoryBench(choice, time, progress).run(this::add);
     }
-    if (wants(Part.UPSTREAM) && choice.upstream().isPresent()) {
-      upstream(choice.upstream().get());
-    }
     var tables = new ArrayList<Table>();
     if (!lines.isEmpty()) {
       tables.add(new Table(Line.HEAD, lines.stream().map(Line::cells).toList()));
@@ -88,7 +77,6 @@ public final class KubeBench {
   private void oneMember() throws IOException, InterruptedException {
     var began = time.nanos();
     try (var cluster = KubeCluster.start(choice.program(), 1, choice.under(), time)) {
-      new Readiness(cluster.target().endpoints(), time).await();
       add(Line.ofSeconds("first start to /readyz", time.secondsSince(began), "3 s"));
       var loads = ApiLoads.prepare(cluster);
       settle("one member", cluster, loads);
@@ -141,25 +129,6 @@ public final class KubeBench {
       add(Line.ofMegabytes("RSS growth of a member", last.rssBytesMax() - before, "300 MB"));
       add(Line.of("longest JVM pause of a member", pauses.longest().toMillis() + " ms", "-"));
       add(Line.of("leader changes", Long.toString(cluster.members().leadersSeen() - leaders), "0"));
-    }
-  }
-
-  private void upstream(Upstream upstream) throws IOException, InterruptedException {
-    var onEtcd = createsOfUpstream(upstream.apiserver(), upstream.etcd());
-    var onOurs = createsOfUpstream(upstream.apiserver(), upstream.ours());
-    add(Line.of("kube-apiserver: throughput ratio, Keelson to etcd",
-        "%.2f".formatted(onOurs.operationsPerSecond() / onEtcd.operationsPerSecond()), "1.2"));
-  }
-
-  private Outcome createsOfUpstream(Peer apiserver, Peer peer) throws IOException, InterruptedException {
-    try (var store = Cluster.start(peer, 3, choice.under(), time);
-        var server = KubeApiserver.start(apiserver, store, choice.under(), time)) {
-      var loads = ApiLoads.prepare(server);
-      if (choice.settled()) {
-        new Settling(List.of(loads.createsAndDeletes()), time, progress).run(peer.name(), server.target());
-      }
-      return measure("kube-apiserver: creates on three members of " + peer.name(), server, loads.creates(), "-")
-          .orFail("kube-apiserver on " + peer.name());
     }
   }
 

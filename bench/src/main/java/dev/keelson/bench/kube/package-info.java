@@ -1,5 +1,5 @@
 /**
- * Load on the Kubernetes API, which {@code ./dev bench api} runs.
+ * Load on the Kubernetes API: {@code ./dev bench api}, {@code fleet}, and the control plane's parts of the comparison.
  *
  * <p>Enter at {@link dev.keelson.bench.kube.KubeBench}. Each part starts its own servers and stops them.
  *

@@ -8,14 +8,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
  * All workloads, and the data that the servers need for them. Keys have 8 bytes and values 256, as in etcd's own
  * figures.
  */
 public final class Workloads {
+  public static final int LARGE_BYTES = 64 << 10;
+  public static final char SPACE = 'k';
   static final int VALUE_BYTES = 256;
-  static final char SPACE = 'k';
 
   /** How many keys the workloads read and overwrite. */
   static final int KEYS = 100_000;
@@ -32,15 +34,25 @@ public final class Workloads {
   private static final int FILLERS = 4;
 
   private static final Duration FILL_MAX = Duration.ofMinutes(4);
+  private static final Duration LARGE_FILL_MAX = Duration.ofHours(1);
   private static final Duration COUNT_MAX = Duration.ofSeconds(30);
 
   private Workloads() {}
 
   public static List<Workload> all() {
+    return Stream.concat(puts().stream(), others().stream()).toList();
+  }
+
+  /** These need no data. */
+  public static List<Workload> puts() {
     return List.of(
         put("put-1", "put, 1 client", 1, 3),
         put("put-100", "put, 100 clients", 100, CONNECTIONS_FEW),
-        put("put-1000", "put, 1,000 clients", 1_000, CONNECTIONS_MANY),
+        put("put-1000", "put, 1,000 clients", 1_000, CONNECTIONS_MANY));
+  }
+
+  private static List<Workload> others() {
+    return List.of(
         new CallLoad("get-1", "linearizable get, 1 client", 1, 3, i -> new GetScript(false, random(i))),
         new CallLoad(
             "get", "linearizable get, 100 clients", 100, CONNECTIONS_FEW, i -> new GetScript(false, random(i))),
@@ -56,11 +68,6 @@ public final class Workloads {
         watch(1_000));
   }
 
-  /** What members are asked while they are young. */
-  public static Workload young() {
-    return put("put-young", "put, 1,000 clients, first 30 s", 1_000, CONNECTIONS_MANY);
-  }
-
   /** Writes what the workloads expect to find; the error names the peer. */
   public static void fill(String peer, Target target) throws IOException, InterruptedException {
     fill(peer, target, 0, KEYS);
@@ -71,6 +78,14 @@ public final class Workloads {
     var place = new AtomicInteger(from);
     new CallLoad("fill", "filling " + peer, FILLERS, FILLERS, i -> new FillScript(to, place, random(from + i)))
         .runOut(target, FILL_MAX);
+  }
+
+  /** Writes {@code keys} values of {@link #LARGE_BYTES} that depend on the seed, under the keys of a fill. */
+  public static void fillLarge(String peer, Target target, int keys, int seed)
+      throws IOException, InterruptedException {
+    var place = new AtomicInteger();
+    new CallLoad("fill", "filling " + peer, FILLERS, FILLERS, i -> new LargeScript(keys, place, random(seed + i)))
+        .runOut(target, LARGE_FILL_MAX);
   }
 
   /** Fails unless all keys of a fill exist. */

@@ -16,6 +16,8 @@ public interface ApiServers {
   String SCHEDULER = "scheduler-token";
   String FLOODER = "flooder-token";
 
+  String CONTROLLERS = "controllers-token";
+
   /** For {@code --token-auth-file}. */
   String USERS = """
       admin-token,admin,1,"system:masters"
@@ -23,6 +25,7 @@ public interface ApiServers {
       node-token,system:node:bench,3,"system:nodes"
       scheduler-token,system:kube-scheduler,4
       flooder-token,flooder,5
+      controllers-token,system:kube-controller-manager,6
       """;
 
   /** Where the API is served. */

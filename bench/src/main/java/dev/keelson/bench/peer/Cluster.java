@@ -3,6 +3,7 @@ package dev.keelson.bench.peer;
 import dev.keelson.bench.measure.Target;
 import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.measure.Usage;
+import dev.keelson.bench.wire.TlsFiles;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,17 +24,17 @@ import java.util.stream.Stream;
 
 /** Members of one peer on loopback with empty data directories side by side; closing it leaves nothing behind. */
 public final class Cluster implements AutoCloseable {
-  private record MemberAddress(int number, int clientPort, int peerPort) {
+  private record MemberAddress(int number, String scheme, int clientPort, int peerPort) {
     String name() {
       return "m" + number;
     }
 
     String clientUrl() {
-      return "http://127.0.0.1:" + clientPort;
+      return scheme + "://127.0.0.1:" + clientPort;
     }
 
     String peerUrl() {
-      return "http://127.0.0.1:" + peerPort;
+      return scheme + "://127.0.0.1:" + peerPort;
     }
   }
 
@@ -41,6 +43,7 @@ public final class Cluster implements AutoCloseable {
   private final Time time;
   private final List<MemberAddress> addresses;
   private final Arguments more;
+  private final Optional<TlsFiles> tls;
   private final List<MemberProcess> members = new ArrayList<>();
 
   /**
@@ -48,45 +51,49 @@ public final class Cluster implements AutoCloseable {
    *
    * @param first before them, such as a command of the program
    * @param last of each member, by its number
+   * @param tls whether clients and peers connect with TLS and client certificates
    */
-  public record Arguments(List<String> first, IntFunction<List<String>> last) {
-    static final Arguments NONE = new Arguments(List.of(), _ -> List.of());
-
+  public record Arguments(List<String> first, IntFunction<List<String>> last, boolean tls) {
     public Arguments {
       first = List.copyOf(first);
     }
+
+    public static Arguments of(boolean tls, String... flags) {
+      return new Arguments(List.of(), _ -> List.of(flags), tls);
+    }
   }
 
-  private Cluster(Peer peer, Path home, Time time, List<MemberAddress> addresses, Arguments more) {
+  private Cluster(Peer peer, Path home, Time time, int size, Arguments more) throws IOException, InterruptedException {
     this.peer = peer;
     this.home = home;
     this.time = time;
-    this.addresses = addresses;
     this.more = more;
+    tls = more.tls() ? Optional.of(Certificates.create(home)) : Optional.empty();
+    addresses = addresses(size, more.tls() ? "https" : "http");
   }
 
   /** Starts {@code size} members and waits until all are ready. Their files are in {@code under}. */
   public static Cluster start(Peer peer, int size, Path under, Time time) throws IOException, InterruptedException {
-    return start(peer, size, under, time, Arguments.NONE);
+    return start(peer, size, under, time, Arguments.of(false));
   }
 
   /** As the other, with further arguments. */
   public static Cluster start(Peer peer, int size, Path under, Time time, Arguments more)
       throws IOException, InterruptedException {
-    var cluster = new Cluster(peer, Files.createTempDirectory(under, peer.name() + "-"), time, addresses(size), more);
+    var cluster = new Cluster(peer, Files.createTempDirectory(under, "members-"), time, size, more);
     try {
       cluster.startMembers();
       cluster.awaitReady();
       return cluster;
     } catch (IOException | InterruptedException | RuntimeException e) {
-      cluster.stopMembers();
+      cluster.kill();
       throw e;
     }
   }
 
-  private static List<MemberAddress> addresses(int size) throws IOException {
+  private static List<MemberAddress> addresses(int size, String scheme) throws IOException {
     var ports = freePorts(2 * size);
-    return IntStream.range(0, size).mapToObj(i -> new MemberAddress(i, ports.get(2 * i), ports.get(2 * i + 1)))
+    return IntStream.range(0, size).mapToObj(i -> new MemberAddress(i, scheme, ports.get(2 * i), ports.get(2 * i + 1)))
         .toList();
   }
 
@@ -122,10 +129,14 @@ public final class Cluster implements AutoCloseable {
         "--initial-cluster=" + addresses.stream().map(s -> s.name() + "=" + s.peerUrl())
         .collect(Collectors.joining(",")),
         "--initial-cluster-token=" + home.getFileName(),
-        "--initial-cluster-state=new",
-        "--enable-v2");
-    return Stream.of(List.of(peer.program().toString()), more.first(), flags, more.last().apply(address.number()))
-        .flatMap(List::stream).toList();
+        "--initial-cluster-state=new");
+    return Stream.of(List.of(peer.program().toString()), more.first(), flags, tlsFlags("--"), tlsFlags("--peer-"),
+        more.last().apply(address.number())).flatMap(List::stream).toList();
+  }
+
+  private List<String> tlsFlags(String prefix) {
+    return tls.map(files -> List.of(prefix + "cert-file=" + files.certificate(), prefix + "key-file=" + files.key(),
+        prefix + "trusted-ca-file=" + files.authority(), prefix + "client-cert-auth")).orElse(List.of());
   }
 
   /** The time that the slowest member took from its start until it said that it serves clients. */
@@ -140,38 +151,62 @@ public final class Cluster implements AutoCloseable {
 
   /** Kills all members as {@code kill -9} does, starts them again on their data, and waits until they are ready. */
   public Duration killAndRestart() throws IOException, InterruptedException {
-    for (var member : members) {
-      member.kill();
-    }
+    kill();
     members.clear();
     startMembers();
     return awaitReady();
   }
 
+  /** Kills one member, starts it again on its data, and waits until it is ready. */
+  public void restart(int member) throws IOException, InterruptedException {
+    members.set(member, members.get(member).restart(time));
+    members.get(member).awaitReady();
+  }
+
   public Target target() {
     var endpoints =
         addresses.stream().map(s -> new InetSocketAddress(InetAddress.getLoopbackAddress(), s.clientPort())).toList();
-    return new Target(endpoints, this::usage, time);
+    return new Target(endpoints, this::usage, time, tls);
   }
 
   /** Goes with all that is in it when this is closed. */
-  Path home() {
+  public Path home() {
     return home;
   }
 
   /** How many leaders the first member has seen. */
   public long leadersSeen() throws IOException {
-    var metric = "etcd_server_leader_changes_seen_total ";
-    try (var page = URI.create(addresses.getFirst().clientUrl() + "/metrics").toURL().openStream()) {
+    return metric(addresses.getFirst(), "etcd_server_leader_changes_seen_total ");
+  }
+
+  /** The number of the member that is the leader. */
+  public int leader() throws IOException {
+    for (var address : addresses) {
+      if (metric(address, "etcd_server_is_leader ") == 1) {
+        return address.number();
+      }
+    }
+    throw new IOException("no member of " + peer.name() + " is the leader");
+  }
+
+  private static long metric(MemberAddress member, String metric) throws IOException {
+    try (var page = URI.create(member.clientUrl() + "/metrics").toURL().openStream()) {
       return new String(page.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> line.startsWith(metric))
           .map(line -> Math.round(Double.parseDouble(line.substring(metric.length())))).findFirst()
           .orElseThrow(() -> new IOException("no metric " + metric));
     }
   }
 
-  /** As {@code --etcd-servers} takes them. */
-  String clientUrls() {
-    return addresses.stream().map(MemberAddress::clientUrl).collect(Collectors.joining(","));
+  List<String> clientUrls() {
+    return addresses.stream().map(MemberAddress::clientUrl).toList();
+  }
+
+  /** A command line of etcdctl for the first member. */
+  public List<String> etcdctl(Path program, String... words) {
+    var credentials = tls.map(files -> List.of("--cacert=" + files.authority(), "--cert=" + files.certificate(),
+        "--key=" + files.key())).orElse(List.of());
+    return Stream.of(List.of(program.toString(), "--endpoints=" + clientUrls().getFirst()), credentials, List.of(words))
+        .flatMap(List::stream).toList();
   }
 
   /** The members' processes, in order. */
@@ -199,14 +234,14 @@ public final class Cluster implements AutoCloseable {
     }
   }
 
-  private void stopMembers() {
-    members.forEach(MemberProcess::stop);
-    members.forEach(MemberProcess::awaitEnd);
+  /** Leaves their data and logs. */
+  void kill() {
+    members.forEach(MemberProcess::kill);
   }
 
   @Override
   public void close() throws IOException {
-    stopMembers();
+    kill();
     Directories.delete(home);
   }
 }

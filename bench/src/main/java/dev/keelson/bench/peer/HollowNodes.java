@@ -28,7 +28,7 @@ public final class HollowNodes implements AutoCloseable {
       process.awaitReady();
       return nodes;
     } catch (IOException | InterruptedException failed) {
-      process.stop();
+      process.kill();
       throw failed;
     }
   }
@@ -40,8 +40,7 @@ public final class HollowNodes implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    process.stop();
-    process.awaitEnd();
+    process.kill();
     Files.deleteIfExists(log);
   }
 }

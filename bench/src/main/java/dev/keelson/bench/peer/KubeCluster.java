@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Members that serve the Kubernetes API too, with keys of their own in a directory that goes when this is closed. */
-public final class KubeCluster implements ApiServers, AutoCloseable {
+public final class KubeCluster implements ApiServers, ControlPlane {
   private final Cluster members;
   private final Path keys;
   private final List<Integer> ports;
@@ -24,7 +24,7 @@ public final class KubeCluster implements ApiServers, AutoCloseable {
     this.time = time;
   }
 
-  /** Starts {@code size} members; the store is ready when this returns, the API may need a moment more. */
+  /** Starts {@code size} members, and waits until they serve the API. */
   public static KubeCluster start(Path program, int size, Path under, Time time, String... flags)
       throws IOException, InterruptedException {
     var keys = Files.createTempDirectory(under, "keelson-pki-");
@@ -32,9 +32,16 @@ public final class KubeCluster implements ApiServers, AutoCloseable {
     var ports = Cluster.freePorts(size);
     var more = new Cluster.Arguments(List.of("server"), address -> Stream.concat(Stream.of("--bind-address=127.0.0.1",
         "--secure-port=" + ports.get(address), "--cert-dir=" + keys, "--token-auth-file=" + users,
-        "--write-kubeconfig=" + keys.resolve("m" + address + ".conf")), Stream.of(flags)).toList());
+        "--write-kubeconfig=" + keys.resolve("m" + address + ".conf")), Stream.of(flags)).toList(), false);
     var members = Cluster.start(new Peer("keelson", program), size, under, time, more);
-    return new KubeCluster(members, keys, ports, time);
+    var cluster = new KubeCluster(members, keys, ports, time);
+    try {
+      cluster.awaitReady();
+      return cluster;
+    } catch (IOException | InterruptedException failed) {
+      members.kill();
+      throw failed;
+    }
   }
 
   @Override
@@ -47,9 +54,24 @@ public final class KubeCluster implements ApiServers, AutoCloseable {
     return members;
   }
 
-  /** Of the administrator, at the first member. */
-  public Path kubeconfig() {
-    return keys.resolve("m0.conf");
+  @Override
+  public Path kubeconfig(int server) {
+    return keys.resolve("m" + server + ".conf");
+  }
+
+  @Override
+  public List<Long> pids(int server) {
+    return List.of(members.pids().get(server));
+  }
+
+  @Override
+  public void restart(int server) throws IOException, InterruptedException {
+    members.restart(server);
+    awaitReady();
+  }
+
+  private void awaitReady() throws IOException, InterruptedException {
+    new Readiness(target().endpoints(), time).await();
   }
 
   @Override

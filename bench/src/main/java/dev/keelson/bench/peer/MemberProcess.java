@@ -17,15 +17,16 @@ final class MemberProcess {
   private static final String READY_LINE = "ready to serve client requests";
 
   private static final Duration READY_MAX = Duration.ofSeconds(90);
-  private static final Duration STOP_MAX = Duration.ofSeconds(60);
 
+  private final List<String> command;
   private final Process process;
   private final Path log;
   private final String readyLine;
   private final long startedNanos;
   private final CompletableFuture<Long> readyNanos = new CompletableFuture<>();
 
-  private MemberProcess(Process process, Path log, String readyLine, long startedNanos) {
+  private MemberProcess(List<String> command, Process process, Path log, String readyLine, long startedNanos) {
+    this.command = command;
     this.process = process;
     this.log = log;
     this.readyLine = readyLine;
@@ -41,7 +42,7 @@ final class MemberProcess {
     var startedNanos = time.nanos();
     var process = new ProcessBuilder(command).redirectErrorStream(true).start();
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-    var member = new MemberProcess(process, log, readyLine, startedNanos);
+    var member = new MemberProcess(command, process, log, readyLine, startedNanos);
     Thread.ofPlatform().daemon().name("log of " + process.pid()).start(() -> member.copyOutput(time));
     return member;
   }
@@ -67,10 +68,10 @@ final class MemberProcess {
     try {
       return Duration.ofNanos(readyNanos.get(READY_MAX.toSeconds(), TimeUnit.SECONDS) - startedNanos);
     } catch (ExecutionException e) {
-      throw new IOException("the member exited before it was ready; its output is in " + log, e);
+      throw new IOException(command.getFirst() + " exited before it was ready; its output is in " + log, e);
     } catch (TimeoutException e) {
       throw new IOException(
-          "the member was not ready after " + READY_MAX.toSeconds() + " s; its output is in " + log, e);
+          command.getFirst() + " was not ready after " + READY_MAX.toSeconds() + " s; its output is in " + log, e);
     }
   }
 
@@ -82,25 +83,18 @@ final class MemberProcess {
     return ProcReading.of(process.pid());
   }
 
-  /** Asks it to end; {@link #awaitEnd} waits until it has. */
-  void stop() {
-    process.destroy();
+  boolean isAlive() {
+    return process.isAlive();
   }
 
-  /** Kills it when it takes too long, or at once when interrupted. */
-  void awaitEnd() {
-    try {
-      if (process.waitFor(STOP_MAX.toSeconds(), TimeUnit.SECONDS)) {
-        return;
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    process.destroyForcibly();
+  /** Kills it, and runs the same command again. */
+  MemberProcess restart(Time time) throws IOException {
+    kill();
+    return start(command, log, readyLine, time);
   }
 
-  /** As {@code kill -9}. */
-  void kill() throws InterruptedException {
-    process.destroyForcibly().waitFor();
+  /** As {@code kill -9}. Data is never kept, and members that stop together would wait for each other for seconds. */
+  void kill() {
+    process.destroyForcibly().onExit().join();
   }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -11,9 +12,15 @@ import java.util.regex.Pattern;
  *
  * @param compilerNanos the part of {@code cpuNanos} that Java's compilers took
  */
-record ProcReading(long cpuNanos, long compilerNanos, long rssBytes) {
+public record ProcReading(long cpuNanos, long compilerNanos, long rssBytes) {
   /** As HotSpot names their threads. */
   private static final Pattern COMPILER = Pattern.compile("C[12] Compiler.*");
+
+  /** The sum over several processes. */
+  public static ProcReading of(List<Long> pids) {
+    return pids.stream().map(ProcReading::of).reduce(new ProcReading(0, 0, 0), (a, b) -> new ProcReading(
+        a.cpuNanos + b.cpuNanos, a.compilerNanos + b.compilerNanos, a.rssBytes + b.rssBytes));
+  }
 
   static ProcReading of(long pid) {
     try {

@@ -59,7 +59,7 @@ public final class ProfileBench {
   /** Of the store, while Kubernetes' own API server creates ConfigMaps in it. */
   public List<Table> ofUpstream(Peer apiserver) throws IOException, InterruptedException {
     try (var store = Cluster.start(peer, MEMBERS, under, time);
-        var server = KubeApiserver.start(apiserver, store, under, time)) {
+        var server = KubeApiserver.start(apiserver, store, time)) {
       return profileCreates(store, server);
     }
   }

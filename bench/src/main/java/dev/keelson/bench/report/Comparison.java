@@ -1,47 +1,58 @@
 package dev.keelson.bench.report;
 
-import dev.keelson.bench.contest.Figure;
-import dev.keelson.bench.contest.Plan;
-import dev.keelson.bench.contest.Results;
-import dev.keelson.bench.load.Workloads;
-import dev.keelson.bench.measure.Workload;
-import dev.keelson.bench.peer.Peer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
-/** The results of both programs side by side. */
-public record Comparison(List<Row> rows, List<FigureRow> figures) {
-  public Comparison {
-    rows = List.copyOf(rows);
-    figures = List.copyOf(figures);
+/** Collects figures of two sides. A figure that is added several times is shown as its median. */
+public final class Comparison {
+  private final String ours;
+  private final String theirs;
+  private final Consumer<String> progress;
+
+  /** By title and side. */
+  private final Map<String, Map<String, List<Double>>> figures = new LinkedHashMap<>();
+
+  /** Reports each figure to {@code progress}. */
+  public Comparison(String ours, String theirs, Consumer<String> progress) {
+    this.ours = ours;
+    this.theirs = theirs;
+    this.progress = progress;
   }
 
-  public static Comparison of(Plan plan, Results results) {
-    var ours = plan.peers().getFirst();
-    var theirs = plan.peers().getLast();
-    var young = plan.ages() ? Stream.of(Workloads.young()) : Stream.<Workload>empty();
-    var rows = Stream.concat(young, plan.workloads().stream())
-        .map(w -> new Row(w.title(), summary(results, ours, w.name()), summary(results, theirs, w.name())))
-        .toList();
-    var figures = results.figures().stream()
-        .filter(f -> f.peer().equals(ours.name()))
-        .map(f -> new FigureRow(f.title(), f.unit(), Optional.of(f.value()), figure(results, theirs, f.title())))
-        .toList();
-    return new Comparison(rows, figures);
+  /** The title includes the unit. */
+  public void add(String side, String title, double value) {
+    figures.computeIfAbsent(title, _ -> new HashMap<>()).computeIfAbsent(side, _ -> new ArrayList<>()).add(value);
+    progress.accept("%-18s %-56s %10s".formatted(side, title, number(value)));
   }
 
-  private static Optional<Summary> summary(Results results, Peer peer, String workload) {
-    var rounds = results.measured().stream()
-        .filter(m -> m.peer().equals(peer.name()) && m.workload().equals(workload))
-        .toList();
-    return rounds.isEmpty() ? Optional.empty() : Optional.of(Summary.of(rounds)).filter(s -> s.errors() == 0);
+  /** Goals are found by title. The table has columns for them only if one of its rows has one. */
+  public Table table(Map<String, Goal> goals) {
+    boolean hasGoals = figures.keySet().stream().anyMatch(goals::containsKey);
+    var head = List.of("", ours, theirs, "ratio", "target", "met").subList(0, hasGoals ? 6 : 4);
+    var rows = new ArrayList<List<String>>();
+    figures.forEach((title, sides) -> {
+      var row = new FigureRow(median(sides, ours), median(sides, theirs));
+      var goal = Optional.ofNullable(goals.get(title));
+      rows.add(List.of(title, row.ours().map(Comparison::number).orElse(Table.NONE),
+          row.theirs().map(Comparison::number).orElse(Table.NONE), Table.cell("%.2f", row.ratio()),
+          goal.map(Goal::text).orElse(""),
+          goal.flatMap(each -> each.isMetBy(row)).map(met -> met ? "yes" : "no").orElse("")).subList(0, head.size()));
+    });
+    return new Table(head, rows);
   }
 
-  private static Optional<Double> figure(Results results, Peer peer, String title) {
-    return results.figures().stream()
-        .filter(f -> f.peer().equals(peer.name()) && f.title().equals(title))
-        .map(Figure::value)
-        .findFirst();
+  private static Optional<Double> median(Map<String, List<Double>> sides, String side) {
+    return Optional.ofNullable(sides.get(side))
+        .map(values -> Summary.median(values.stream().mapToDouble(Double::doubleValue)));
+  }
+
+  /** With at least three significant digits, down to a thousandth. */
+  private static String number(double value) {
+    return (value >= 100 ? "%,.0f" : value >= 10 ? "%.1f" : value >= 1 ? "%.2f" : "%.3f").formatted(value);
   }
 }

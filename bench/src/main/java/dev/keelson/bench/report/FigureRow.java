@@ -2,10 +2,9 @@ package dev.keelson.bench.report;
 
 import java.util.Optional;
 
-/** One figure of a scenario on both peers. */
-public record FigureRow(String title, String unit, Optional<Double> ours, Optional<Double> theirs) {
-  /** Below 1 = we need less. */
-  public Optional<Double> ratio() {
-    return ours.flatMap(o -> theirs.map(t -> o / t));
+/** One figure of both sides. */
+record FigureRow(Optional<Double> ours, Optional<Double> theirs) {
+  Optional<Double> ratio() {
+    return ours.flatMap(o -> theirs.filter(t -> t > 0).map(t -> o / t));
   }
 }

@@ -10,11 +10,6 @@ public record Row(String title, Optional<Summary> ours, Optional<Summary> theirs
   }
 
   /** Below 1 = we answer sooner. */
-  public Optional<Double> p50Ratio() {
-    return ours.flatMap(o -> theirs.map(t -> o.p50Micros() / t.p50Micros()));
-  }
-
-  /** Below 1 = we answer sooner. */
   public Optional<Double> p99Ratio() {
     return ours.flatMap(o -> theirs.map(t -> o.p99Micros() / t.p99Micros()));
   }

@@ -1,14 +1,15 @@
 package dev.keelson.bench.report;
 
-import dev.keelson.bench.contest.Measured;
+import dev.keelson.bench.measure.Measured;
 import dev.keelson.bench.measure.Outcome;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 
 /** One workload on one peer over all rounds: the median of each figure on its own. */
 public record Summary(
     double operationsPerSecond, double p50Micros, double p99Micros, double cpuMicros, double rssBytes, long errors) {
-  static Summary of(List<Measured> rounds) {
+  public static Summary of(List<Measured> rounds) {
     return new Summary(
         median(rounds, Outcome::operationsPerSecond),
         median(rounds, Outcome::p50Micros),
@@ -19,7 +20,11 @@ public record Summary(
   }
 
   private static double median(List<Measured> rounds, ToDoubleFunction<Outcome> figure) {
-    var sorted = rounds.stream().mapToDouble(m -> figure.applyAsDouble(m.outcome())).sorted().toArray();
+    return median(rounds.stream().map(Measured::outcome).mapToDouble(figure));
+  }
+
+  static double median(DoubleStream values) {
+    var sorted = values.sorted().toArray();
     var middle = sorted.length / 2;
     return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
   }

@@ -8,20 +8,13 @@ import java.util.stream.IntStream;
 
 /** Rows of cells, the first of each to the left, all others to the right. */
 public record Table(List<String> head, List<List<String>> rows) {
-  private static final String NONE = "-";
+  static final String NONE = "-";
 
-  public static Table ofWorkloads(Comparison comparison) {
-    var head = List.of("workload", "Keelson/s", "etcd/s", "ratio", "p50 ms", "etcd", "ratio", "p99 ms", "etcd", "ratio",
-        "cpu us/op", "etcd", "RSS MB", "etcd");
-    return new Table(head, comparison.rows().stream().map(Table::cells).toList());
-  }
-
-  public static Table ofFigures(Comparison comparison) {
-    var rows = comparison.figures().stream()
-        .map(f -> List.of(f.title() + ", " + f.unit(), cell("%,.1f", f.ours()), cell("%,.1f", f.theirs()),
-            cell("%.2f", f.ratio())))
-        .toList();
-    return new Table(List.of("scenario (lower is better)", "Keelson", "etcd", "ratio"), rows);
+  /** Each column headed "peer" belongs to the column on its left. */
+  public static Table ofWorkloads(String ours, String theirs, List<Row> rows) {
+    var head = List.of("workload", ours + "/s", theirs + "/s", "ratio", "p50 ms", "peer", "p99 ms", "peer", "ratio",
+        "CPU us/op", "peer", "RSS MB", "peer");
+    return new Table(head, rows.stream().map(Table::cells).toList());
   }
 
   private static List<String> cells(Row row) {
@@ -32,7 +25,6 @@ public record Table(List<String> head, List<List<String>> rows) {
         cell("%.2f", row.throughputRatio()),
         cell("%.2f", row.ours().map(s -> s.p50Micros() / 1e3)),
         cell("%.2f", row.theirs().map(s -> s.p50Micros() / 1e3)),
-        cell("%.2f", row.p50Ratio()),
         cell("%.2f", row.ours().map(s -> s.p99Micros() / 1e3)),
         cell("%.2f", row.theirs().map(s -> s.p99Micros() / 1e3)),
         cell("%.2f", row.p99Ratio()),
@@ -42,18 +34,10 @@ public record Table(List<String> head, List<List<String>> rows) {
         cell("%.0f", row.theirs().map(s -> s.rssBytes() / 1e6)));
   }
 
-  private static String cell(String format, Optional<Double> value) {
+  static String cell(String format, Optional<Double> value) {
     return value.map(format::formatted).orElse(NONE);
   }
 
-  /** For a terminal. */
-  public String text() {
-    var lines = all();
-    var widths = widths(lines);
-    return lines.stream().map(l -> join(l, widths, "  ")).collect(Collectors.joining("\n"));
-  }
-
-  /** For a document. */
   public String markdown() {
     var lines = all();
     var widths = widths(lines);
@@ -61,7 +45,7 @@ public record Table(List<String> head, List<List<String>> rows) {
         .mapToObj(i -> i == 0 ? "-".repeat(widths[i]) : "-".repeat(widths[i] - 1) + ":")
         .toList();
     lines.add(1, rule);
-    return lines.stream().map(l -> "| " + join(l, widths, " | ") + " |").collect(Collectors.joining("\n"));
+    return lines.stream().map(l -> "| " + join(l, widths) + " |").collect(Collectors.joining("\n"));
   }
 
   private List<List<String>> all() {
@@ -77,9 +61,9 @@ public record Table(List<String> head, List<List<String>> rows) {
         .toArray();
   }
 
-  private static String join(List<String> line, int[] widths, String between) {
+  private static String join(List<String> line, int[] widths) {
     return IntStream.range(0, line.size())
         .mapToObj(i -> (i == 0 ? "%-" : "%").concat(widths[i] + "s").formatted(line.get(i)))
-        .collect(Collectors.joining(between));
+        .collect(Collectors.joining(" | "));
   }
 }

@@ -1,7 +1,7 @@
 /**
  * Formats the results for people and documents.
  *
- * <p>Enter at {@link dev.keelson.bench.report.Comparison}. Values in, text out; no state.
+ * <p>Enter at {@link dev.keelson.bench.report.Comparison}. Each comparison owns its figures.
  *
  * <p>Must not know: processes, connections, clocks.
  */

@@ -1,16 +1,20 @@
 package dev.keelson.bench.wire;
 
 import io.grpc.Channel;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.handler.ssl.SslContext;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -19,6 +23,7 @@ public final class Connections implements AutoCloseable {
   /** As many as the machine that the figures are for has cores. */
   private static final int EVENT_LOOPS = 2;
 
+  private static final int CONNECT_SECONDS_MAX = 30;
   private static final int MESSAGE_BYTES_MAX = 64 << 20;
 
   static {
@@ -29,12 +34,26 @@ public final class Connections implements AutoCloseable {
   private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(EVENT_LOOPS, EpollIoHandler.newFactory());
   private final List<ManagedChannel> channels;
 
-  private Connections(List<InetSocketAddress> endpoints, int count) {
-    channels = IntStream.range(0, count).mapToObj(i -> channel(endpoints.get(i % endpoints.size()))).toList();
+  private Connections(List<InetSocketAddress> endpoints, int count, Optional<SslContext> tls) {
+    channels = IntStream.range(0, count).mapToObj(i -> channel(endpoints.get(i % endpoints.size()), tls)).toList();
   }
 
-  public static Connections open(List<InetSocketAddress> endpoints, int count) {
-    return new Connections(endpoints, count);
+  /** Waits for the handshakes, which would take much of a short measurement. Calls report a connection that failed. */
+  public static Connections open(List<InetSocketAddress> endpoints, int count, Optional<TlsFiles> tls) {
+    var connections = new Connections(endpoints, count, tls.map(TlsFiles::clientContext));
+    CompletableFuture.allOf(connections.channels.stream().map(Connections::connect).toArray(CompletableFuture[]::new))
+        .completeOnTimeout(null, CONNECT_SECONDS_MAX, TimeUnit.SECONDS).join();
+    return connections;
+  }
+
+  private static CompletableFuture<ConnectivityState> connect(ManagedChannel channel) {
+    var state = channel.getState(true);
+    if (state != ConnectivityState.IDLE && state != ConnectivityState.CONNECTING) {
+      return CompletableFuture.completedFuture(state);
+    }
+    var changed = new CompletableFuture<ManagedChannel>();
+    channel.notifyWhenStateChanged(state, () -> changed.complete(channel));
+    return changed.thenCompose(Connections::connect);
   }
 
   public int count() {
@@ -45,9 +64,10 @@ public final class Connections implements AutoCloseable {
     return channels.get(number % channels.size());
   }
 
-  private ManagedChannel channel(InetSocketAddress endpoint) {
-    return NettyChannelBuilder.forAddress(endpoint)
-        .usePlaintext()
+  private ManagedChannel channel(InetSocketAddress endpoint, Optional<SslContext> tls) {
+    var builder = NettyChannelBuilder.forAddress(endpoint);
+    tls.ifPresentOrElse(builder::sslContext, builder::usePlaintext);
+    return builder
         .directExecutor()
         .eventLoopGroup(loops)
         .channelType(EpollSocketChannel.class)

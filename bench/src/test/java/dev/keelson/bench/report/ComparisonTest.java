@@ -2,9 +2,10 @@ package dev.keelson.bench.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.bench.contest.Measured;
+import dev.keelson.bench.measure.Measured;
 import dev.keelson.bench.measure.Outcome;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,25 @@ final class ComparisonTest {
         | put     |    1 |
         | a range |   20 |""",
         table.markdown());
+  }
+
+  @Test
+  void a_target_applies_to_the_median_or_to_its_ratio_and_stays_open_without_the_peer() {
+    var figures = new Comparison("ours", "peer", _ -> { });
+    List.of(9_000, 1_000, 1_500).forEach(rate -> figures.add("ours", "puts", rate));
+    figures.add("peer", "puts", 1_000);
+    figures.add("ours", "memory", 75);
+    figures.add("peer", "memory", 0);
+    figures.add("ours", "CPU", 0.1);
+    assertEquals(
+        """
+        |        |  ours |  peer | ratio |       target | met |
+        | ------ | ----: | ----: | ----: | -----------: | --: |
+        | puts   | 1,500 | 1,000 |  1.50 |   ratio >= 2 |  no |
+        | memory |  75.0 | 0.000 |     - |        <= 80 | yes |
+        | CPU    | 0.100 |     - |     - | ratio <= 0.3 |     |""",
+        figures.table(Map.of("puts", Goal.ratioAtLeast(2), "memory", Goal.atMost(80), "CPU", Goal.ratioAtMost(0.3)))
+            .markdown());
   }
 
   private static Measured round(int number, long operations) {

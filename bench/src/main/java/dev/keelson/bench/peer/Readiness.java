@@ -1,4 +1,4 @@
-package dev.keelson.bench.kube;
+package dev.keelson.bench.peer;
 
 import dev.keelson.bench.measure.Time;
 import java.io.IOException;

@@ -1,0 +1,72 @@
+package dev.keelson.bench.contest;
+
+import dev.keelson.bench.peer.Programs;
+import dev.keelson.bench.report.Comparison;
+import dev.keelson.bench.report.Goal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The time from the start of etcdctl to its first line of output. Both programs use the same member. */
+public record EtcdctlStarts(Contest contest, List<Boolean> tlsModes) {
+  private static final int RUNS_PER_REPEAT = 3;
+  private static final Duration OUTPUT_MAX = Duration.ofSeconds(30);
+
+  /**
+   * @param line in which %d is a new number for each run, so that no run waits for the lock of another
+   * @param output how the first line begins
+   */
+  private record Command(String name, String line, String output) {}
+
+  private static final List<Command> COMMANDS = List.of(
+      new Command("get", "get key", "key"),
+      new Command("put", "put other value", "OK"),
+      new Command("lock", "lock lock-%d", "lock-"),
+      new Command("elect", "elect election-%d proposal", "election-"),
+      new Command("watch", "watch --rev=1 key", "PUT"),
+      new Command("user list", "user list", "alice"));
+
+  public void run() throws IOException, InterruptedException {
+    var figures = new Comparison(contest.ours().name(), contest.theirs().name(), _ -> { });
+    var goals = new HashMap<String, Goal>();
+    int runs = contest.plan().repeats() * RUNS_PER_REPEAT;
+    for (boolean tls : tlsModes) {
+      try (var member = contest.start(contest.theirs(), 1, tls)) {
+        Programs.run(member.etcdctl(contest.theirs().etcdctl(), "put", "key", "value"));
+        Programs.run(member.etcdctl(contest.theirs().etcdctl(), "user", "add", "alice:secret"));
+        for (var command : COMMANDS) {
+          var title = "`%s`%s, ms".formatted(command.name(), Contest.suffix(tls));
+          contest.progress("etcdctl " + command.name() + Contest.suffix(tls));
+          goals.put(title, Goal.ratioAtMost(2));
+          for (int run = 0; run < 2 * runs; run++) {
+            var side = contest.sides().get(run % 2);
+            var words = command.line().replace("%d", Integer.toString(run)).split(" ", -1);
+            figures.add(side.name(), title, millis(member.etcdctl(side.etcdctl(), words), command.output()));
+          }
+        }
+      }
+    }
+    contest.print("etcdctl", "From the start to the first line of output, against one member of %s. Median of %d runs."
+        .formatted(contest.theirs().name(), runs), figures, goals);
+  }
+
+  private double millis(List<String> command, String expected) throws IOException, InterruptedException {
+    long began = contest.time().nanos();
+    var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    CompletableFuture.delayedExecutor(OUTPUT_MAX.toSeconds(), TimeUnit.SECONDS).execute(process::destroyForcibly);
+    try (var output = process.inputReader()) {
+      var first = output.readLine();
+      double millis = contest.time().secondsSince(began) * 1e3;
+      if (first == null || !first.startsWith(expected)) {
+        throw new IOException(String.join(" ", command) + " printed " + (first == null ? "nothing" : first));
+      }
+      return millis;
+    } finally {
+      process.destroy();
+      process.waitFor();
+    }
+  }
+}

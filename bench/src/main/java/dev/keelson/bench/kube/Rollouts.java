@@ -1,0 +1,126 @@
+package dev.keelson.bench.kube;
+
+import dev.keelson.bench.contest.Contest;
+import dev.keelson.bench.peer.ControlPlane;
+import dev.keelson.bench.peer.HollowNodes;
+import dev.keelson.bench.peer.ProcReading;
+import dev.keelson.bench.peer.Rest;
+import dev.keelson.bench.report.Comparison;
+import dev.keelson.bench.report.Goal;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.https.HttpsTransport;
+import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.client.informer.Informer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/** One control plane of each side, empty and then under the same hollow nodes, with three rollouts that add up. */
+public record Rollouts(Contest contest, int nodes, int pods) {
+  private static final int ROLLOUTS = 3;
+  private static final int DEPLOYMENTS = 10;
+  private static final Duration ROLLOUT_MAX = Duration.ofMinutes(10);
+
+  /** For the controllers to remove the taints of new nodes. */
+  private static final Duration SETTLING = Duration.ofSeconds(5);
+
+  private static final String RATE = "pods per second";
+  private static final String CPU = "CPU for a pod, ms";
+  private static final String EMPTY = "empty";
+  private static final String FULL = "with those pods";
+
+  private static final Map<String, Goal> GOALS = Map.of(RATE, Goal.ratioAtLeast(5), CPU, Goal.ratioAtMost(0.15),
+      memory(EMPTY), Goal.atMost(200), memory(FULL), Goal.atMost(450), cpuAtRest(FULL), Goal.ratioAtMost(0.3));
+
+  /** The number of pods is that of each rollout. */
+  public Rollouts {
+    if (pods % DEPLOYMENTS != 0) {
+      throw new IllegalArgumentException("--pods must be a multiple of " + DEPLOYMENTS);
+    }
+  }
+
+  public void run() throws IOException, InterruptedException {
+    var plan = contest.plan();
+    var figures = contest.ofControlPlanes();
+    warmUpGenerator();
+    for (var side : contest.sides().stream().filter(each -> each.server().isPresent()).toList()) {
+      try (var plane = side.startControlPlane(1, plan.under(), contest.time())) {
+        rest(plane, side.serverName(), EMPTY, figures);
+        try (var _ = startNodes(plane, nodes)) {
+          contest.time().pause(SETTLING);
+          rollOut(plane, pods, side.serverName(), figures);
+          rest(plane, side.serverName(), FULL, figures);
+        }
+      }
+    }
+    contest.print("One control plane", """
+        %,d hollow nodes, and %d rollouts of %,d pods, each until all pods are Running. CPU and memory (RSS) are those
+        of store, API server, controllers and scheduler together. At rest means after %d s without changes, for %d s.
+        """.formatted(nodes, ROLLOUTS, pods, plan.rest().warmUp().toSeconds(), plan.rest().measured().toSeconds()),
+        figures, GOALS);
+  }
+
+  /** Otherwise this JVM's compilers would take the cores from the side that is measured first. */
+  private void warmUpGenerator() throws IOException, InterruptedException {
+    contest.progress("warming up the load generator");
+    try (var plane = contest.ours().startControlPlane(1, contest.plan().under(), contest.time());
+        var _ = startNodes(plane, Math.ceilDiv(nodes, 5))) {
+      rollOut(plane, Math.ceilDiv(pods, 5 * DEPLOYMENTS) * DEPLOYMENTS, "", new Comparison("", "", _ -> { }));
+    }
+  }
+
+  private HollowNodes startNodes(ControlPlane plane, int count) throws IOException, InterruptedException {
+    var program = contest.ours().server().orElseThrow().program();
+    return HollowNodes.start(program, count, plane.kubeconfig(0), contest.plan().under(), contest.time());
+  }
+
+  private void rollOut(ControlPlane plane, int each, String side, Comparison figures)
+      throws IOException, InterruptedException {
+    var time = contest.time();
+    var census = new PodCensus(time, contest::progress);
+    try (var transport = new HttpsTransport(Kubeconfig.read(plane.kubeconfig(0)), "bench");
+        var informer = Informer.start(
+            new RestClient(transport), ResourceTypes.PODS, Selection.of("default"), new SplittableRandom())) {
+      var client = new RestClient(transport);
+      informer.listen(census::changed);
+      informer.synced().orTimeout(1, TimeUnit.MINUTES).join();
+      long cpuBefore = ProcReading.of(plane.pids(0)).cpuNanos();
+      long began = time.nanos();
+      for (int rollout = 1; rollout <= ROLLOUTS; rollout++) {
+        long rolloutBegan = time.nanos();
+        for (int i = 0; i < DEPLOYMENTS; i++) {
+          client.create(ResourceTypes.DEPLOYMENTS, "default",
+              Manifests.deployment("load-" + rollout + "-" + i, each / DEPLOYMENTS));
+        }
+        census.await(rollout * each, ROLLOUT_MAX);
+        figures.add(side, RATE + " in rollout " + rollout, each / time.secondsSince(rolloutBegan));
+      }
+      figures.add(side, RATE, ROLLOUTS * each / time.secondsSince(began));
+      var after = ProcReading.of(plane.pids(0));
+      figures.add(side, CPU, (after.cpuNanos() - cpuBefore) / 1e6 / ROLLOUTS / each);
+      figures.add(side, "memory at the end of the rollouts, MB", after.rssBytes() / 1e6);
+    }
+  }
+
+  private void rest(ControlPlane plane, String side, String state, Comparison figures)
+      throws IOException, InterruptedException {
+    contest.progress("measuring " + side + " at rest, " + state);
+    var rest = Rest.measure(plane.pids(0), contest.plan().under(), contest.plan().rest(), contest.time());
+    figures.add(side, memory(state), rest.megabytes());
+    figures.add(side, cpuAtRest(state), rest.cpuPercent());
+    rest.diskMegabytesPerHour()
+        .ifPresent(written -> figures.add(side, "disk writes at rest, " + state + ", MB per hour", written));
+  }
+
+  private static String memory(String state) {
+    return "memory at rest, " + state + ", MB";
+  }
+
+  private static String cpuAtRest(String state) {
+    return "CPU at rest, " + state + ", % of a core";
+  }
+}

@@ -1,0 +1,126 @@
+package dev.keelson.bench.kube;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.bench.contest.Contest;
+import dev.keelson.bench.peer.ControlPlane;
+import dev.keelson.bench.peer.Fault;
+import dev.keelson.bench.report.Goal;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ResourceType;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.https.HttpsTransport;
+import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.status.Refusal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * How long controllers and scheduler do nothing after their machine has died. Each of three servers is frozen in turn,
+ * which hits every leader at least once, however the leaders are elected.
+ */
+public record Takeover(Contest contest) {
+  private static final int SERVERS = 3;
+  private static final String CONTROLLERS = "controllers act again, s";
+  private static final String SCHEDULER = "scheduler acts again, s";
+  private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
+  private static final Duration WAIT_MAX = Duration.ofMinutes(2);
+
+  /** For a restarted server to become a candidate. */
+  private static final Duration SETTLING = Duration.ofSeconds(4);
+
+  /** Seconds until a ReplicaSet has its pod, and until a pod has its node. */
+  private record Delays(double controllers, double scheduler) {}
+
+  public void run() throws IOException, InterruptedException {
+    var figures = contest.ofControlPlanes();
+    for (var side : contest.sides().stream().filter(each -> each.server().isPresent()).toList()) {
+      contest.progress("starting three servers of " + side.serverName());
+      try (var plane = side.startControlPlane(SERVERS, contest.plan().under(), contest.time())) {
+        var all = new ArrayList<Delays>();
+        for (int server = 0; server < SERVERS; server++) {
+          all.add(freeze(plane, server));
+          contest.progress("%-18s server %d frozen: controllers %.2f s, scheduler %.2f s"
+              .formatted(side.serverName(), server + 1, all.getLast().controllers(), all.getLast().scheduler()));
+          if (server < SERVERS - 1) {
+            plane.restart(server);
+          }
+        }
+        figures.add(side.serverName(), CONTROLLERS, all.stream().mapToDouble(Delays::controllers).max().orElseThrow());
+        figures.add(side.serverName(), SCHEDULER, all.stream().mapToDouble(Delays::scheduler).max().orElseThrow());
+      }
+    }
+    contest.print("Failover of controllers and scheduler", """
+        All processes of one of three servers get SIGSTOP. The time ends when a new ReplicaSet has its pod, or a new pod
+        its node. The worst of three faults, one for each server.""",
+        figures, Map.of(CONTROLLERS, Goal.atMost(3), SCHEDULER, Goal.atMost(3)));
+  }
+
+  private Delays freeze(ControlPlane plane, int server) throws IOException, InterruptedException {
+    try (var transport = new HttpsTransport(Kubeconfig.read(plane.kubeconfig((server + 1) % SERVERS)), "bench");
+        var pods = Informer.start(
+            new RestClient(transport), ResourceTypes.PODS, Selection.of("default"), new SplittableRandom())) {
+      var client = new RestClient(transport);
+      var node = new CompletableFuture<Boolean>();
+      repeatUntil(node, () -> attempt(client, ResourceTypes.NODES, Manifests.node(), node));
+      probe(client, pods, "before-" + server);
+      contest.time().pause(SETTLING);
+      Fault.FREEZE.inflict(plane.pids(server));
+      return probe(client, pods, "after-" + server);
+    }
+  }
+
+  private Delays probe(ApiClient client, Informer pods, String name) throws IOException, InterruptedException {
+    var time = contest.time();
+    long began = time.nanos();
+    var created = new CompletableFuture<Double>();
+    var bound = new CompletableFuture<Double>();
+    pods.listen((_, after) -> after.ifPresent(pod -> {
+      if (pod.at("/metadata/labels/app").asText().equals(name)) {
+        created.complete(time.secondsSince(began));
+      } else if (pod.at("/metadata/name").asText().equals(name) && !pod.at("/spec/nodeName").asText().isEmpty()) {
+        bound.complete(time.secondsSince(began));
+      }
+    }));
+    var hasReplicaSet = new CompletableFuture<Boolean>();
+    var hasPod = new CompletableFuture<Boolean>();
+    repeatUntil(CompletableFuture.allOf(created, bound), () -> {
+      attempt(client, ResourceTypes.REPLICA_SETS, Manifests.deployment(name, 1), hasReplicaSet);
+      attempt(client, ResourceTypes.PODS, Manifests.pod(name), hasPod);
+    });
+    return new Delays(created.join(), bound.join());
+  }
+
+  private void repeatUntil(CompletableFuture<?> done, Runnable step) throws IOException, InterruptedException {
+    long began = contest.time().nanos();
+    while (!done.isDone()) {
+      if (contest.time().secondsSince(began) > WAIT_MAX.toSeconds()) {
+        throw new IOException("the control plane did not act within " + WAIT_MAX.toSeconds() + " s");
+      }
+      step.run();
+      contest.time().pause(BETWEEN_ATTEMPTS);
+    }
+  }
+
+  /** Does not wait, because a write that was forwarded to a dead leader may hang for seconds. */
+  private static void attempt(
+      ApiClient client, ResourceType type, ObjectNode object, CompletableFuture<Boolean> exists) {
+    if (exists.isDone()) {
+      return;
+    }
+    Thread.ofVirtual().start(() -> {
+      try {
+        exists.complete(client.createIfAbsent(type, object.at("/metadata/namespace").asText(), object));
+      } catch (Refusal | Unreachable notYet) {
+        // The next attempt follows.
+      }
+    });
+  }
+}

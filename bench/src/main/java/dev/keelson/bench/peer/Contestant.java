@@ -1,0 +1,59 @@
+package dev.keelson.bench.peer;
+
+import dev.keelson.bench.measure.Time;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The programs of one side of a comparison.
+ *
+ * @param server the program that serves the Kubernetes API: keelson, or kube-apiserver with the other two beside it
+ */
+public record Contestant(Peer store, Path etcdctl, Optional<Peer> server, boolean isKeelson) {
+  private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+");
+
+  /** From any program in the product's bin directory. */
+  public static Contestant keelson(String name, Path program) {
+    return new Contestant(new Peer(name, program.resolveSibling("etcd")), program.resolveSibling("etcdctl"),
+        Optional.of(new Peer(name, program.resolveSibling("keelson"))), true);
+  }
+
+  public static Contestant upstream(Path etcd, Path etcdctl, Optional<Path> kubernetes)
+      throws IOException, InterruptedException {
+    var server = kubernetes.isPresent()
+        ? Optional.of(versioned("Kubernetes", kubernetes.get().resolve("kube-apiserver")))
+        : Optional.<Peer>empty();
+    return new Contestant(versioned("etcd", etcd), etcdctl, server, false);
+  }
+
+  private static Peer versioned(String name, Path program) throws IOException, InterruptedException {
+    var unversioned = new Peer(name, program);
+    var version = VERSION.matcher(Programs.run(List.of(program.toString(), "--version")));
+    return version.find() ? new Peer(name + " " + version.group(), program) : unversioned;
+  }
+
+  /** Of the store. */
+  public String name() {
+    return store.name();
+  }
+
+  /** Of the control plane. */
+  public String serverName() {
+    return server.map(Peer::name).orElse("Kubernetes");
+  }
+
+  /** etcd 3.6 has neither the API nor the flag that enables it. */
+  public boolean hasV2() throws IOException, InterruptedException {
+    return isKeelson || Programs.run(List.of(store.program().toString(), "--help")).contains("--enable-v2 ");
+  }
+
+  public ControlPlane startControlPlane(int size, Path under, Time time) throws IOException, InterruptedException {
+    var program = server.orElseThrow().program();
+    return isKeelson
+        ? KubeCluster.start(program, size, under, time)
+        : Kubernetes.start(program, store, size, under, time);
+  }
+}

@@ -1,0 +1,16 @@
+package dev.keelson.bench.report;
+
+import java.util.function.Consumer;
+
+/**
+ * Where a run's output goes.
+ *
+ * @param document gets Markdown
+ * @param progress gets lines for the person who waits
+ */
+public record Report(Consumer<String> document, Consumer<String> progress) {
+  /** Prints a section, in which {@code method} says how the figures were measured. */
+  public void table(String heading, String method, Table table) {
+    document.accept("\n### " + heading + "\n\n" + method.strip() + "\n\n" + table.markdown() + "\n");
+  }
+}
