@@ -36,11 +36,12 @@ run_tests() {
   need_kubectl
   skip_kubectl_dispatcher
   need_seaweedfs
-  [[ ${options[*]} != *-Dtests.excluded=machines* && ${options[*]} != *-Drewrite=true* ]] || need_kube_apiserver
+  [[ ${options[*]} == *-DskipITs* ]] || need_kubernetes
   need_glewlwyd
   # Tests that run side by side would otherwise install these at the same time.
   ((EUID != 0)) || need_packages "${node_packages[@]:?}" "${lab_packages[@]:?}" crun:crun /lib/systemd/systemd:systemd \
     buildah:buildah /usr/lib/nginx/modules/ngx_stream_module.so:libnginx-mod-stream
+  ((EUID != 0)) || [[ ${options[*]} == *-DskipITs* ]] || need_addon_images || say "the tests of these add-ons will fail"
   ((${#names[@]})) || lint || die "a linter found problems: see above"
   need_maven
   started=$(mktemp)
@@ -73,15 +74,15 @@ need_seaweedfs() {
     say "continuing without SeaweedFS"
 }
 
-# The reference of ApiDifferentialIT. Debian has none, so without micromamba only its recorded answers are compared.
-need_kube_apiserver() {
+# Kubernetes' own servers, kubelet, kube-proxy and kubectl. Debian has no servers, so their tests are skipped without micromamba.
+need_kubernetes() {
   local version=1.34.3
   local prefix=${XDG_CACHE_HOME:-$HOME/.cache}/keelson/kubernetes-$version
   export KEELSON_TEST_KUBE_APISERVER=${KEELSON_TEST_KUBE_APISERVER:-$prefix/bin/kube-apiserver}
-  [[ ! -x $KEELSON_TEST_KUBE_APISERVER ]] && command -v micromamba >/dev/null || return 0
-  say "installing kube-apiserver $version in $prefix"
-  micromamba create --yes --quiet --prefix "$prefix" --channel conda-forge "kubernetes-server=$version" ||
-    say "continuing without kube-apiserver"
+  [[ $KEELSON_TEST_KUBE_APISERVER == "$prefix"/* && ! -x $prefix/bin/kubectl ]] && command -v micromamba >/dev/null || return 0
+  say "installing Kubernetes $version in $prefix"
+  micromamba create --yes --quiet --prefix "$prefix" --channel conda-forge kubernetes-{server,node,client}="$version" ||
+    say "continuing without Kubernetes"
 }
 
 # SingleSignOnIT's OIDC provider. It is only unpacked, because installing it enables a service with a known password.

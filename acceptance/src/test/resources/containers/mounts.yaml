@@ -9,7 +9,7 @@
 # $ kubectl describe pod mistyped
 # ~ hostPath type check failed: /dev/null is not a block device
 # $ kubectl describe pod of-a-cloud
-# ~ azureDisk volumes need a cloud provider and are not supported
+# ~ cinder volumes need a cloud provider and are not supported
 # $ kubectl get pod outgrown -o jsonpath='{.status.reason}: {.status.message}'
 # > Evicted: Usage of EmptyDir volume "v" exceeds the limit "1Mi".
 apiVersion: v1
@@ -53,7 +53,7 @@ apiVersion: v1
 kind: Pod
 metadata: {name: of-a-cloud}
 spec:
-  volumes: [{name: v, azureDisk: {diskName: d.vhd, diskURI: "https://storage.invalid/vhds/d.vhd"}}]
+  volumes: [{name: v, cinder: {volumeID: d}}]
   containers: [{name: c, image: "busybox:1", volumeMounts: [{name: v, mountPath: /v}]}]
 ---
 apiVersion: v1

@@ -9,6 +9,7 @@ own=$(dirname "$KUBECONFIG")/$node
 address=$(hostname -i)
 address6=$(ip -6 -o address show dev eth0 scope global | grep -oPm1 'inet6 \K[^/]+' || true)
 PATH=$programs:$PATH
+dns=$(kubectl -n kube-system get service kube-dns -o 'jsonpath={.spec.clusterIP}')
 mkdir -p /var/lib/kubelet/volume-plugins
 cd /var/lib/kubelet
 
@@ -42,6 +43,8 @@ kind: KubeletConfiguration
 authentication: {x509: {clientCAFile: $own/../pki/ca.crt}}
 containerRuntimeEndpoint: unix:///run/keelson/containerd/containerd.sock
 serverTLSBootstrap: true
+clusterDNS: [$dns]
+clusterDomain: cluster.local
 # The rest keeps kubelet away from what the node shares with the machine, and independent of it.
 protectKernelDefaults: true
 volumePluginDir: /var/lib/kubelet/volume-plugins
@@ -56,10 +59,12 @@ YAML
 printf '#!/bin/sh\nexec sleep infinity\n' >"$own/services/agent"
 agent=$(ss -Hltnp 'sport = :10250' | grep -oPm1 'pid=\K\d+')
 runtime=$(ss -Hlxp src /run/keelson/containerd/containerd.sock | grep -oPm1 'pid=\K\d+')
-for pid in "$agent" "$runtime"; do
+resolver=$(ss -Hltnp 'sport = :10253' | grep -oPm1 'pid=\K\d+')
+for pid in "$agent" "$runtime" "$resolver"; do
   kill "$pid" 2>/dev/null || true
-  tail --pid="$pid" -f /dev/null
+  tail --pid="$pid" --sleep-interval=0.1 -f /dev/null
 done
+ip address del "$dns/32" dev lo
 nft list tables | grep keelson | while read -r table; do nft "delete $table"; done
 kubectl delete node "$node"
 

@@ -1,7 +1,7 @@
-# For kubelet and kube-proxy, on one node. The commands run in this order.
+# For kubelet and kube-proxy, on the third node. The commands run in this order.
 # $ kubectl get pods -o jsonpath='{..containerStatuses[0].ready}'
 # > true true
-# $ kubectl get node node1 -o jsonpath={.status.nodeInfo.kubeletVersion}
+# $ kubectl get node node3 -o jsonpath={.status.nodeInfo.kubeletVersion}
 # ~ v1.34.
 # $ kubectl get csr -o jsonpath='{.items[?(@.spec.username=="system:bootstrap:abcdef")].status.conditions[0].type}'
 # > Approved
@@ -11,6 +11,11 @@
 # ~ system:serviceaccount:default:default
 # $ kubectl exec client -- timeout 5 wget -qO- "$(kubectl get service web -o jsonpath={.spec.clusterIP})"
 # ~ nginx
+# Agents answer for the node, over UDP and TCP.
+# $ kubectl exec client -- timeout 5 wget -qO- web
+# ~ nginx
+# $ ./dev node 3 bash -c "exec 3<>/dev/tcp/$(kubectl -n kube-system get service kube-dns -o jsonpath={.spec.clusterIP})/53" && echo connected
+# > connected
 # $ kubectl patch pod client --subresource=resize -p '{"spec":{"containers":[{"name":"c","resources":{"limits":{"memory":"128Mi"}}}]}}'
 # ~ pod/client patched
 # $ kubectl exec client -- sh -c 'cd /sys/fs/cgroup; cat memory.max 2>/dev/null || cat memory/memory.limit_in_bytes'
@@ -20,7 +25,7 @@
 # $ kubectl top pod client
 # ~ client
 # $ kubectl top node
-# ~ node1
+# ~ node3
 # $ kubectl delete pods --all --timeout=2m
 # ~ deleted
 apiVersion: v1
@@ -33,7 +38,7 @@ kind: Pod
 metadata: {name: client}
 spec:
   terminationGracePeriodSeconds: 1
-  dnsPolicy: Default # only agents serve the cluster's DNS
+  nodeSelector: {kubernetes.io/hostname: node3}
   containers:
   - name: c
     image: busybox:1.36
@@ -46,7 +51,7 @@ apiVersion: v1
 kind: Pod
 metadata: {name: web, labels: {app: web}}
 spec:
-  dnsPolicy: Default
+  nodeSelector: {kubernetes.io/hostname: node3}
   containers: [{name: c, image: nginx, readinessProbe: {httpGet: {port: 80}, periodSeconds: 2}}]
 ---
 apiVersion: v1

@@ -66,7 +66,8 @@ final class PeerTarget implements FuzzTarget {
   /** The requests that reach their handlers, with the pipeline that PeerListener builds for a connection. */
   private static List<String> requests(byte[] input, int readBytes) throws Exception {
     var requests = new ArrayList<String>();
-    var listener = new PeerListener(LOOP, 1, 2, PAYLOAD_BYTES_MAX, PeerListener.Admission.ALL, new PeerTraffic());
+    var listener =
+        new PeerListener(LOOP, 1, 2, PAYLOAD_BYTES_MAX, PeerListener.Admission.ALL, new PeerTraffic(() -> 0));
     for (var method : List.of(Method.APPEND, Method.FORWARD, Method.PROBE)) {
       listener.on(method, request -> {
         requests.add(method + " " + HexFormat.of().formatHex(request));

@@ -106,7 +106,8 @@ final class ArchitectureTest {
           "dev.keelson.api.proto.health..", "dev.keelson.gotext..", "dev.keelson.serving.metrics..",
           "dev.keelson.orchestrator.client..", "dev.keelson.orchestrator.value..", "dev.keelson.orchestrator.status..",
           "dev.keelson.orchestrator.selector..", "dev.keelson.orchestrator.object..",
-          "dev.keelson.orchestrator.pod..", "dev.keelson.orchestrator.release.."))));
+          "dev.keelson.orchestrator.pod..", "dev.keelson.orchestrator.release..",
+          "dev.keelson.orchestrator.volume.."))));
 
   /** The TLS package can accept any certificate, so its use is restricted. */
   @ArchTest
@@ -218,6 +219,7 @@ final class ArchitectureTest {
           "dev.keelson.api.etcd..", "dev.keelson.etcdctl.grpc..", "dev.keelson.etcdctl.v3..",
           "dev.keelson.orchestrator.storage.etcd..", "dev.keelson.agent.runtime.cri..", "dev.keelson.agent.runtime",
           "dev.keelson.agent.runtime.config", "dev.keelson.agent.runtime.container", "dev.keelson.agent.runtime.image",
+          "dev.keelson.agent.csi..", "dev.keelson.dist.training",
           "dev.keelson.agent.plugin..", "dev.keelson.agent.device..", "dev.keelson.orchestrator.storage.kms..");
 
   /** The store's errors are gRPC's, wherever the store runs. Probes may ask by gRPC's health protocol. */
@@ -225,6 +227,7 @@ final class ArchitectureTest {
   static final ArchRule only_the_api_of_etcd_and_clients_of_grpc_servers_use_grpc =
       onlyIn("io.grpc..", "dev.keelson.api..", "dev.keelson.serving.grpc..", "dev.keelson.serving.http.server",
           "dev.keelson.orchestrator.storage..", "dev.keelson.agent.runtime.cri..", "dev.keelson.agent.grpc",
+          "dev.keelson.agent.csi..", "dev.keelson.dist.training",
           "dev.keelson.agent.plugin..", "dev.keelson.agent.device..", "dev.keelson.agent.pod.probe.wire..");
 
   /**

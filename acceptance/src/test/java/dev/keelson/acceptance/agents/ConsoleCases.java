@@ -29,10 +29,13 @@ abstract class ConsoleCases {
     assumeTrue(nodes.run("type -P chromium").exit() == 0, "chromium is not installed");
     var report = directory.resolve("report.json");
     // Playwright stops before the command is killed, so that it still writes its report.
+    // It runs in the cluster's hub: Chromium aborts its requests when another test changes the machine's network.
     var ran = nodes.run("""
         export KEELSON=$PWD/dist/target/keelson/bin/keelson KEELSON_JAVA_HOME='%s' KEELSON_RUN=$(realpath $KEELSON_RUN)
         export PLAYWRIGHT_JSON_OUTPUT_FILE='%s'
-        cd console/web && node_modules/.bin/playwright test --forbid-only --global-timeout=840000 --reporter=json %s
+        network=$(<$KEELSON_RUN/network); hub=$(ip -o route show ${network:-10.89}.0.0/24 | cut -d' ' -f3)-hub
+        cd console/web && nsenter --net=/run/netns/$hub \
+          node_modules/.bin/playwright test --forbid-only --global-timeout=840000 --reporter=json %s
         """.formatted(System.getProperty("java.home"), report, SPECS));
     // A run that was interrupted may have left a server down.
     nodes.succeeds("chmod +x $KEELSON_RUN/node*/services/member");

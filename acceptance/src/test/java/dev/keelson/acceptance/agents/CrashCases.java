@@ -3,6 +3,7 @@ package dev.keelson.acceptance.agents;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,9 @@ abstract class CrashCases {
   private static final String AGENT = "./dev node 2 pgrep -of 'Main agent'";
   private static final String CONTAINERD = "./dev node 2 pgrep -ox containerd";
 
+  /** Prints the node of each start of the pod that {@link #startWithCsiVolume} creates. */
+  private static final String CSI_STARTS = "kubectl -n storage exec mover-0 -- cat /data/starts";
+
   private final ThreeNodes nodes;
 
   CrashCases(ThreeNodes nodes) {
@@ -47,7 +51,17 @@ abstract class CrashCases {
   }
 
   @Test
-  void containers_outlive_the_agent_and_its_runtime() {
+  void containers_and_their_volumes_outlive_the_agent_and_its_runtime() throws IOException {
+    try (var _ = new SampleStorage(nodes, List.of("node2"))) {
+      nodes.succeeds("kubectl -n storage create -f " + SampleStorage.MANIFESTS.resolve("cases/block.yaml"));
+      startWithCsiVolume("node2");
+      nodes.until("runs", "kubectl -n storage exec raw -- echo runs");
+      containersOutliveKills();
+      assertEquals("node2\n", nodes.succeeds(CSI_STARTS));
+    }
+  }
+
+  private void containersOutliveKills() {
     nodes.succeeds(RUN_ON_NODE_2.formatted("stays", "3601"));
     var container = "./dev node 2 pgrep -xf 'sleep 3601'";
     var running = nodes.succeeds(container);
@@ -55,6 +69,8 @@ abstract class CrashCases {
     for (var killed : List.of(List.of(AGENT), List.of(CONTAINERD), List.of(AGENT, CONTAINERD))) {
       var pids = Map.of(AGENT, nodes.succeeds(AGENT).strip(), CONTAINERD, nodes.succeeds(CONTAINERD).strip());
       nodes.succeeds("./dev node 2 kill -9 " + killed.stream().map(pids::get).collect(joining(" ")));
+      // The next agent has to release the volume of a pod that it never sees.
+      nodes.succeeds("kubectl -n storage delete pod raw --force --ignore-not-found");
       // Only an agent and a containerd that both work, and have seen what runs, start another pod.
       nodes.succeeds(RUN_ON_NODE_2.formatted("later-" + round++, "3600"));
       pids.forEach((program, pid) -> assertEquals(killed.contains(program),
@@ -66,6 +82,12 @@ abstract class CrashCases {
     assertEquals("", nodes.run(container).out(), "an adopted container ends with its pod");
   }
 
+  private void startWithCsiVolume(String node) {
+    nodes.succeeds("sed s/node2/" + node + "/ " + SampleStorage.MANIFESTS.resolve("cases/moving.yaml")
+        + " | kubectl -n storage create -f -");
+    nodes.until(node, CSI_STARTS);
+  }
+
   @Test
   void a_claim_keeps_its_data_when_its_pod_is_replaced() {
     nodes.succeeds(STATEFUL.formatted("data"));
@@ -75,14 +97,18 @@ abstract class CrashCases {
 
   /** Killing the process that holds a node ends everything in it at once; its disk stays. */
   @Test
-  void a_node_that_lost_its_power_comes_back_with_its_pods_and_nothing_else() {
+  void a_node_that_lost_its_power_comes_back_with_its_pods_and_nothing_else() throws IOException {
     // Those of other tests that are not started again would keep addresses that they no longer have.
     nodes.succeeds("kubectl delete pods --field-selector=spec.restartPolicy=Never --grace-period=1");
     nodes.succeeds("kubectl create deployment back --image=busybox --replicas=6 -- sleep 3600");
     nodes.succeeds(STATEFUL.formatted("kept"));
     nodes.succeeds("kubectl rollout status deployment/back --timeout=300s");
     var node = nodes.succeeds("kubectl get pod kept-0 -o jsonpath={.spec.nodeName}");
-    nodes.succeeds("kill -9 $(cat $KEELSON_RUN/" + node + ".pid) && ./dev up");
+    try (var _ = new SampleStorage(nodes, List.of(node))) {
+      startWithCsiVolume(node);
+      nodes.succeeds("kill -9 $(cat $KEELSON_RUN/" + node + ".pid) && ./dev up");
+      nodes.until(node + "\n" + node, CSI_STARTS);
+    }
     nodes.until("2", "kubectl exec kept-0 -- sh -c 'wc -l < /data/starts'");
     nodes.untilContains("6/6", "kubectl get deployment back");
     // The addresses and directories of pods are on the disk.
@@ -96,7 +122,7 @@ abstract class CrashCases {
 
   /** Slow: a node counts as lost after it has been silent for fifty seconds. */
   @Test
-  void pods_move_off_a_node_that_stays_away() {
+  void pods_and_volumes_move_off_a_node_that_stays_away() throws IOException {
     nodes.succeeds("""
         kubectl apply -f - <<'END' && kubectl rollout status deployment/leaves --timeout=300s
         apiVersion: apps/v1
@@ -113,10 +139,24 @@ abstract class CrashCases {
                 tolerationSeconds: 1}]
               containers: [{name: c, image: busybox, command: [sleep, "3602"]}]
         END""");
-    nodes.succeeds("./dev node 2 pgrep -xf 'sleep 3602' && kill -9 $(cat $KEELSON_RUN/node2.pid)");
     var running = "echo $(for node in %s; do ./dev node $node pgrep -xf 'sleep 3602'; done | wc -l) run";
-    nodes.until("6 run", running.formatted("1 3"));
-    nodes.succeeds("./dev up");
+    try (var _ = new SampleStorage(nodes, List.of("node2", "node3"))) {
+      startWithCsiVolume("node2");
+      nodes.succeeds("./dev node 2 pgrep -xf 'sleep 3602' && kill -9 $(cat $KEELSON_RUN/node2.pid)");
+      nodes.succeeds("kubectl -n storage patch statefulset mover --type=json -p '[{\"op\": \"replace\","
+          + " \"path\": \"/spec/template/spec/nodeSelector/kubernetes.io~1hostname\", \"value\": \"node3\"}]'");
+      try {
+        nodes.until("6 run", running.formatted("1 3"));
+        // The volume stays until an administrator says that the node does not write to it any more.
+        nodes.succeeds("kubectl -n storage delete pod mover-0 --force");
+        nodes.untilContains("Multi-Attach error", "kubectl -n storage get events");
+        assertEquals("node2", nodes.succeeds("kubectl get volumeattachments -o jsonpath={.items[*].spec.nodeName}"));
+        nodes.succeeds("kubectl taint node node2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute");
+        nodes.until("node2\nnode3", CSI_STARTS);
+      } finally {
+        nodes.succeeds("kubectl taint node node2 node.kubernetes.io/out-of-service-; ./dev up");
+      }
+    }
     nodes.until("6 listed", "echo $(kubectl get pods -l app=leaves -o name | wc -l) listed");
     nodes.until("0 run", running.formatted("2"));
   }

@@ -7,6 +7,9 @@ import org.junit.jupiter.api.Test;
 
 /** Host ports, cluster DNS and the rules of services. */
 abstract class NetworkCases {
+  /** Prints the manifest of another pod network. */
+  static final String STAND_IN =
+      "sed s,KUBECTL_PATH,$(type -P kubectl), acceptance/src/test/resources/networks/stand-in.yaml";
   private static final String LOOKUP = "nslookup -type=a kubernetes.default.svc.cluster.local";
   private static final String WEB = "mkdir /www; hostname >/www/index.html; httpd -f -h /www -p ";
 
@@ -65,6 +68,21 @@ abstract class NetworkCases {
       nodes.succeeds("kubectl -n ports exec direct -- " + LOOKUP);
       awaitWarning("ports", "HostPortReserved", "mapped");
     });
+  }
+
+  @Test
+  void another_pod_network_is_ignored_and_reported() {
+    nodes.succeeds(STAND_IN + " | sed 's/^      hostNetwork: true/&\\n      nodeName: node2/' | kubectl apply -f -");
+    try {
+      nodes.untilContains("Ignoring 05-stand-in.conflist", "kubectl get events"
+          + " --field-selector reason=CNIConfigIgnored,involvedObject.name=node2");
+      pod("stand-in", "new", "nodeName: node2, serviceAccountName: network", "sleep 3600", "");
+      nodes.untilContains("Name:", "kubectl -n stand-in exec new -- " + LOOKUP);
+      assertEquals("", nodes.succeeds("./dev node 2 ip -o link | sed -n /stand-in0/p"));
+    } finally {
+      nodes.succeeds(STAND_IN + " | kubectl delete -f - && ./dev node 2 rm -rf /run/stand-in /opt/cni/bin/stand-in"
+          + " /etc/cni/net.d/05-stand-in.conflist");
+    }
   }
 
   @Test

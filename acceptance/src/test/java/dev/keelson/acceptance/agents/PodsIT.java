@@ -85,6 +85,14 @@ final class PodsIT {
 
   @Nested
   @Order(4)
+  final class Storage extends StorageCases {
+    Storage() {
+      super(cluster);
+    }
+  }
+
+  @Nested
+  @Order(4)
   final class Devices extends DeviceCases {
     Devices() {
       super(cluster);
@@ -136,6 +144,48 @@ final class PodsIT {
   final class Examples extends ExampleCases {
     Examples() {
       super(cluster);
+    }
+  }
+
+  @Nested
+  @Order(8)
+  final class Addons {
+    /** Their images would leave the third node's small disk under pressure in later cases. */
+    @BeforeAll
+    static void cordon() {
+      if (OBSTACLE.isEmpty()) {
+        cluster.succeeds("kubectl cordon node3");
+      }
+    }
+
+    /** DaemonSets have run there all the same. */
+    @AfterAll
+    static void uncordon() {
+      if (OBSTACLE.isEmpty()) {
+        cluster.succeeds("kubectl uncordon node3");
+        cluster.removeLargeImagesFromSmallDisk();
+      }
+    }
+
+    @Nested
+    final class Ingress extends IngressCases {
+      Ingress() {
+        super(cluster);
+      }
+    }
+
+    @Nested
+    final class Monitoring extends MonitoringCases {
+      Monitoring() {
+        super(cluster);
+      }
+    }
+
+    @Nested
+    final class Logging extends LoggingCases {
+      Logging() {
+        super(cluster);
+      }
     }
   }
 

@@ -63,6 +63,8 @@ abstract class TeardownCases {
   @Order(1)
   @Test
   void a_pod_that_fills_the_disk_goes_with_its_files() {
+    // Otherwise the agent could free enough space by removing images, and evict nothing.
+    nodes.removeLargeImagesFromSmallDisk();
     nodes.succeeds("""
         kubectl apply -f - <<'END'
         apiVersion: v1

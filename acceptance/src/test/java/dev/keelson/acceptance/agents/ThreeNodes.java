@@ -127,7 +127,8 @@ final class ThreeNodes implements AutoCloseable {
   String succeeds(String command) {
     var ran = run(command);
     if (ran.exit() != 0) {
-      throw new AssertionError(command + " failed with " + ran);
+      throw new AssertionError(
+          command + " failed with " + ran + (ran.err().contains("etcdserver") ? storeWarnings() : ""));
     }
     return ran.out();
   }
@@ -153,6 +154,17 @@ final class ThreeNodes implements AutoCloseable {
       assertTrue(expected.isMetBy(ran.exit(), ran.out(), ran.err()), ran::toString);
       return true;
     });
+  }
+
+  /** Running containers keep their files. */
+  void removeLargeImagesFromSmallDisk() {
+    succeeds("./dev node 3 ctr images ls | awk '$5 == \"MiB\" && $4 > 35 { print $1 }'"
+        + " | xargs -r ./dev node 3 ctr images rm --sync");
+  }
+
+  private String storeWarnings() {
+    return run("grep -E 'fdatasync|timed out|leader|pause' $KEELSON_RUN/*/log/member.log | sort -t, -k2,2 | tail -n 40")
+        .out();
   }
 
   private String evidence() {

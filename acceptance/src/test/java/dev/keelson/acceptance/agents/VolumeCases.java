@@ -46,6 +46,33 @@ abstract class VolumeCases {
     return SideBySide.tests(copies, this::play);
   }
 
+  /** This kernel need not have NFS, so a script takes the place of mount.nfs on one node. */
+  @Test
+  void nfs_volumes_are_shared_and_keep_their_data() throws IOException {
+    var manifest = RESOURCES.resolve("volumes/nfs.yaml");
+    nodes.succeeds("""
+        ./dev node 1 sh -e <<'END'
+        mkdir /var/lib/export; mount -t tmpfs none /usr/local/sbin
+        printf '#!/bin/sh\necho "$1 $5" >>/run/nfs-calls; mount -n --bind /var/lib/export "$2"\n' >/run/mount.nfs
+        chmod +x /run/mount.nfs; cp /run/mount.nfs /usr/local/sbin
+        test ! -e /usr/sbin/mount.nfs || mount --bind /run/mount.nfs /usr/sbin/mount.nfs
+        END""");
+    try {
+      nodes.succeeds("kubectl create -f " + manifest);
+      Expectation.in(manifest).forEach(nodes::await);
+      var uids = nodes.succeeds("kubectl get pods -l test=nfs -o jsonpath='{.items[*].metadata.uid}'");
+      assertEquals("hello\n", nodes.succeeds(
+          "./dev node 1 sh -c 'cat /var/lib/kubelet/pods/*/volumes/kubernetes.io~nfs/nfs/part/word'"));
+      nodes.succeeds("kubectl delete pods -l test=nfs");
+      untilNoDirectoryOf(uids);
+      assertEquals("hello\n127.0.0.1:/srv/export retry=0,ro\n[::1]:/srv/export hard,nfsvers=4.1,retry=0\n",
+          nodes.succeeds("./dev node 1 sh -c 'cat /var/lib/export/part/word; LC_ALL=C sort /run/nfs-calls'"));
+    } finally {
+      nodes.succeeds("kubectl delete --ignore-not-found --wait=false -f " + manifest + "; ./dev node 1 sh -c '"
+          + "umount -q /usr/sbin/mount.nfs; umount /usr/local/sbin; rm -r /var/lib/export /run/*nfs*'");
+    }
+  }
+
   /** Moves the objects and commands of a manifest to a namespace, and its pods to a node. */
   private static String placed(String manifest, String namespace, String node) {
     return manifest.replace("kubectl ", "kubectl -n " + namespace + " ")

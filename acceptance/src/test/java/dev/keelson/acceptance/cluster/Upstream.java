@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The programs of Kubernetes itself, which {@code ./dev test --soak} installs, and their logs. */
+/** The programs of Kubernetes itself, which {@code ./dev test} installs, and their logs. */
 public final class Upstream {
   public static final String MISSING = "the programs of Kubernetes are not installed; that requires micromamba";
 

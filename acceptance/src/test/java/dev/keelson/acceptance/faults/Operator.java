@@ -56,9 +56,9 @@ final class Operator {
         wire -> wire.kv().compact(CompactionRequest.newBuilder().setRevision(revision).build()));
   }
 
-  /** Takes a snapshot and throws it away. */
+  /** Takes a snapshot and throws it away. That takes seconds under load, and each attempt starts from the beginning. */
   void backup(Member from) {
-    soon("a snapshot", from,
+    soon("a snapshot", from, LIMIT,
         wire -> wire.maintenance().snapshot(SnapshotRequest.getDefaultInstance()).forEachRemaining(_ -> { }));
   }
 
@@ -98,8 +98,12 @@ final class Operator {
   }
 
   private void soon(String what, Member at, Consumer<Wire> change) {
+    soon(what, at, CALL_LIMIT, change);
+  }
+
+  private void soon(String what, Member at, Duration callLimit, Consumer<Wire> change) {
     Await.until(what, LIMIT, cluster::logs, () -> {
-      try (var wire = Wire.to(at, CALL_LIMIT)) {
+      try (var wire = Wire.to(at, callLimit)) {
         change.accept(wire);
         return true;
       }

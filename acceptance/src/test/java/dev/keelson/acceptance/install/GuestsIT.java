@@ -5,6 +5,8 @@ import static dev.keelson.acceptance.install.WebApplication.fetchFrom;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.io.IOException;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,10 +20,10 @@ final class GuestsIT {
   private static final String PATIENT = " --timeout=25m";
 
   @Test
-  void the_package_serves_a_page_also_after_a_reboot_and_leaves_nothing() {
+  void the_package_serves_a_page_also_after_a_reboot_and_leaves_nothing() throws IOException {
     Site.assumePossible();
     var manual = Manual.install();
-    try (var site = Site.ofGuests("guests")) {
+    try (var site = Site.ofGuests("guests", NfsServer.PACKAGE)) {
       var guest = install(site, manual, 1);
       guest.succeeds("modprobe br_netfilter"); // reset unloads no module, and this one has kernel settings
       var installed = MachineState.of(guest);
@@ -40,9 +42,14 @@ final class GuestsIT {
         joinSecond(site, manual);
       }
 
+      var nfs = new NfsServer(guest.after(ADMIN));
+      nfs.servePods();
+      nfs.stopAndDeleteOnePod();
+
       manual.play("Reset a machine", guest);
+      nfs.assertDataKept();
       guest.succeeds("ls /var/lib/keelson-backups/*.backup; rm -r /var/lib/keelson-backups"); // they outlive a reset
-      installed.assertUnchanged();
+      installed.assertUnchangedExcept(Pattern.compile(NfsServer.TRACES).asPredicate());
       manual.play("Uninstall", guest);
       assertEquals("", guest.succeeds("find /etc /usr /var -name '*keelson*'"));
     }

@@ -6,6 +6,7 @@ import dev.keelson.acceptance.cluster.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,8 +42,12 @@ record MachineState(Shell machine, Set<String> lines) {
 
   /** Fails with the lines that were added or lost since. */
   void assertUnchanged() {
+    assertUnchangedExcept(_ -> false);
+  }
+
+  void assertUnchangedExcept(Predicate<String> ofOthers) {
     Await.until(machine.name() + " is as it was", SETTLING_MAX, () -> String.join("\n", differences()), () -> {
-      assertEquals(List.of(), differences());
+      assertEquals(List.of(), differences().stream().filter(ofOthers.negate()).toList());
       return true;
     });
   }

@@ -57,6 +57,9 @@ final class ThreeServers {
   }
 
   private void createCluster() {
+    site.machine(1).succeeds("""
+        mkdir -p /var/lib/keelson/manifests
+        echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: early}}' >/var/lib/keelson/manifests/early.yaml""");
     manual.play("Check a machine", site.machine(1));
     manual.learnTokens(manual.play("Start the first server", site.machine(1)));
     inParallel(List.of(2, 3, NODE),
@@ -67,6 +70,7 @@ final class ThreeServers {
     cluster.awaitHealthy(2);
     site.machine(3).untilContains("m4", manual.commands("Check the cluster"));
     cluster.assertEqualKeys();
+    operator().until("configmap/early", "kubectl get configmap early -o name");
   }
 
   private Shell operator() {

@@ -169,6 +169,10 @@ public final class ApiProcess implements AutoCloseable {
     return keys.resolve("ca.crt");
   }
 
+  Path manifests() {
+    return home.resolve("data/manifests");
+  }
+
   Path kubeconfig() {
     return home.resolve("admin.conf");
   }

@@ -17,12 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real kube-controller-manager and kube-scheduler, with kubeadm's flags, in place of Keelson's. */
-@Tag("soak")
 final class UpstreamControlPlaneIT {
   private static final Path WORKLOADS = Path.of("src/test/resources/upstream/workloads.yaml").toAbsolutePath();
   private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -31,6 +29,10 @@ final class UpstreamControlPlaneIT {
   private static final List<String> EXPECTED = List.of(
       // A write from a cache that is behind; the controller retries.
       "the object has been modified; please apply your changes to the latest version",
+      // Likewise, to an object of the workloads that has just been deleted or created.
+      "(resourcequota|deployment|replicaset|statefulset|daemonset|job|controllerrevision|pod|service|endpoint"
+          + "|endpointslice|persistentvolume|persistentvolumeclaim|resourceclaim|servicecidr|namespace)s?[.a-z0-9]*"
+          + " \\\\*\"[^\"]+\" (not found|already exists)",
       // Two controllers delete the same object.
       "garbagecollector.go.*error syncing item.* not found",
       // Controllers replace what is deleted with its namespace, until their own objects are deleted.
