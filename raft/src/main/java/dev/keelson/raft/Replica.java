@@ -29,7 +29,7 @@ public interface Replica extends AutoCloseable {
     return propose(command, timeout, Duration.ZERO);
   }
 
-  /** The same, but after {@code timeout} it keeps waiting for up to {@code grace}, as long as a leader is known. */
+  /** The same, but after {@code timeout} it waits for up to {@code grace}, unless no leader was known for as long. */
   CompletableFuture<Reply> propose(Command command, Duration timeout, Duration grace);
 
   /**
@@ -48,7 +48,7 @@ public interface Replica extends AutoCloseable {
     return readBarrier(timeout, Duration.ZERO);
   }
 
-  /** The same, but after {@code timeout} it keeps waiting for up to {@code grace}, as long as a leader is known. */
+  /** The same, but after {@code timeout} it waits for up to {@code grace}, unless no leader was known for as long. */
   CompletableFuture<Void> readBarrier(Duration timeout, Duration grace);
 
   /**

@@ -5,14 +5,19 @@ import java.time.Duration;
 /**
  * When a request gives up. Times are monotonic nanoseconds.
  *
- * @param graceNanos how much longer than {@code dueNanos} it may wait while this member knows a leader
+ * @param graceNanos how much longer it may wait, unless this member has had no leader for a whole timeout
  */
-public record Deadline(long startedNanos, long dueNanos, long graceNanos) {
+public record Deadline(long startedNanos, long timeoutNanos, long graceNanos) {
   public static Deadline after(long nowNanos, Duration timeout, Duration grace) {
-    return new Deadline(nowNanos, nowNanos + timeout.toNanos(), grace.toNanos());
+    return new Deadline(nowNanos, timeout.toNanos(), grace.toNanos());
   }
 
-  public boolean hasPassed(long nowNanos, MemberRole role) {
-    return nowNanos - dueNanos >= (role instanceof MemberRole.Leaderless ? 0 : graceNanos);
+  /**
+   * A member that has stalled often loses its leader for a moment, just when its requests are overdue.
+   *
+   * @param leaderlessNanos see {@link Leadership#leaderlessNanos}
+   */
+  public boolean hasPassed(long nowNanos, long leaderlessNanos) {
+    return nowNanos - startedNanos >= timeoutNanos + (leaderlessNanos >= timeoutNanos ? 0 : graceNanos);
   }
 }

@@ -29,6 +29,7 @@ public final class Leadership {
   private MemberRole memberRole = new MemberRole.Leaderless(0);
   private long leaderAnnounced;
   private long leaderKnownSinceNanos;
+  private long leaderLostNanos;
 
   /** @param connected whether a member can be reached */
   public Leadership(Loop loop, Time time, Supplier<MemberRole> truth, LongPredicate connected,
@@ -40,6 +41,7 @@ public final class Leadership {
     this.listener = listener;
     this.electionTimeout = electionTimeout;
     this.leaderKnownSinceNanos = time.monotonicNanos();
+    this.leaderLostNanos = leaderKnownSinceNanos;
   }
 
   /**
@@ -53,6 +55,11 @@ public final class Leadership {
   public MemberRole memberRole() {
     loop.assertOwned();
     return memberRole;
+  }
+
+  /** How long this member has been without a leader, over all elections that have failed; 0 if it has one. */
+  public long leaderlessNanos(long nowNanos) {
+    return memberRole() instanceof MemberRole.Leaderless ? nowNanos - leaderLostNanos : 0;
   }
 
   /** How often another leader was seen. Any thread. */
@@ -115,7 +122,9 @@ public final class Leadership {
     LOG.info("raft.node: {} {} at term {}",
         Long.toHexString(selfId), change(leaderAnnounced, leader), memberRole.term());
     leaderAnnounced = leader;
-    if (leader != 0) {
+    if (leader == 0) {
+      leaderLostNanos = time.monotonicNanos();
+    } else {
       leaderKnownSinceNanos = time.monotonicNanos();
       changes.incrementAndGet();
     }

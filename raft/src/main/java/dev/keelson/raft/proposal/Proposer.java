@@ -92,8 +92,8 @@ public final class Proposer {
   public void sweep() {
     loop.assertOwned();
     long now = time.monotonicNanos();
-    MemberRole role = leadership.memberRole();
-    book.all().stream().filter(proposal -> proposal.deadline().hasPassed(now, role)).forEach(this::expire);
+    long leaderless = leadership.leaderlessNanos(now);
+    book.all().stream().filter(proposal -> proposal.deadline().hasPassed(now, leaderless)).forEach(this::expire);
     unsent.removeIf(proposal -> proposal.reply().isDone());
   }
 

@@ -3,6 +3,7 @@ package dev.keelson.raft.read;
 import dev.keelson.raft.LeaderQueries;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.raft.ReplicationException.Kind;
+import dev.keelson.raft.leadership.Deadline;
 import dev.keelson.raft.leadership.Leadership;
 import dev.keelson.raft.leadership.MemberRole;
 import dev.keelson.store.loop.Inbox;
@@ -60,8 +61,7 @@ public final class LeaderQuestions {
       return CompletableFuture.failedFuture(
           new ReplicationException(Kind.TOO_MANY_REQUESTS, "too many pending requests to the leader"));
     }
-    long now = time.monotonicNanos();
-    Question question = new Question(bytes, now, now + timeout.toNanos());
+    Question question = new Question(bytes, Deadline.after(time.monotonicNanos(), timeout, Duration.ZERO));
     inbox.put(question);
     return question.answer;
   }
@@ -84,9 +84,9 @@ public final class LeaderQuestions {
     loop.assertOwned();
     long now = time.monotonicNanos();
     for (Question question : List.copyOf(open)) {
-      if (question.deadlineNanos - now <= 0) {
+      if (question.deadline.hasPassed(now, leadership.leaderlessNanos(now))) {
         boolean leaderless = leadership.memberRole() instanceof MemberRole.Leaderless;
-        fail(question, leaderless ? Kind.NO_LEADER : leadership.timeoutKind(question.startedNanos));
+        fail(question, leaderless ? Kind.NO_LEADER : leadership.timeoutKind(question.deadline.startedNanos()));
       }
     }
   }
@@ -154,16 +154,14 @@ public final class LeaderQuestions {
 
   private static final class Question {
     private final byte[] bytes;
-    private final long startedNanos;
-    private final long deadlineNanos;
+    private final Deadline deadline;
     private final CompletableFuture<byte[]> answer = new CompletableFuture<>();
     private int attempt;
     private boolean asked;
 
-    private Question(byte[] bytes, long startedNanos, long deadlineNanos) {
+    private Question(byte[] bytes, Deadline deadline) {
       this.bytes = bytes;
-      this.startedNanos = startedNanos;
-      this.deadlineNanos = deadlineNanos;
+      this.deadline = deadline;
     }
   }
 }

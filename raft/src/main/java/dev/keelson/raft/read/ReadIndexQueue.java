@@ -101,7 +101,8 @@ public final class ReadIndexQueue {
   public void sweep() {
     loop.assertOwned();
     long now = time.monotonicNanos();
-    Predicate<Read> isDue = read -> read.deadline.hasPassed(now, leadership.memberRole());
+    long leaderless = leadership.leaderlessNanos(now);
+    Predicate<Read> isDue = read -> read.deadline.hasPassed(now, leaderless);
     List<Read> due = new ArrayList<>();
     all().forEach(reads -> reads.stream().filter(isDue).forEach(due::add));
     if (!due.isEmpty()) {

@@ -3,7 +3,7 @@ package dev.keelson.raft.proposal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.keelson.raft.LeadershipListener;
+import dev.keelson.raft.NoListener;
 import dev.keelson.raft.TestLoop;
 import dev.keelson.raft.leadership.Deadline;
 import dev.keelson.raft.leadership.Leadership;
@@ -24,17 +24,10 @@ import org.junit.jupiter.api.Test;
 final class LogWriterTest {
   private static final long TERM = 5;
   private static final Duration LONG = Duration.ofMinutes(1);
-  private static final LeadershipListener NOBODY = new LeadershipListener() {
-    @Override
-    public void elected(long term) {}
-
-    @Override
-    public void leadershipLost() {}
-  };
 
   private final TestLoop still = new TestLoop(new SystemTime());
   private final Leadership leadership = new Leadership(
-      still.loop(), new SystemTime(), () -> new MemberRole.Leading(TERM), _ -> true, NOBODY,
+      still.loop(), new SystemTime(), () -> new MemberRole.Leading(TERM), _ -> true, new NoListener(),
       Duration.ofSeconds(1));
   private final ProposalBook book = new ProposalBook(new SplittableRandom(1), new SystemTime());
   private final Proposer own = new Proposer(still.loop(), new SystemTime(), book, leadership,

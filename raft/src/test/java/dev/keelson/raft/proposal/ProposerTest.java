@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.raft.LeadershipListener;
+import dev.keelson.raft.NoListener;
 import dev.keelson.raft.TestLoop;
 import dev.keelson.raft.leadership.Deadline;
 import dev.keelson.raft.leadership.Leadership;
@@ -24,18 +24,11 @@ import org.junit.jupiter.api.Test;
 /** When a follower may hand a proposal over again, and when it must not. Member 1 follows member 2. */
 final class ProposerTest {
   private static final Duration LONG = Duration.ofMinutes(1);
-  private static final LeadershipListener NOBODY = new LeadershipListener() {
-    @Override
-    public void elected(long term) {}
-
-    @Override
-    public void leadershipLost() {}
-  };
 
   private final TestLoop still = new TestLoop(new SystemTime());
   private final AtomicReference<MemberRole> truth = new AtomicReference<>(new MemberRole.Following(5, 2));
   private final Leadership leadership =
-      new Leadership(still.loop(), new SystemTime(), truth::get, _ -> true, NOBODY, Duration.ofSeconds(1));
+      new Leadership(still.loop(), new SystemTime(), truth::get, _ -> true, new NoListener(), Duration.ofSeconds(1));
   private final ProposalBook book = new ProposalBook(new SplittableRandom(1), new SystemTime());
   private final List<Sent> sent = new CopyOnWriteArrayList<>();
   private final Proposer proposer =
@@ -155,9 +148,9 @@ final class ProposerTest {
   }
 
   @Test
-  void a_proposal_has_its_grace_only_while_there_is_a_leader() throws Exception {
-    CompletableFuture<Reply> plain = proposer.propose(new byte[1], Duration.ZERO, Duration.ZERO);
-    CompletableFuture<Reply> patient = proposer.propose(new byte[1], Duration.ZERO, Duration.ofHours(1));
+  void a_proposal_loses_its_grace_after_a_timeout_without_a_leader() throws Exception {
+    CompletableFuture<Reply> plain = proposer.propose(new byte[1], Duration.ofNanos(1), Duration.ZERO);
+    CompletableFuture<Reply> patient = proposer.propose(new byte[1], Duration.ofNanos(1), Duration.ofHours(1));
     still.run(proposer::sweep);
     assertTrue(plain.isCompletedExceptionally());
     assertFalse(patient.isDone());

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.raft.LeadershipListener;
+import dev.keelson.raft.NoListener;
 import dev.keelson.raft.TestLoop;
 import dev.keelson.raft.leadership.Leadership;
 import dev.keelson.raft.leadership.MemberRole;
@@ -22,18 +22,11 @@ import org.junit.jupiter.api.Test;
 /** Which answers prove leadership, and which do not (Raft §6.4). Members 1 (this one), 2 and 3. */
 final class ConfirmationRoundsTest {
   private static final long TERM = 7;
-  private static final LeadershipListener NOBODY = new LeadershipListener() {
-    @Override
-    public void elected(long term) {}
-
-    @Override
-    public void leadershipLost() {}
-  };
 
   private final TestLoop still = new TestLoop(() -> 0); // so nothing is repeated
   private final AtomicReference<MemberRole> truth = new AtomicReference<>(new MemberRole.Leading(TERM));
   private final Leadership leadership =
-      new Leadership(still.loop(), new SystemTime(), truth::get, _ -> true, NOBODY, Duration.ofSeconds(1));
+      new Leadership(still.loop(), new SystemTime(), truth::get, _ -> true, new NoListener(), Duration.ofSeconds(1));
   private final FakeHeartbeats heartbeats = new FakeHeartbeats();
   private final ConfirmationRounds confirmationRounds = new ConfirmationRounds(still.loop(), leadership, heartbeats);
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.raft.LeadershipListener;
+import dev.keelson.raft.NoListener;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.raft.ReplicationException.Kind;
 import dev.keelson.raft.TestLoop;
@@ -24,19 +24,12 @@ final class ReadIndexQueueTest {
   private static final long COMMITTED = 100;
   private static final Duration TIMEOUT = Duration.ofSeconds(7);
   private static final Duration GRACE = Duration.ofSeconds(25);
-  private static final LeadershipListener NOBODY = new LeadershipListener() {
-    @Override
-    public void elected(long term) {}
-
-    @Override
-    public void leadershipLost() {}
-  };
 
   private final AtomicLong now = new AtomicLong();
   private final TestLoop still = new TestLoop(now::get);
   private final AtomicReference<MemberRole> role = new AtomicReference<>(new MemberRole.Following(5, 2));
   private final Leadership leadership =
-      new Leadership(still.loop(), now::get, role::get, _ -> true, NOBODY, Duration.ofSeconds(1));
+      new Leadership(still.loop(), now::get, role::get, _ -> true, new NoListener(), Duration.ofSeconds(1));
   private final AppliedIndex applied = new AppliedIndex();
   private final ReadIndexQueue reads = new ReadIndexQueue(still.loop(), now::get, leadership,
       () -> new CompletableFuture<>(), _ -> CompletableFuture.completedFuture(COMMITTED), applied);
@@ -75,12 +68,29 @@ final class ReadIndexQueueTest {
   @Test
   void a_member_without_a_leader_gives_no_grace() throws Exception {
     var patient = read(GRACE);
-    role.set(new MemberRole.Leaderless(5));
-    still.run(() -> leadership.review(1));
+    become(new MemberRole.Leaderless(5));
     pass(TIMEOUT.minusMillis(1));
     assertFalse(patient.isDone());
+    become(new MemberRole.Leaderless(6));
     pass(Duration.ofMillis(1));
     assertEquals(Kind.NO_LEADER, failure(patient));
+  }
+
+  @Test
+  void an_overdue_read_outlasts_a_short_loss_of_the_leader() throws Exception {
+    var patient = read(GRACE);
+    pass(Duration.ofSeconds(14));
+    become(new MemberRole.Leaderless(5));
+    pass(Duration.ofSeconds(5));
+    become(new MemberRole.Following(5, 2));
+    applied.advance(COMMITTED);
+    still.run(reads::advanced);
+    assertEquals(CompletableFuture.State.SUCCESS, patient.state());
+  }
+
+  private void become(MemberRole next) throws InterruptedException {
+    role.set(next);
+    still.run(() -> leadership.review(1));
   }
 
   private CompletableFuture<Void> read(Duration grace) throws InterruptedException {
