@@ -17,6 +17,9 @@ final class Services {
   /**
    * The members share one machine's memory, so each has a smaller young generation than on a machine of its own, and
    * C1 only. {@code KEELSON_JAVA_OPTS=-XX:TieredStopAtLevel=4} gives them C2 as well.
+   *
+   * <p>An installed server has a cgroup of its own. Here it shares one with the agent and the container runtime, whose
+   * many threads would stretch a garbage collection to seconds while pods start. So it gets a higher priority.
    */
   static String member(Layout layout, Host host, int index) {
     var address = layout.four().node(index);
@@ -24,7 +27,7 @@ final class Services {
     return """
         #!/bin/sh
         export KEELSON_JAVA_OPTS="-Xms112m -XX:NewSize=48m -XX:TieredStopAtLevel=1 ${KEELSON_JAVA_OPTS:-}"
-        exec %1$s server --name %2$s --data-dir %3$s \\
+        exec nice -n -10 %1$s server --name %2$s --data-dir %3$s \\
           --listen-client-urls http://127.0.0.1:2379,http://%4$s:2379 --insecure-client-urls \\
           --advertise-client-urls http://%4$s:2379 \\
           --listen-peer-urls https://%4$s:2380 --initial-advertise-peer-urls https://%4$s:2380 \\

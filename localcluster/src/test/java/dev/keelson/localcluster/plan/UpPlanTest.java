@@ -102,6 +102,13 @@ final class UpPlanTest {
   }
 
   @Test
+  void a_server_gets_the_cpu_before_its_agent() {
+    var steps = USUAL.start(NOTHING, SECRETS);
+    assertTrue(written("services/member", steps).text().contains("\nexec nice -n -10 "));
+    assertFalse(written("services/agent", steps).text().contains("nice"));
+  }
+
+  @Test
   void members_without_nodes_need_nothing_that_only_root_may_do() {
     var steps = plan(Map.of(Setting.CONTAINERS, "false")).start(NOTHING, SECRETS);
     assertEquals(Running.MEMBERS, started(steps));
