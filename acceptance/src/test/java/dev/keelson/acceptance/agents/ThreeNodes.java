@@ -169,7 +169,7 @@ final class ThreeNodes implements AutoCloseable {
 
   private String evidence() {
     return run("kubectl get pods -A -o wide; kubectl get events | tail -n 30; tail -n 5 $KEELSON_RUN/*/log/agent.log")
-        .out();
+        .out() + storeWarnings();
   }
 
   /** Ends everything, whatever became of it. The disk goes even if somebody still looks at it. */
