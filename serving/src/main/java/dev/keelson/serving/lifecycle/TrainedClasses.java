@@ -1,10 +1,14 @@
 package dev.keelson.serving.lifecycle;
 
+import com.sun.management.ThreadMXBean;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,6 +18,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class TrainedClasses {
   private static final Logger LOG = LoggerFactory.getLogger(TrainedClasses.class);
+  private static final Duration PERIOD = Duration.ofSeconds(1);
+
+  /** What some dozen requests allocate. */
+  private static final long IDLE_BYTES = 1 << 20;
 
   private TrainedClasses() {}
 
@@ -21,8 +29,29 @@ public final class TrainedClasses {
   public static void initializeInBackground() {
     String list = System.getProperty("keelson.aot.classes");
     if (list != null) {
-      Thread.ofPlatform().daemon().name("initialize").start(() -> initialize(Path.of(list)));
+      Thread.ofPlatform().daemon().name("initialize").start(() -> initializeWhenIdle(Path.of(list)));
     }
+  }
+
+  /** A server that restarts under load needs its cores for that load, which gets its own code compiled anyway. */
+  private static void initializeWhenIdle(Path list) {
+    try {
+      awaitIdle(((ThreadMXBean) ManagementFactory.getThreadMXBean())::getTotalThreadAllocatedBytes, PERIOD);
+      initialize(list);
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns after the first period in which the process has allocated little. */
+  static void awaitIdle(LongSupplier allocatedBytes, Duration period) throws InterruptedException {
+    long before;
+    long after = allocatedBytes.getAsLong();
+    do {
+      before = after;
+      Thread.sleep(period);
+      after = allocatedBytes.getAsLong();
+    } while (after - before > IDLE_BYTES);
   }
 
   /**

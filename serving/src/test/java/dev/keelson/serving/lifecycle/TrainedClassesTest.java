@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +39,13 @@ final class TrainedClassesTest {
     var list = Files.writeString(home.resolve("list"), String.join("\r\n", lines), StandardCharsets.ISO_8859_1);
     assertEquals(2, TrainedClasses.initialize(list));
     assertEquals(List.of("second", "first"), INITIALIZED);
+  }
+
+  @Test
+  void wait_for_the_first_idle_period() throws InterruptedException {
+    var samples = LongStream.of(50_000_000, 70_000_000, 72_000_000, 72_100_000, 90_000_000).iterator();
+    TrainedClasses.awaitIdle(samples::nextLong, Duration.ZERO);
+    assertEquals(90_000_000, samples.nextLong());
   }
 
   @Test
