@@ -39,7 +39,7 @@ final class Options {
         idle         Memory, CPU and disk writes of idle members.
         pods         One control plane: rollouts on hollow nodes, and memory, CPU and disk writes at rest.
         failover     Time without writes after the leader is killed or frozen.
-        takeover     Time without controllers and scheduler after one of three servers is frozen.
+        takeover     Time without controllers and scheduler after one of three servers is killed or frozen.
         etcdctl      Time until the first output of a command.
         single       One member: its first start, and a million keys.
         apiserver    Creates through kube-apiserver on each store.

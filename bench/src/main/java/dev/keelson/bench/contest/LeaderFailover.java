@@ -11,13 +11,13 @@ import dev.keelson.bench.report.Goal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** How long the two other members take no writes after the leader has failed. */
 public record LeaderFailover(Contest contest) {
-  private static final String KILLED = "writes after `kill -9` of the leader, s";
-  private static final String FROZEN = "writes after SIGSTOP of the leader, s";
+  private static final Goal GOAL = Goal.atMost(1.5);
   private static final String WORST = ", worst";
 
   /** Lets a restarted member catch up and connect to the others. */
@@ -25,10 +25,12 @@ public record LeaderFailover(Contest contest) {
 
   public void run() throws IOException, InterruptedException {
     var figures = contest.ofStores();
+    var goals = new HashMap<String, Goal>();
     for (var side : contest.sides()) {
       try (var cluster = contest.start(side, Contest.MEMBERS, false)) {
         for (var fault : Fault.values()) {
-          var title = fault == Fault.KILL ? KILLED : FROZEN;
+          var title = "writes after %s of the leader, s".formatted(fault.title());
+          goals.putAll(Map.of(title, GOAL, title + WORST, GOAL));
           double worst = 0;
           for (int i = 0; i < contest.plan().repeats(); i++) {
             double seconds = failOver(cluster, fault);
@@ -39,11 +41,9 @@ public record LeaderFailover(Contest contest) {
         }
       }
     }
-    var goal = Goal.atMost(1.5);
     contest.print("Failover of writes", """
         Three members. The two others get a new put every 20 ms, and the first success ends the time. Median and worst
-        of %d faults.""".formatted(contest.plan().repeats()),
-        figures, Map.of(KILLED, goal, FROZEN, goal, KILLED + WORST, goal, FROZEN + WORST, goal));
+        of %d faults.""".formatted(contest.plan().repeats()), figures, goals);
   }
 
   private double failOver(Cluster cluster, Fault fault) throws IOException, InterruptedException {

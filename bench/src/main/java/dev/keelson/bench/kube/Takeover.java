@@ -2,6 +2,7 @@ package dev.keelson.bench.kube;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.bench.contest.Contest;
+import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.ControlPlane;
 import dev.keelson.bench.peer.Fault;
 import dev.keelson.bench.report.Goal;
@@ -18,18 +19,19 @@ import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * How long controllers and scheduler do nothing after their machine has died. Each of three servers is frozen in turn,
+ * How long controllers and scheduler do nothing after their server has failed. Each of three servers fails in turn,
  * which hits every leader at least once, however the leaders are elected.
  */
 public record Takeover(Contest contest) {
   private static final int SERVERS = 3;
-  private static final String CONTROLLERS = "controllers act again, s";
-  private static final String SCHEDULER = "scheduler acts again, s";
+  private static final Goal GOAL = Goal.atMost(3);
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
   private static final Duration WAIT_MAX = Duration.ofMinutes(2);
 
@@ -41,29 +43,39 @@ public record Takeover(Contest contest) {
 
   public void run() throws IOException, InterruptedException {
     var figures = contest.ofControlPlanes();
+    var goals = new HashMap<String, Goal>();
     for (var side : contest.sides().stream().filter(each -> each.server().isPresent()).toList()) {
-      contest.progress("starting three servers of " + side.serverName());
-      try (var plane = side.startControlPlane(SERVERS, contest.plan().under(), contest.time())) {
-        var all = new ArrayList<Delays>();
-        for (int server = 0; server < SERVERS; server++) {
-          all.add(freeze(plane, server));
-          contest.progress("%-18s server %d frozen: controllers %.2f s, scheduler %.2f s"
-              .formatted(side.serverName(), server + 1, all.getLast().controllers(), all.getLast().scheduler()));
-          if (server < SERVERS - 1) {
-            plane.restart(server);
-          }
-        }
-        figures.add(side.serverName(), CONTROLLERS, all.stream().mapToDouble(Delays::controllers).max().orElseThrow());
-        figures.add(side.serverName(), SCHEDULER, all.stream().mapToDouble(Delays::scheduler).max().orElseThrow());
+      for (var fault : Fault.values()) {
+        var all = failEach(side, fault);
+        var controllers = "controllers after %s, s".formatted(fault.title());
+        var scheduler = "scheduler after %s, s".formatted(fault.title());
+        figures.add(side.serverName(), controllers, all.stream().mapToDouble(Delays::controllers).max().orElseThrow());
+        figures.add(side.serverName(), scheduler, all.stream().mapToDouble(Delays::scheduler).max().orElseThrow());
+        goals.putAll(Map.of(controllers, GOAL, scheduler, GOAL));
       }
     }
     contest.print("Failover of controllers and scheduler", """
-        All processes of one of three servers get SIGSTOP. The time ends when a new ReplicaSet has its pod, or a new pod
-        its node. The worst of three faults, one for each server.""",
-        figures, Map.of(CONTROLLERS, Goal.atMost(3), SCHEDULER, Goal.atMost(3)));
+        All processes of one of three servers get the signal. The time ends when a new ReplicaSet has its pod, or a new
+        pod its node. The worst of three faults, one for each server.""", figures, goals);
   }
 
-  private Delays freeze(ControlPlane plane, int server) throws IOException, InterruptedException {
+  private List<Delays> failEach(Contestant side, Fault fault) throws IOException, InterruptedException {
+    contest.progress("starting three servers of " + side.serverName());
+    var all = new ArrayList<Delays>();
+    try (var plane = side.startControlPlane(SERVERS, contest.plan().under(), contest.time())) {
+      for (int server = 0; server < SERVERS; server++) {
+        all.add(fail(plane, server, fault));
+        contest.progress("%-18s %s of server %d: controllers %.2f s, scheduler %.2f s".formatted(
+            side.serverName(), fault.title(), server + 1, all.getLast().controllers(), all.getLast().scheduler()));
+        if (server < SERVERS - 1) {
+          plane.restart(server);
+        }
+      }
+    }
+    return all;
+  }
+
+  private Delays fail(ControlPlane plane, int server, Fault fault) throws IOException, InterruptedException {
     try (var transport = new HttpsTransport(Kubeconfig.read(plane.kubeconfig((server + 1) % SERVERS)), "bench");
         var pods = Informer.start(
             new RestClient(transport), ResourceTypes.PODS, Selection.of("default"), new SplittableRandom())) {
@@ -72,7 +84,7 @@ public record Takeover(Contest contest) {
       repeatUntil(node, () -> attempt(client, ResourceTypes.NODES, Manifests.node(), node));
       probe(client, pods, "before-" + server);
       contest.time().pause(SETTLING);
-      Fault.FREEZE.inflict(plane.pids(server));
+      fault.inflict(plane.pids(server));
       return probe(client, pods, "after-" + server);
     }
   }

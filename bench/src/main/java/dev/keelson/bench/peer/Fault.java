@@ -7,15 +7,22 @@ import java.util.stream.Stream;
 /** A way in which processes fail. */
 public enum Fault {
   /** A crash: the kernel closes the sockets, which others notice at once. */
-  KILL("-KILL"),
+  KILL("-KILL", "`kill -9`"),
 
-  /** Like a dead machine: connections stay open, and nothing responds. */
-  FREEZE("-STOP");
+  /** A hung process: nothing responds, but its kernel still accepts connections. */
+  FREEZE("-STOP", "SIGSTOP");
 
   private final String signal;
+  private final String title;
 
-  Fault(String signal) {
+  Fault(String signal, String title) {
     this.signal = signal;
+    this.title = title;
+  }
+
+  /** As tables name it. */
+  public String title() {
+    return title;
   }
 
   public void inflict(List<Long> pids) throws IOException, InterruptedException {
