@@ -30,8 +30,9 @@ final class Hasher {
 
   static int hash(Image image, long revision) {
     var hasher = new Hasher(revision, image.state().compactedTo());
-    try (Rows history = image.reading().rows(RowKey.historyStart(Bytes.EMPTY), RowKey.historyEnd(KeyRange.ALL));
-        Rows current = image.reading().rows(RowKey.current(Bytes.EMPTY), RowKey.currentEnd(KeyRange.ALL))) {
+    var reading = image.reading().uncached();
+    try (Rows history = reading.rows(RowKey.historyStart(Bytes.EMPTY), RowKey.historyEnd(KeyRange.ALL));
+        Rows current = reading.rows(RowKey.current(Bytes.EMPTY), RowKey.currentEnd(KeyRange.ALL))) {
       while (current.valid()) {
         Bytes key = Bytes.wrap(current.key(1));
         hasher.superseded(history, RowKey.historyEnd(key));

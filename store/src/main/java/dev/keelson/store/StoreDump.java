@@ -28,7 +28,7 @@ public final class StoreDump {
   /** Leaves {@code target} open; it should be buffered. */
   public static void write(View view, OutputStream target) throws IOException {
     var out = new DataOutputStream(target);
-    try (Rows rows = view.image().reading().rows(new byte[0], END_OF_ROWS)) {
+    try (Rows rows = view.image().reading().uncached().rows(new byte[0], END_OF_ROWS)) {
       for (; rows.valid(); rows.next()) {
         writeField(out, rows.key(0));
         writeField(out, rows.value());

@@ -60,6 +60,11 @@ public final class View implements AutoCloseable {
     return RangeReader.answer(image(), query, heldBytesMax);
   }
 
+  /** As {@link #range}, for a backup: any result with keys is a cursor, and the block cache stays as it is. */
+  public RangeAnswer export(KeyRange range) {
+    return RangeReader.answer(image().uncached(), RangeQuery.all(range), 0);
+  }
+
   /**
    * The first rows of a range in key order, held in memory: up to the query's limit and {@code bytesMax}, but at least
    * one. Unlike {@link #range}, it counts only these rows, so its cost does not grow with the rest of the range.

@@ -36,7 +36,8 @@ final class Draft {
     this.reading = reading;
     this.batch = batch;
     this.filter = filter;
-    this.base = new RecentKeys(recent, filter, new NewestKeys(reading, before.keyCount()));
+    // Most ranges that a write scans are those that it deletes.
+    this.base = new RecentKeys(recent, filter, new NewestKeys(reading.uncached(), before.keyCount()));
     this.smallRows = new SmallRows(reading, batch);
     this.revision = before.revision();
     this.compactedTo = before.compactedTo();

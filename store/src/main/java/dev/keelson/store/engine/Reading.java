@@ -21,16 +21,28 @@ public final class Reading implements AutoCloseable {
   private final ReadOptions options;
   private final @Nullable Snapshot snapshot;
   private @Nullable Snapshot pin; // the applying thread's, for its own reading
-  private final ReferenceCount references = new ReferenceCount();
+  private final ReferenceCount references;
+  private final boolean fillsCache;
 
   private Reading(Engine engine, RocksDB db, @Nullable Snapshot snapshot) {
     this.engine = engine;
     this.db = db;
     this.snapshot = snapshot;
     this.options = new ReadOptions();
+    this.references = new ReferenceCount();
+    this.fillsCache = true;
     if (snapshot != null) {
       options.setSnapshot(snapshot);
     }
+  }
+
+  private Reading(Reading cached) {
+    this.engine = cached.engine;
+    this.db = cached.db;
+    this.snapshot = cached.snapshot;
+    this.options = cached.options;
+    this.references = cached.references;
+    this.fillsCache = false;
   }
 
   static Reading newest(Engine engine, RocksDB db) {
@@ -39,6 +51,14 @@ public final class Reading implements AutoCloseable {
 
   static Reading pinned(Engine engine, RocksDB db) {
     return new Reading(engine, db, db.getSnapshot());
+  }
+
+  /**
+   * This reading with the same holders, whose cursors add nothing to the block cache. For rows that are read only once:
+   * they would take all its memory, and push out the blocks that clients need.
+   */
+  public Reading uncached() {
+    return new Reading(this);
   }
 
   /** Shows what there is now until {@link #unpin}, whatever is written. For a reading of whatever is newest. */
@@ -87,7 +107,7 @@ public final class Reading implements AutoCloseable {
   /** A cursor over the rows from {@code from} (included) to {@code to} (excluded), standing at the first. */
   public Rows rows(byte[] from, byte[] to) {
     var end = new Slice(to);
-    var bounded = new ReadOptions(options).setIterateUpperBound(end);
+    var bounded = new ReadOptions(options).setIterateUpperBound(end).setFillCache(fillsCache);
     var rows = new Rows(engine, db.newIterator(bounded), bounded, end);
     rows.seek(from);
     return rows;

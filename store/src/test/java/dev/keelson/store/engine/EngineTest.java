@@ -38,6 +38,20 @@ class EngineTest {
   }
 
   @Test
+  void an_uncached_cursor_leaves_its_blocks_on_disk() throws IOException, NotInMemory {
+    Engine engine = open();
+    write(engine, "a", "b");
+    engine.flush();
+    try (Reading reading = engine.snapshot()) {
+      assertEquals(List.of("a", "b"), keys(reading.uncached(), "a", "z"));
+      assertThrows(NotInMemory.class, () -> reading.getHeld(bytes("a")));
+      assertEquals(List.of("a", "b"), keys(reading, "a", "z"));
+      assertArrayEquals(bytes("a"), reading.getHeld(bytes("a")));
+    }
+    engine.release();
+  }
+
+  @Test
   void a_cursor_stays_within_its_bounds() throws IOException {
     Engine engine = open();
     write(engine, "a", "b", "c", "d");

@@ -77,7 +77,7 @@ final class Backup {
     var disk = new DiskReserve(directory, DiskReserve.FREE_BYTES_MIN);
     try (var sorted = new RevisionSorter(directory)) {
       long newest = 0;
-      if (view.range(RangeQuery.all(KeyRange.ALL), 0) instanceof RangeAnswer.Streamed(var cursor)) {
+      if (view.export(KeyRange.ALL) instanceof RangeAnswer.Streamed(var cursor)) {
         try (cursor) {
           for (Optional<KeyValue> next = cursor.next(); next.isPresent(); next = cursor.next()) {
             disk.take(next.get().wireSize());

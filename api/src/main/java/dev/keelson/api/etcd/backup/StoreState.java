@@ -71,9 +71,7 @@ public final class StoreState implements Closeable {
 
   /** Visits the keys from {@code from} up to but excluding {@code to}, with their values as they are stored. */
   public void forEach(String from, String to, BiConsumer<String, byte[]> visitor) {
-    // Holding no bytes makes any range with keys a cursor.
-    if (view.range(RangeQuery.all(KeyRange.of(Bytes.utf8(from), Bytes.utf8(to))), 0)
-        instanceof RangeAnswer.Streamed(var cursor)) {
+    if (view.export(KeyRange.of(Bytes.utf8(from), Bytes.utf8(to))) instanceof RangeAnswer.Streamed(var cursor)) {
       try (cursor) {
         for (var row = cursor.next(); row.isPresent(); row = cursor.next()) {
           visitor.accept(new String(row.get().key().array(), StandardCharsets.UTF_8), row.get().value().array());
