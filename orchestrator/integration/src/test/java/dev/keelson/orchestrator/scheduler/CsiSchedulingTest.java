@@ -36,9 +36,7 @@ final class CsiSchedulingTest {
     List.of("a", "b").forEach(node -> cluster.node(node, "cpu: 2, memory: 4Gi, pods: 10"));
     client.create(ResourceTypes.STORAGE_CLASSES, "", Yaml.object(
         "{metadata: {name: disks}, provisioner: example.com, volumeBindingMode: WaitForFirstConsumer}"));
-    client.create(PERSISTENT_VOLUME_CLAIMS, "default", Yaml.object("""
-        metadata: {name: c}
-        spec: {storageClassName: disks, accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}"""));
+    claim("c");
     cluster.pod("p", "cpu: 1", "volumes: [{name: v, persistentVolumeClaim: {claimName: c}}]");
   }
 
@@ -96,6 +94,32 @@ final class CsiSchedulingTest {
   }
 
   @Test
+  void a_claim_counts_towards_the_limit_of_its_node_at_every_step_of_its_binding() throws InterruptedException {
+    client.delete(ResourceTypes.NODES, ObjectKey.of("b"), Deletion.usual());
+    client.create(ResourceTypes.CSI_NODES, "", Yaml.object(
+        "{metadata: {name: a}, spec: {drivers: [{name: example.com, nodeID: n, allocatable: {count: 1}}]}}"));
+    cluster.startScheduler(1);
+    cluster.await("a is selected", () -> selected().equals("a"));
+    assertNodeIsFull("unbound");
+
+    client.patch(PERSISTENT_VOLUME_CLAIMS, CLAIM, Patch.merge(Yaml.node("{spec: {volumeName: v}}")));
+    assertNodeIsFull("volume-unknown");
+
+    volume("kubernetes.io/hostname", "a");
+    assertNodeIsFull("phase-pending");
+  }
+
+  /** The scheduler sees the new claim only after all earlier changes of claims. */
+  private void assertNodeIsFull(String name) throws InterruptedException {
+    var claim = new ObjectKey("default", name);
+    claim(name);
+    cluster.pod(name, "cpu: 1", "volumes: [{name: v, persistentVolumeClaim: {claimName: " + name + "}}]");
+    cluster.await("a decision", () -> cluster.condition(name).contains("exceed max volume count")
+        || !new ClaimView(client.get(PERSISTENT_VOLUME_CLAIMS, claim)).selectedNode().isEmpty());
+    assertEquals("", new ClaimView(client.get(PERSISTENT_VOLUME_CLAIMS, claim)).selectedNode(), name);
+  }
+
+  @Test
   void a_new_volume_is_compared_with_the_current_labels_of_the_node() throws InterruptedException {
     var failures = new CopyOnWriteArrayList<String>();
     cluster.startScheduler(1, (_, _, _, message) -> failures.add(message));
@@ -109,6 +133,13 @@ final class CsiSchedulingTest {
     volume("example.com/rack", "r");
     cluster.await("placed", () -> cluster.nodeOf("p").equals(selected()));
     assertEquals(List.of(), failures.stream().filter(message -> message.startsWith(FAILED)).toList());
+  }
+
+  private void claim(String name) {
+    client.create(PERSISTENT_VOLUME_CLAIMS, "default", Yaml.object("""
+        metadata: {name: %s}
+        spec: {storageClassName: disks, accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}
+        """.formatted(name)));
   }
 
   private void volume(String label, String value) {

@@ -106,6 +106,11 @@ final class InformedCluster implements ClusterObjects {
   }
 
   @Override
+  public Optional<Attachment> attachment(String namespace, String claim) {
+    return volumes.attachment(new ObjectKey(namespace, claim));
+  }
+
+  @Override
   public Map<String, Integer> attachmentsMax(String node) {
     return volumes.attachmentsMax(node);
   }

@@ -99,6 +99,16 @@ final class InformedVolumes {
         .map(JsonNode::asText).anyMatch("ReadWriteOncePod"::equals);
   }
 
+  /** Binding takes several writes, and the volume's informer may lag. The claim counts all that time. */
+  Optional<Attachment> attachment(ObjectKey key) {
+    return claims.get(key).map(ClaimView::new).flatMap(claim -> {
+      var volume = volumeObject(claim.volume());
+      return volume.isPresent() ? CsiVolume.ofValid(volume.get()).map(Attachment::of)
+          : classes.get(ObjectKey.of(claim.storageClass()))
+              .map(storageClass -> new Attachment(VolumeReader.provisioner(storageClass), key.toString()));
+    });
+  }
+
   Map<String, Integer> attachmentsMax(String node) {
     var most = new HashMap<String, Integer>();
     csiNodes.get(ObjectKey.of(node)).ifPresent(object -> object.path("spec").path("drivers").forEach(driver -> {

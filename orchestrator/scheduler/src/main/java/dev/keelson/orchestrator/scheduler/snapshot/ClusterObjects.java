@@ -22,6 +22,9 @@ public interface ClusterObjects {
   /** Whether only one pod may use the claim at a time (ReadWriteOncePod). */
   boolean isExclusive(String namespace, String claim);
 
+  /** What a claim takes of a node's limit, in any phase: its CSI volume, or a stand-in for the one that it will get. */
+  Optional<VolumeFacts.Attachment> attachment(String namespace, String claim);
+
   /** How many volumes a node takes, by driver; a driver that is missing has no limit. */
   Map<String, Integer> attachmentsMax(String node);
 

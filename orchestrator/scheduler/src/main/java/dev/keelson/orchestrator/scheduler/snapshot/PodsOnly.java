@@ -34,6 +34,11 @@ public class PodsOnly implements ClusterObjects {
   }
 
   @Override
+  public Optional<VolumeFacts.Attachment> attachment(String namespace, String claim) {
+    return Optional.empty();
+  }
+
+  @Override
   public Map<String, Integer> attachmentsMax(String node) {
     return Map.of();
   }

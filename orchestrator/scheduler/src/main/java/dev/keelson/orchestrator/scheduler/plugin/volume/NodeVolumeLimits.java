@@ -5,7 +5,6 @@ import dev.keelson.orchestrator.scheduler.plugin.Filter;
 import dev.keelson.orchestrator.scheduler.plugin.FilterFailure;
 import dev.keelson.orchestrator.scheduler.plugin.Preparation;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects;
-import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects.Claim;
 import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
@@ -44,14 +43,8 @@ public final class NodeVolumeLimits implements Filter {
   }
 
   private static Stream<Attachment> attachments(PodInfo pod, ClusterObjects cluster) {
-    return Stream.concat(pod.demand().attachments().stream(), pod.demand().claims().stream().flatMap(claim ->
-        switch (cluster.claim(pod.id().namespace(), claim.name())) {
-          case Claim.Bound(var volume) -> volume.attachment().stream();
-          // Which one it will be does not matter, if only it is counted once.
-          case Claim.Waiting waiting ->
-              Stream.of(new Attachment(waiting.driver(), pod.id().namespace() + "/" + claim.name()));
-          case Claim.Missing _, Claim.Deleting _, Claim.Lost _, Claim.Unbound _ -> Stream.empty();
-        }));
+    return Stream.concat(pod.demand().attachments().stream(), pod.demand().claims().stream()
+        .flatMap(claim -> cluster.attachment(pod.id().namespace(), claim.name()).stream()));
   }
 
   /** During preemption, {@code node} lacks the victims. Their volumes will be detached, so they do not count. */

@@ -75,6 +75,11 @@ final class VolumePluginsTest {
     }
 
     @Override
+    public Optional<Attachment> attachment(String namespace, String claim) {
+      return claims.get(claim) instanceof Claim.Bound(var volume) ? volume.attachment() : Optional.empty();
+    }
+
+    @Override
     public Map<String, Integer> attachmentsMax(String node) {
       return attachmentsMax;
     }
