@@ -108,6 +108,7 @@ final class RatisNode implements AutoCloseable {
       throw taken;
     }
     try {
+      RatisInternals.ignorePauses(server);
       server.start();
       RatisInternals internals = new RatisInternals(division, machine::apply);
       machine.start(internals);

@@ -57,8 +57,6 @@ final class RatisProperties {
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(Math.max(2, electionMillis / 5)));
     // Ratis' ten seconds would keep a healed leader out of elections for as long.
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(electionMillis));
-    // A process that was stopped for minutes must go on, not close itself for good.
-    RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(365, TimeUnit.DAYS));
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
   }
 

@@ -20,6 +20,8 @@ import org.apache.ratis.server.raftlog.RaftLogIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 import org.apache.ratis.util.AwaitForSignal;
+import org.apache.ratis.util.TimeDuration;
+import org.apache.ratis.util.function.CheckedConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +81,15 @@ public final class RatisInternals {
     } catch (ReflectiveOperationException other) {
       throw new IOException("failed to access the file with the term and the vote", other);
     }
+  }
+
+  /**
+   * Leaves Ratis' pause monitor only its warning. Otherwise a leader steps down after a pause of one election timeout,
+   * even without another member, and a server closes for good after a minute. Before the server runs.
+   */
+  public static void ignorePauses(RaftServer server) throws ReflectiveOperationException {
+    Object monitor = read(server, "pauseMonitor");
+    field(monitor, "handler").set(monitor, (CheckedConsumer<TimeDuration, IOException>) _ -> { });
   }
 
   public RaftServer.Division division() {
