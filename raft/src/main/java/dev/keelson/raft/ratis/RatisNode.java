@@ -109,7 +109,7 @@ final class RatisNode implements AutoCloseable {
     }
     try {
       RatisInternals.ignorePauses(server);
-      server.start();
+      RatisInternals.startWithoutJmx(server, division);
       RatisInternals internals = new RatisInternals(division, machine::apply);
       machine.start(internals);
       parts.direct().start(internals);
