@@ -83,8 +83,9 @@ public final class LeaderQuestions {
   public void sweep() {
     loop.assertOwned();
     long now = time.monotonicNanos();
+    long leaderlessNanos = leadership.leaderlessNanos(now);
     for (Question question : List.copyOf(open)) {
-      if (question.deadline.hasPassed(now, leadership.leaderlessNanos(now))) {
+      if (question.deadline.hasPassed(now, leaderlessNanos)) {
         boolean leaderless = leadership.memberRole() instanceof MemberRole.Leaderless;
         fail(question, leaderless ? Kind.NO_LEADER : leadership.timeoutKind(question.deadline.startedNanos()));
       }
