@@ -12,6 +12,10 @@ quick_to_settle='-XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode
 # shellcheck disable=SC2034 # for the programs that read this
 at_rest='-XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=5000 -XX:ArchiveRelocationMode=0'
 
+# Netty neither samples stack traces of its buffers, nor sets up Java's flight recorder to report on them.
+# shellcheck disable=SC2034 # for the programs that read this
+plain_netty='-Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false'
+
 # The release file gives a JDK's version without starting it (starting costs 40 ms).
 is_java_25() {
   [ -x "$1/bin/java" ] && [ -r "$1/release" ] && while IFS= read -r line; do
