@@ -3,7 +3,6 @@ package dev.keelson.api.etcd.config;
 import dev.keelson.api.etcd.config.Flag.Area;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,31 +22,9 @@ final class CommandLineFlags {
 
   private CommandLineFlags() {}
 
+  /** Without Picocli, which knows neither Go's spellings nor its boolean flags, and would delay each start. */
   static GivenFlags parse(List<String> arguments) throws ConfigException {
-    CommandLine parser = new CommandLine(spec()).setOverwrittenOptionsAllowed(true).setTrimQuotes(false);
-    CommandLine.ParseResult result;
-    try {
-      result = parser.parseArgs(normalized(arguments).toArray(new String[0]));
-    } catch (CommandLine.ParameterException wrong) {
-      throw badCommandLine(String.valueOf(wrong.getMessage()));
-    }
     Map<String, String> values = new LinkedHashMap<>();
-    for (OptionSpec option : result.matchedOptions()) {
-      String name = option.longestName().substring(2);
-      values.put(name, String.valueOf(result.matchedOptionValue(option.longestName(), "")));
-    }
-    return new GivenFlags(values, GivenFlags.Source.COMMAND_LINE);
-  }
-
-  static String help() {
-    var text = new StringWriter();
-    new CommandLine(spec()).usage(new PrintWriter(text), Ansi.OFF);
-    return text.toString();
-  }
-
-  /** Converts Go's spellings to {@code --name=value} for Picocli, including those of boolean flags. */
-  private static List<String> normalized(List<String> arguments) throws ConfigException {
-    List<String> normalized = new ArrayList<>();
     Iterator<String> rest = arguments.iterator();
     while (rest.hasNext()) {
       String argument = rest.next();
@@ -57,9 +34,15 @@ final class CommandLineFlags {
       String body = argument.startsWith("--") ? argument.substring(2) : argument.substring(1);
       int equals = body.indexOf('=');
       Flag flag = flag(equals < 0 ? body : body.substring(0, equals));
-      normalized.add("--" + flag.name() + "=" + (equals < 0 ? separateValue(flag, rest) : body.substring(equals + 1)));
+      values.put(flag.name(), equals < 0 ? separateValue(flag, rest) : body.substring(equals + 1));
     }
-    return normalized;
+    return new GivenFlags(values, GivenFlags.Source.COMMAND_LINE);
+  }
+
+  static String help() {
+    var text = new StringWriter();
+    new CommandLine(spec()).usage(new PrintWriter(text), Ansi.OFF);
+    return text.toString();
   }
 
   private static String separateValue(Flag flag, Iterator<String> rest) throws ConfigException {
