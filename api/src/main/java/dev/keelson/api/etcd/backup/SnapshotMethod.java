@@ -130,21 +130,22 @@ public final class SnapshotMethod {
       long remaining = Files.size(file);
       MessageDigest sum = sha256();
       try (InputStream in = Files.newInputStream(file)) {
-        for (byte[] piece = in.readNBytes(PIECE_BYTES); piece.length > 0; piece = in.readNBytes(PIECE_BYTES)) {
-          sum.update(piece);
-          remaining -= piece.length;
-          send(piece, remaining);
+        var piece = new byte[PIECE_BYTES];
+        for (int length; (length = in.readNBytes(piece, 0, PIECE_BYTES)) > 0;) {
+          sum.update(piece, 0, length);
+          remaining -= length;
+          send(ByteString.copyFrom(piece, 0, length), remaining);
         }
       }
-      send(sum.digest(), 0);
+      send(ByteString.copyFrom(sum.digest()), 0);
     }
 
-    private void send(byte[] piece, long remaining) throws InterruptedException {
+    private void send(ByteString piece, long remaining) throws InterruptedException {
       while (!call.isReady()) {
         permits.acquire();
       }
       call.sendMessage(SnapshotResponse.newBuilder()
-          .setBlob(ByteString.copyFrom(piece)).setRemainingBytes(remaining).setVersion(storageVersion).build());
+          .setBlob(piece).setRemainingBytes(remaining).setVersion(storageVersion).build());
     }
   }
 
