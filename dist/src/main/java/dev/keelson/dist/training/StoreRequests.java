@@ -10,10 +10,16 @@ import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.api.proto.etcd.RequestOp;
 import dev.keelson.api.proto.etcd.StatusRequest;
 import dev.keelson.api.proto.etcd.TxnRequest;
+import dev.keelson.api.proto.etcd.WatchCreateRequest;
+import dev.keelson.api.proto.etcd.WatchGrpc;
+import dev.keelson.api.proto.etcd.WatchRequest;
 import dev.keelson.serving.http.tls.AnyCertificate;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
 import java.net.URI;
@@ -22,18 +28,24 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Sends a cluster the frequent requests, from one client and from many, while the member in training is the leader and
- * while it follows. Java optimizes for the branches that a profile has seen, and a profile ends when its method is
- * compiled. So the cases alternate in short rounds.
+ * Sends a cluster the frequent requests, from one client and from many, with and without watchers, while the member in
+ * training is the leader and while it follows. Java optimizes for the branches that a profile has seen, and a profile
+ * ends when its method is compiled. So the cases alternate in short rounds.
  */
 public final class StoreRequests {
   private static final int ROUNDS = 12;
   private static final int SINGLE_REQUESTS = 200;
   private static final int CLIENTS = 60;
   private static final int REQUESTS_PER_CLIENT = 12;
+  private static final int WATCHED_REQUESTS = 40;
+  private static final int WATCH_STREAMS = 4;
+  private static final int WATCHES_PER_STREAM = 10;
+  private static final String PREFIX = "/training/";
+  private static final String PREFIX_END = "/training0";
   private static final int KEYS = 5_000;
   private static final int VALUE_BYTES_MAX = 1_000;
   private static final int TIMEOUT_SECONDS = 60;
@@ -54,6 +66,7 @@ public final class StoreRequests {
       requests.moveLeaderTo(round % 2 == 0 ? requests.channels.getFirst() : requests.channels.getLast());
       requests.send(1, SINGLE_REQUESTS);
       requests.send(CLIENTS, REQUESTS_PER_CLIENT);
+      requests.sendWatched();
     }
     requests.channels.forEach(ManagedChannel::shutdownNow);
   }
@@ -95,10 +108,25 @@ public final class StoreRequests {
     }
   }
 
+  /** The watches end with the round, so that the profiles also have writes that nobody watches. */
+  private void sendWatched() {
+    var create = WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder()
+        .setKey(ByteString.copyFromUtf8(PREFIX)).setRangeEnd(ByteString.copyFromUtf8(PREFIX_END))).build();
+    var streams = IntStream.range(0, WATCH_STREAMS).mapToObj(number ->
+        channels.get(number % 2).newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT)).toList();
+    for (var stream : streams) {
+      stream.start(new ClientCall.Listener<>() {}, new Metadata());
+      stream.request(Integer.MAX_VALUE);
+      IntStream.range(0, WATCHES_PER_STREAM).forEach(_ -> stream.sendMessage(create));
+    }
+    send(1, WATCHED_REQUESTS);
+    streams.forEach(stream -> stream.cancel("the round is over", null));
+  }
+
   private void sendOne(SplittableRandom random) {
     var unlimited = KVGrpc.newBlockingStub(channels.get(random.nextInt(channels.size())));
     var kv = random.nextBoolean() ? unlimited : unlimited.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    var key = ByteString.copyFromUtf8("/training/" + random.nextInt(KEYS));
+    var key = ByteString.copyFromUtf8(PREFIX + random.nextInt(KEYS));
     var value = new byte[random.nextInt(VALUE_BYTES_MAX)];
     random.nextBytes(value);
     var put = PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(value)).build();
