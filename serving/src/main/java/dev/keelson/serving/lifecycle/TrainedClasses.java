@@ -1,8 +1,7 @@
 package dev.keelson.serving.lifecycle;
 
-import com.sun.management.ThreadMXBean;
+import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,10 +17,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class TrainedClasses {
   private static final Logger LOG = LoggerFactory.getLogger(TrainedClasses.class);
-  private static final Duration PERIOD = Duration.ofSeconds(1);
+  private static final Duration PERIOD = Duration.ofMillis(100);
 
-  /** What some dozen requests allocate. */
-  private static final long IDLE_BYTES = 1 << 20;
+  /** CPU time in a period. The kernel counts it in steps of 10 ms. */
+  private static final Duration IDLE_CPU = Duration.ofMillis(30);
+
+  /** Keeps the compilers' queues short, in which code that requests need meanwhile has to wait. */
+  private static final Duration SLICE = Duration.ofMillis(25);
+
+  @FunctionalInterface
+  interface Pause {
+    void await() throws InterruptedException;
+  }
 
   private TrainedClasses() {}
 
@@ -33,38 +40,48 @@ public final class TrainedClasses {
     }
   }
 
-  /** A server that restarts under load needs its cores for that load, which gets its own code compiled anyway. */
+  /** A server under load needs its cores for that load, which gets its own code compiled anyway. */
   private static void initializeWhenIdle(Path list) {
+    var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     try {
-      awaitIdle(((ThreadMXBean) ManagementFactory.getThreadMXBean())::getTotalThreadAllocatedBytes, PERIOD);
-      initialize(list);
+      initialize(list, SLICE, () -> awaitIdle(system::getProcessCpuTime, PERIOD));
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /** Returns after the first period in which the process has allocated little. */
-  static void awaitIdle(LongSupplier allocatedBytes, Duration period) throws InterruptedException {
+  /** Returns after the first period in which neither requests, compilers nor RocksDB have had much to do. */
+  static void awaitIdle(LongSupplier cpuNanos, Duration period) throws InterruptedException {
     long before;
-    long after = allocatedBytes.getAsLong();
+    long after = cpuNanos.getAsLong();
     do {
       before = after;
       Thread.sleep(period);
-      after = allocatedBytes.getAsLong();
-    } while (after - before > IDLE_BYTES);
+      after = cpuNanos.getAsLong();
+    } while (after - before > IDLE_CPU.toNanos());
   }
 
   /**
    * The list has the order of the training. So classes that depend on each other are entered where a request would
    * enter them, and this thread cannot deadlock with one.
    *
+   * @param pause comes before each slice of work
    * @return the number of classes that are initialized now
    */
-  static long initialize(Path list) {
+  static long initialize(Path list, Duration slice, Pause pause) throws InterruptedException {
     // Latin-1 decodes any bytes, so damage costs only the lines that it hits.
-    try (var names = Files.lines(list, StandardCharsets.ISO_8859_1)) {
-      return names.map(String::strip).filter(TrainedClasses::initializeClass).count();
-    } catch (IOException | UncheckedIOException unreadable) {
+    try (var lines = Files.newBufferedReader(list, StandardCharsets.ISO_8859_1)) {
+      long initialized = 0;
+      long endNanos = System.nanoTime();
+      for (String name = lines.readLine(); name != null; name = lines.readLine()) {
+        if (System.nanoTime() - endNanos >= 0) {
+          pause.await();
+          endNanos = System.nanoTime() + slice.toNanos();
+        }
+        initialized += initializeClass(name.strip()) ? 1 : 0;
+      }
+      return initialized;
+    } catch (IOException unreadable) {
       LOG.info("the first requests will be slower, because {} cannot be read: {}", list, unreadable.toString());
       return 0;
     }

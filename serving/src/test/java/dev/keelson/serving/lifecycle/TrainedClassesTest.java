@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,24 +35,38 @@ final class TrainedClassesTest {
   }
 
   @Test
-  void are_initialized_in_order_despite_bad_lines(@TempDir Path home) throws IOException {
+  void are_initialized_in_order_despite_bad_lines(@TempDir Path home) throws IOException, InterruptedException {
     var lines = List.of(Second.class.getName(), "no.such.Class", "\u00ff\0", "", Failing.class.getName(),
         First.class.getName());
     var list = Files.writeString(home.resolve("list"), String.join("\r\n", lines), StandardCharsets.ISO_8859_1);
-    assertEquals(2, TrainedClasses.initialize(list));
+    assertEquals(2, initialize(list));
     assertEquals(List.of("second", "first"), INITIALIZED);
   }
 
   @Test
-  void wait_for_the_first_idle_period() throws InterruptedException {
-    var samples = LongStream.of(50_000_000, 70_000_000, 72_000_000, 72_100_000, 90_000_000).iterator();
-    TrainedClasses.awaitIdle(samples::nextLong, Duration.ZERO);
-    assertEquals(90_000_000, samples.nextLong());
+  void a_pause_comes_before_each_slice(@TempDir Path home) throws IOException, InterruptedException {
+    var list = Files.write(home.resolve("list"), Collections.nCopies(3, String.class.getName()));
+    var pauses = new AtomicInteger();
+    assertEquals(3, TrainedClasses.initialize(list, Duration.ofDays(1), pauses::incrementAndGet));
+    assertEquals(1, pauses.getAndSet(0));
+    assertEquals(3, TrainedClasses.initialize(list, Duration.ZERO, pauses::incrementAndGet));
+    assertEquals(3, pauses.get());
   }
 
   @Test
-  void a_missing_list_does_no_harm(@TempDir Path home) {
-    assertEquals(0, TrainedClasses.initialize(home.resolve("missing")));
-    assertEquals(0, TrainedClasses.initialize(home));
+  void wait_for_the_first_idle_period() throws InterruptedException {
+    var samples = LongStream.of(500_000_000, 700_000_000, 740_000_000, 750_000_000, 900_000_000).iterator();
+    TrainedClasses.awaitIdle(samples::nextLong, Duration.ZERO);
+    assertEquals(900_000_000, samples.nextLong());
+  }
+
+  @Test
+  void a_missing_list_does_no_harm(@TempDir Path home) throws InterruptedException {
+    assertEquals(0, initialize(home.resolve("missing")));
+    assertEquals(0, initialize(home));
+  }
+
+  private static long initialize(Path list) throws InterruptedException {
+    return TrainedClasses.initialize(list, Duration.ZERO, () -> { });
   }
 }
