@@ -17,6 +17,7 @@ import dev.keelson.api.proto.etcd.MemberListRequest;
 import dev.keelson.api.proto.etcd.PutRequest;
 import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.api.proto.etcd.SnapshotRequest;
+import io.grpc.StatusRuntimeException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,8 +92,8 @@ final class LargeStateIT {
       measure("to forget all older revisions", member, () -> compact(member));
       measure("to take a snapshot", member, () -> backup(member, bytes));
       var load = new AtomicBoolean(true);
-      var writing = CompletableFuture.runAsync(() -> keepWriting(member, load));
       var second = cluster.newcomer();
+      var writing = CompletableFuture.runAsync(() -> keepWriting(cluster, load));
       try {
         measure("until a new member has everything, under load", second, () -> join(cluster, second, keys));
       } finally {
@@ -161,12 +162,15 @@ final class LargeStateIT {
     assertEquals(left, count(member, false));
   }
 
-  private static void keepWriting(Member member, AtomicBoolean until) {
-    try (var wire = Wire.to(member, LIMIT)) {
+  private static void keepWriting(Cluster cluster, AtomicBoolean until) {
+    try (var wire = Wire.to(cluster.member(0), LIMIT)) {
       while (until.get()) {
         wire.kv().put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("load"))
             .setValue(ByteString.copyFrom(new byte[VALUE_BYTES])).build());
       }
+    } catch (StatusRuntimeException failed) {
+      System.out.println(cluster.logs()); // they say why
+      throw failed;
     }
   }
 
