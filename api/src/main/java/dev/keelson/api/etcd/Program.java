@@ -7,6 +7,7 @@ import dev.keelson.serving.http.server.ListenAddress;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.lifecycle.StopSignal;
 import dev.keelson.serving.lifecycle.TrainedClasses;
+import dev.keelson.store.loop.SystemTime;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -64,7 +65,7 @@ final class Program {
       }
     }
     supervisor.ready();
-    TrainedClasses.initializeInBackground();
+    TrainedClasses.initializeInBackground(new SystemTime()::monotonicNanos);
   }
 
   private static void announce(SocketAddress address, String what) {

@@ -33,18 +33,18 @@ public final class TrainedClasses {
   private TrainedClasses() {}
 
   /** Returns at once. Does nothing unless the launcher has named a list, which lib/train.sh writes with the cache. */
-  public static void initializeInBackground() {
+  public static void initializeInBackground(LongSupplier monotonicNanos) {
     String list = System.getProperty("keelson.aot.classes");
     if (list != null) {
-      Thread.ofPlatform().daemon().name("initialize").start(() -> initializeWhenIdle(Path.of(list)));
+      Thread.ofPlatform().daemon().name("initialize").start(() -> initializeWhenIdle(Path.of(list), monotonicNanos));
     }
   }
 
   /** A server under load needs its cores for that load, which gets its own code compiled anyway. */
-  private static void initializeWhenIdle(Path list) {
+  private static void initializeWhenIdle(Path list, LongSupplier monotonicNanos) {
     var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     try {
-      initialize(list, SLICE, () -> awaitIdle(system::getProcessCpuTime, PERIOD));
+      initialize(list, monotonicNanos, () -> awaitIdle(system::getProcessCpuTime, PERIOD));
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     }
@@ -68,15 +68,15 @@ public final class TrainedClasses {
    * @param pause comes before each slice of work
    * @return the number of classes that are initialized now
    */
-  static long initialize(Path list, Duration slice, Pause pause) throws InterruptedException {
+  static long initialize(Path list, LongSupplier monotonicNanos, Pause pause) throws InterruptedException {
     // Latin-1 decodes any bytes, so damage costs only the lines that it hits.
     try (var lines = Files.newBufferedReader(list, StandardCharsets.ISO_8859_1)) {
       long initialized = 0;
-      long endNanos = System.nanoTime();
+      long endNanos = monotonicNanos.getAsLong();
       for (String name = lines.readLine(); name != null; name = lines.readLine()) {
-        if (System.nanoTime() - endNanos >= 0) {
+        if (monotonicNanos.getAsLong() - endNanos >= 0) {
           pause.await();
-          endNanos = System.nanoTime() + slice.toNanos();
+          endNanos = monotonicNanos.getAsLong() + SLICE.toNanos();
         }
         initialized += initializeClass(name.strip()) ? 1 : 0;
       }

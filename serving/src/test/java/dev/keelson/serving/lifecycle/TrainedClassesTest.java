@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,9 +48,10 @@ final class TrainedClassesTest {
   void a_pause_comes_before_each_slice(@TempDir Path home) throws IOException, InterruptedException {
     var list = Files.write(home.resolve("list"), Collections.nCopies(3, String.class.getName()));
     var pauses = new AtomicInteger();
-    assertEquals(3, TrainedClasses.initialize(list, Duration.ofDays(1), pauses::incrementAndGet));
+    assertEquals(3, TrainedClasses.initialize(list, () -> 0, pauses::incrementAndGet));
     assertEquals(1, pauses.getAndSet(0));
-    assertEquals(3, TrainedClasses.initialize(list, Duration.ZERO, pauses::incrementAndGet));
+    var slow = new AtomicLong();
+    assertEquals(3, TrainedClasses.initialize(list, () -> slow.addAndGet(1_000_000_000), pauses::incrementAndGet));
     assertEquals(3, pauses.get());
   }
 
@@ -67,6 +69,6 @@ final class TrainedClassesTest {
   }
 
   private static long initialize(Path list) throws InterruptedException {
-    return TrainedClasses.initialize(list, Duration.ZERO, () -> { });
+    return TrainedClasses.initialize(list, () -> 0, () -> { });
   }
 }
