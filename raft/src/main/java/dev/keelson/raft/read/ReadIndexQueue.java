@@ -110,6 +110,7 @@ public final class ReadIndexQueue {
       arrived.removeIf(isDue);
       asking = asking.stream().filter(isDue.negate()).toList();
       behind.values().forEach(reads -> reads.removeIf(isDue));
+      behind.values().removeIf(List::isEmpty);
       due.forEach(this::expire);
     }
   }
