@@ -72,6 +72,31 @@ final class RecoveryTest {
     }
   }
 
+  /** As after a full disk, which ends a member when it needs a new segment. A new term starts one too. */
+  @Test
+  void a_member_whose_log_ends_just_where_the_leaders_begins_catches_up() throws Exception {
+    try (TestCluster cluster = TestCluster.calm(3, directory)) {
+      cluster.putOnAll(cluster.leader(), "k", "v");
+      long away = cluster.follower().id();
+      long last = cluster.leader().replica().status().commitIndex();
+      cluster.stop(away);
+      TestCluster.Running next = cluster.follower();
+      cluster.leader().replica().transferLeadership(next.id(), TestCluster.PATIENCE).get();
+      for (int i = 0; i < 20; i++) {
+        put(next, "k", "v" + i);
+      }
+      Path log = RatisNode.storage(cluster.settings(next.id()));
+      Await.until("the first term is purged", () -> {
+        next.replica().trimLog();
+        return Files.notExists(log.resolve("log_0-" + last));
+      });
+      assertTrue(Files.exists(log.resolve("log_inprogress_" + (last + 1))));
+
+      cluster.start(away);
+      cluster.awaitSame(21);
+    }
+  }
+
   /** If the log moved on while a checkpoint travels and clients write, the member would never catch up. */
   @Test
   void a_member_that_was_away_for_too_long_gets_one_checkpoint_and_goes_on_from_there() throws Exception {

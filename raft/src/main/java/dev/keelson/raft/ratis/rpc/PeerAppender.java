@@ -97,7 +97,7 @@ final class PeerAppender extends LogAppenderBase {
     while (isRunning()) {
       boolean pause = !link.isUsable();
       if (!pause && shouldSendAppendEntries()) {
-        TermIndex first = shouldNotifyToInstallSnapshot();
+        TermIndex first = checkpointNeededBefore();
         if (first != null) {
           offer.make(first);
         }
@@ -107,6 +107,18 @@ final class PeerAppender extends LogAppenderBase {
       getLeaderState().checkHealth(getFollower());
       await(pause);
     }
+  }
+
+  /**
+   * The first entry of the log, if the follower cannot continue without a checkpoint. Ratis also wants one for a
+   * follower whose state ends just before that entry. Such a follower declines, and would be asked again for ever.
+   */
+  private @Nullable TermIndex checkpointNeededBefore() {
+    TermIndex first = shouldNotifyToInstallSnapshot();
+    FollowerInfo follower = getFollower();
+    boolean continues = first != null && follower.hasAttemptedToInstallSnapshot()
+        && follower.getNextIndex() == first.getIndex() && follower.getSnapshotIndex() + 1 == first.getIndex();
+    return continues ? null : first;
   }
 
   /**
