@@ -117,8 +117,13 @@ final class PeerAppender extends LogAppenderBase {
     TermIndex first = shouldNotifyToInstallSnapshot();
     FollowerInfo follower = getFollower();
     boolean continues = first != null && follower.hasAttemptedToInstallSnapshot()
-        && follower.getNextIndex() == first.getIndex() && follower.getSnapshotIndex() + 1 == first.getIndex();
+        && follower.getNextIndex() == first.getIndex() && followsCheckpoint(first.getIndex());
     return continues ? null : first;
+  }
+
+  /** Such an entry can be sent although the log no longer has the one before it. */
+  private boolean followsCheckpoint(long index) {
+    return index == getFollower().getSnapshotIndex() + 1;
   }
 
   /**
@@ -279,7 +284,7 @@ final class PeerAppender extends LogAppenderBase {
   private @Nullable AppendEntriesRequestProto nextEntries(long call) throws RaftLogIOException {
     long first = getFollower().getNextIndex();
     TermIndex previous = getPrevious(first);
-    if (previous == null && first > 0 && first != getFollower().getSnapshotIndex() + 1) {
+    if (previous == null && first > 0 && !followsCheckpoint(first)) {
       return null;
     }
     List<LogEntryProto> entries = entryReader.from(first);
