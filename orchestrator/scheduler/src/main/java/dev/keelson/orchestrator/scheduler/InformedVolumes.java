@@ -103,7 +103,7 @@ final class InformedVolumes {
   Optional<Attachment> attachment(ObjectKey key) {
     return claims.get(key).map(ClaimView::new).flatMap(claim -> {
       var volume = volumeObject(claim.volume());
-      return volume.isPresent() ? CsiVolume.ofValid(volume.get()).map(Attachment::of)
+      return volume.isPresent() ? VolumeReader.attachment(volume.get())
           : classes.get(ObjectKey.of(claim.storageClass()))
               .map(storageClass -> new Attachment(VolumeReader.provisioner(storageClass), key.toString()));
     });

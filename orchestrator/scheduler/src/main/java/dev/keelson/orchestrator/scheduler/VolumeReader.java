@@ -33,7 +33,11 @@ final class VolumeReader {
     var required = spec.path("nodeAffinity").path("required");
     var reach = required.isObject() ? new VolumeTopology(Optional.of(NodeTerm.allOf(required)))
         : VolumeTopology.EVERYWHERE;
-    return new VolumeFacts(Metadata.name(volume), reach, zones(volume), CsiVolume.ofValid(volume).map(Attachment::of));
+    return new VolumeFacts(Metadata.name(volume), reach, zones(volume), attachment(volume));
+  }
+
+  static Optional<Attachment> attachment(JsonNode volume) {
+    return CsiVolume.ofValid(volume).map(Attachment::of);
   }
 
   /** A volume of several zones names them as {@code a__b}. */
