@@ -92,7 +92,6 @@ final class CommandLineFlags {
   private static OptionSpec option(Flag flag) {
     return OptionSpec.builder("--" + flag.name())
         .arity("1")
-        .type(String.class)
         .paramLabel(flag.kind() == Flag.Kind.BOOL ? "<bool>" : flag.kind().label())
         .description(description(flag).replace("%", "%%"))
         .build();
