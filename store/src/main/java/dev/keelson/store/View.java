@@ -60,9 +60,22 @@ public final class View implements AutoCloseable {
     return RangeReader.answer(image(), query, heldBytesMax);
   }
 
-  /** As {@link #range}, for a backup: any result with keys is a cursor, and the block cache stays as it is. */
-  public RangeAnswer export(KeyRange range) {
-    return RangeReader.answer(image().uncached(), RangeQuery.all(range), 0);
+  /** Takes the keys of an {@link #export}. */
+  @FunctionalInterface
+  public interface KeyVisitor<E extends Exception> {
+    void visit(KeyValue kv) throws E;
+  }
+
+  /**
+   * Visits a range in key order, for a backup. Unlike {@link #range}, it reads each row only once, because it does not
+   * measure the result first, and it leaves the block cache as it is.
+   */
+  public <E extends Exception> void export(KeyRange range, KeyVisitor<E> visitor) throws E {
+    try (var versions = image().uncached().keysAt(0).scan(range)) {
+      for (Version version = versions.next(); version != null; version = versions.next()) {
+        visitor.visit(version.kv());
+      }
+    }
   }
 
   /**

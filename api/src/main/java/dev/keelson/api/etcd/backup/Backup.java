@@ -16,7 +16,6 @@ import dev.keelson.store.command.RangeQuery;
 import dev.keelson.store.model.Alarm;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;
-import dev.keelson.store.model.KeyValue;
 import dev.keelson.store.model.Lease;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,7 +27,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Writes a view of the store as an etcd database, bucket by bucket. Keys keep their revisions but lose their history:
@@ -76,17 +74,11 @@ final class Backup {
   private void keys(BoltWriter.Bucket bucket) throws IOException {
     var disk = new DiskReserve(directory, DiskReserve.FREE_BYTES_MIN);
     try (var sorted = new RevisionSorter(directory)) {
-      long newest = 0;
-      if (view.export(KeyRange.ALL) instanceof RangeAnswer.Streamed(var cursor)) {
-        try (cursor) {
-          for (Optional<KeyValue> next = cursor.next(); next.isPresent(); next = cursor.next()) {
-            disk.take(next.get().wireSize());
-            sorted.add(next.get());
-            newest = Math.max(newest, next.get().modRevision());
-          }
-        }
-      }
-      sorted.giveTo((revision, sub, message) -> {
+      view.export(KeyRange.ALL, kv -> {
+        disk.take(kv.wireSize());
+        sorted.add(kv);
+      });
+      long newest = sorted.giveTo((revision, sub, message) -> {
         disk.take(message.length);
         bucket.put(revisionKey(revision, sub), message);
       });

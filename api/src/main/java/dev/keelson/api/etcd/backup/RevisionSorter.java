@@ -65,8 +65,8 @@ final class RevisionSorter implements AutoCloseable {
     }
   }
 
-  /** Hands out everything. */
-  void giveTo(RowConsumer consumer) throws IOException {
+  /** Hands out everything, and returns the last revision, or 0 if there is none. */
+  long giveTo(RowConsumer consumer) throws IOException {
     writeRun();
     var next = openRuns();
     long revision = 0;
@@ -80,6 +80,7 @@ final class RevisionSorter implements AutoCloseable {
         next.add(first);
       }
     }
+    return revision;
   }
 
   private PriorityQueue<SortedRun> openRuns() throws IOException {

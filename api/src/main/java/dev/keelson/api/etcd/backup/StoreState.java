@@ -71,13 +71,8 @@ public final class StoreState implements Closeable {
 
   /** Visits the keys from {@code from} up to but excluding {@code to}, with their values as they are stored. */
   public void forEach(String from, String to, BiConsumer<String, byte[]> visitor) {
-    if (view.export(KeyRange.of(Bytes.utf8(from), Bytes.utf8(to))) instanceof RangeAnswer.Streamed(var cursor)) {
-      try (cursor) {
-        for (var row = cursor.next(); row.isPresent(); row = cursor.next()) {
-          visitor.accept(new String(row.get().key().array(), StandardCharsets.UTF_8), row.get().value().array());
-        }
-      }
-    }
+    view.export(KeyRange.of(Bytes.utf8(from), Bytes.utf8(to)),
+        kv -> visitor.accept(new String(kv.key().array(), StandardCharsets.UTF_8), kv.value().array()));
   }
 
   /** Leaves {@code out} open; it should be buffered. */

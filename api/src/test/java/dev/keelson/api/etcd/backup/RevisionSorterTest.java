@@ -43,7 +43,7 @@ final class RevisionSorterTest {
       for (long revision : new long[] {2, 3, 2, 2}) {
         sorter.add(version(revision, 10));
       }
-      sorter.giveTo((revision, sub, _) -> places.add(revision + "_" + sub));
+      assertEquals(3, sorter.giveTo((revision, sub, _) -> places.add(revision + "_" + sub)));
     }
     assertEquals(List.of("2_0", "2_1", "2_2", "3_0"), places);
   }
