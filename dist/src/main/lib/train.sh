@@ -37,6 +37,13 @@ readonly profiling='-XX:Tier3InvocationThreshold=500 -XX:Tier3MinInvocationThres
   -XX:Tier4InvocationThreshold=700 -XX:Tier4MinInvocationThreshold=700 -XX:Tier4LoadFeedback=9999
   -XX:Tier3InvokeNotifyFreqLog=8 -XX:Tier3DelayOn=9999 -XX:TieredCompileTaskTimeout=3600000'
 
+# These load classes, link lambdas and list locales. A training does enough of that to compile them, but a member does
+# not, and C2 would spend its first seconds on them.
+readonly start_only=(jdk/internal/{classfile,constant,jimage,loader}/ java/lang/{classfile/,ClassLoader} java/net/URL
+  java/util/{jar/,zip/Zip,zip/Inflater,Locale} sun/util/locale/ sun/security/jca/ java/security/Provider org/bouncycastle/
+  java/lang/invoke/{BootstrapMethodInvoker,InnerClassLambda,InvokerBytecode,MemberName,TypeConverting}
+  java/lang/invoke/Method{HandleNatives,Handles,Type})
+
 # await_ready PID LOG TEXT
 await_ready() {
   local deadline=$((SECONDS + ready_seconds))
@@ -104,7 +111,9 @@ get() (
 # Starts three members, of which the first learns. It serves clients with and without TLS.
 # Sets pid, others, client (the first member's plain URL) and urls (all client URLs).
 start_members() {
-  local peers=() scheme=http number member listen tls
+  local peers=() scheme=http number member listen tls learning
+  learning="$profiling $quick_to_settle -Xlog:class+init:etcd.init:none:filecount=0 -XX:CompileCommand=quiet"
+  learning+=$(printf ' -XX:CompileCommand=exclude,%s*.*' "${start_only[@]}")
   for number in 0 1 2 3; do
     ((number != 1)) || scheme=https
     urls+=("$scheme://127.0.0.1:$(free_port $((20000 + number * 500)))")
@@ -121,8 +130,8 @@ start_members() {
       --listen-peer-urls "${peers[number]}" --initial-advertise-peer-urls "${peers[number]}"
       --initial-cluster "m0=${peers[0]},m1=${peers[1]},m2=${peers[2]}")
     if ((number == 0)); then
-      KEELSON_JAVA_OPTS="${KEELSON_JAVA_OPTS:-} $profiling $quick_to_settle -Xlog:class+init:etcd.init:none:filecount=0" \
-        KEELSON_AOT_TRAINING=$work/run/etcd.aot "${member[@]}" >m0.log 2>&1 &
+      KEELSON_JAVA_OPTS="${KEELSON_JAVA_OPTS:-} $learning" KEELSON_AOT_TRAINING=$work/run/etcd.aot \
+        "${member[@]}" >m0.log 2>&1 &
       pid=$!
     else
       KEELSON_JAVA_OPTS=-XX:TieredStopAtLevel=1 "${member[@]}" >"m$number.log" 2>&1 &
