@@ -22,6 +22,9 @@ public final class TrainedClasses {
   /** CPU time in a period. The kernel counts it in steps of 10 ms. */
   private static final Duration IDLE_CPU = Duration.ofMillis(30);
 
+  /** Before the first slice. A script that runs one command after another leaves shorter gaps. */
+  private static final int FIRST_IDLE_PERIODS = 10;
+
   /** Keeps the compilers' queues short, in which code that requests need meanwhile has to wait. */
   private static final Duration SLICE = Duration.ofMillis(25);
 
@@ -44,21 +47,23 @@ public final class TrainedClasses {
   private static void initializeWhenIdle(Path list, LongSupplier monotonicNanos) {
     var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     try {
-      initialize(list, monotonicNanos, () -> awaitIdle(system::getProcessCpuTime, PERIOD));
+      awaitIdle(system::getProcessCpuTime, PERIOD, FIRST_IDLE_PERIODS);
+      initialize(list, monotonicNanos, () -> awaitIdle(system::getProcessCpuTime, PERIOD, 1));
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /** Returns after the first period in which neither requests, compilers nor RocksDB have had much to do. */
-  static void awaitIdle(LongSupplier cpuNanos, Duration period) throws InterruptedException {
-    long before;
-    long after = cpuNanos.getAsLong();
-    do {
-      before = after;
+  /** Returns after that many periods in a row in which neither requests, compilers nor RocksDB have had much to do. */
+  static void awaitIdle(LongSupplier cpuNanos, Duration period, int periods) throws InterruptedException {
+    long before = cpuNanos.getAsLong();
+    int idle = 0;
+    while (idle < periods) {
       Thread.sleep(period);
-      after = cpuNanos.getAsLong();
-    } while (after - before > IDLE_CPU.toNanos());
+      long after = cpuNanos.getAsLong();
+      idle = after - before > IDLE_CPU.toNanos() ? 0 : idle + 1;
+      before = after;
+    }
   }
 
   /**

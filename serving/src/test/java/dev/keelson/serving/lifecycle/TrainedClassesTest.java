@@ -58,7 +58,14 @@ final class TrainedClassesTest {
   @Test
   void wait_for_the_first_idle_period() throws InterruptedException {
     var samples = LongStream.of(500_000_000, 700_000_000, 740_000_000, 750_000_000, 900_000_000).iterator();
-    TrainedClasses.awaitIdle(samples::nextLong, Duration.ZERO);
+    TrainedClasses.awaitIdle(samples::nextLong, Duration.ZERO, 1);
+    assertEquals(900_000_000, samples.nextLong());
+  }
+
+  @Test
+  void a_busy_period_restarts_the_count_of_idle_ones() throws InterruptedException {
+    var samples = LongStream.of(0, 10, 20, 120, 130, 140, 150, 900).map(millis -> millis * 1_000_000).iterator();
+    TrainedClasses.awaitIdle(samples::nextLong, Duration.ZERO, 3);
     assertEquals(900_000_000, samples.nextLong());
   }
 
