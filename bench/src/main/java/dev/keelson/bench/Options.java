@@ -33,7 +33,7 @@ final class Options {
              bench fleet [--nodes=N] [--pods=N]
              bench proxy [--services=N]
 
-      Without a command, measures Keelson and the newest etcd and Kubernetes in turn, which takes about 40 minutes.
+      Without a command, measures Keelson and the newest etcd and Kubernetes in turn, which takes about 45 minutes.
       Tables go to standard output as Markdown, and progress to standard error. --only selects among these parts:
         cold         The first puts of three members that have been idle since their start.
         idle         Memory, CPU and disk writes of idle members.
@@ -58,7 +58,7 @@ final class Options {
                      (default: 10,000 Services).
 
       Options:
-        --quick      Take about five minutes: one short round, small sizes, hardly any warm-up, no TLS, no takeover.
+        --quick      Take about six minutes: one short round, small sizes, hardly any warm-up, no TLS, no takeover.
         --against    Compare with another Keelson: a commit, which is built into the user's cache, or the directory
                      of a built product.
         --tls        Whether clients and members connect with TLS (default: both).

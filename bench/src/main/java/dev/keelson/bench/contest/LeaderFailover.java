@@ -6,7 +6,6 @@ import dev.keelson.bench.measure.Target;
 import dev.keelson.bench.measure.Usage;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.peer.Cluster;
-import dev.keelson.bench.peer.Fault;
 import dev.keelson.bench.report.Goal;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,12 +27,12 @@ public record LeaderFailover(Contest contest) {
     var goals = new HashMap<String, Goal>();
     for (var side : contest.sides()) {
       try (var cluster = contest.start(side, Contest.MEMBERS, false)) {
-        for (var fault : Fault.values()) {
-          var title = "writes after %s of the leader, s".formatted(fault.title());
+        for (var outage : Outage.of(contest, side)) {
+          var title = "writes after %s of the leader%s, s".formatted(outage.fault().title(), outage.condition());
           goals.putAll(Map.of(title, GOAL, title + WORST, GOAL));
           double worst = 0;
           for (int i = 0; i < contest.plan().repeats(); i++) {
-            double seconds = failOver(cluster, fault);
+            double seconds = failOver(cluster, outage);
             figures.add(side.name(), title, seconds);
             worst = Math.max(worst, seconds);
           }
@@ -46,19 +45,20 @@ public record LeaderFailover(Contest contest) {
         of %d faults.""".formatted(contest.plan().repeats()), figures, goals);
   }
 
-  private double failOver(Cluster cluster, Fault fault) throws IOException, InterruptedException {
+  private double failOver(Cluster cluster, Outage outage) throws IOException, InterruptedException {
     // Errors do not matter: they are what clients see while a member rejoins.
     Workloads.puts().getFirst().run(cluster.target(), LOAD);
     try (var all = new WriteProbe(cluster.target())) {
       all.secondsUntilWritten();
     }
+    contest.time().pause(outage.calm());
     int leader = cluster.leader();
     var others = new ArrayList<>(cluster.target().endpoints());
     others.remove(leader);
     double seconds;
     try (var probe = new WriteProbe(new Target(others, () -> Usage.UNKNOWN, contest.time()))) {
       probe.secondsUntilWritten();
-      fault.inflict(List.of(cluster.pids().get(leader)));
+      outage.fault().inflict(List.of(cluster.pids().get(leader)));
       seconds = probe.secondsUntilWritten();
     }
     cluster.restart(leader);

@@ -2,9 +2,9 @@ package dev.keelson.bench.kube;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.bench.contest.Contest;
+import dev.keelson.bench.contest.Outage;
 import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.ControlPlane;
-import dev.keelson.bench.peer.Fault;
 import dev.keelson.bench.report.Goal;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceType;
@@ -45,10 +45,10 @@ public record Takeover(Contest contest) {
     var figures = contest.ofControlPlanes();
     var goals = new HashMap<String, Goal>();
     for (var side : contest.sides().stream().filter(each -> each.server().isPresent()).toList()) {
-      for (var fault : Fault.values()) {
-        var all = failEach(side, fault);
-        var controllers = "controllers after %s, s".formatted(fault.title());
-        var scheduler = "scheduler after %s, s".formatted(fault.title());
+      for (var outage : Outage.of(contest, side)) {
+        var all = failEach(side, outage);
+        var controllers = "controllers after %s%s, s".formatted(outage.fault().title(), outage.condition());
+        var scheduler = "scheduler after %s%s, s".formatted(outage.fault().title(), outage.condition());
         figures.add(side.serverName(), controllers, all.stream().mapToDouble(Delays::controllers).max().orElseThrow());
         figures.add(side.serverName(), scheduler, all.stream().mapToDouble(Delays::scheduler).max().orElseThrow());
         goals.putAll(Map.of(controllers, GOAL, scheduler, GOAL));
@@ -59,14 +59,14 @@ public record Takeover(Contest contest) {
         pod its node. The worst of three faults, one for each server.""", figures, goals);
   }
 
-  private List<Delays> failEach(Contestant side, Fault fault) throws IOException, InterruptedException {
+  private List<Delays> failEach(Contestant side, Outage outage) throws IOException, InterruptedException {
     contest.progress("starting three servers of " + side.serverName());
     var all = new ArrayList<Delays>();
     try (var plane = side.startControlPlane(SERVERS, contest.plan().under(), contest.time())) {
       for (int server = 0; server < SERVERS; server++) {
-        all.add(fail(plane, server, fault));
-        contest.progress("%-18s %s of server %d: controllers %.2f s, scheduler %.2f s".formatted(
-            side.serverName(), fault.title(), server + 1, all.getLast().controllers(), all.getLast().scheduler()));
+        all.add(fail(plane, server, outage));
+        contest.progress("%-18s %s of server %d: controllers %.2f s, scheduler %.2f s".formatted(side.serverName(),
+            outage.fault().title(), server + 1, all.getLast().controllers(), all.getLast().scheduler()));
         if (server < SERVERS - 1) {
           plane.restart(server);
         }
@@ -75,7 +75,7 @@ public record Takeover(Contest contest) {
     return all;
   }
 
-  private Delays fail(ControlPlane plane, int server, Fault fault) throws IOException, InterruptedException {
+  private Delays fail(ControlPlane plane, int server, Outage outage) throws IOException, InterruptedException {
     try (var transport = new HttpsTransport(Kubeconfig.read(plane.kubeconfig((server + 1) % SERVERS)), "bench");
         var pods = Informer.start(
             new RestClient(transport), ResourceTypes.PODS, Selection.of("default"), new SplittableRandom())) {
@@ -83,8 +83,8 @@ public record Takeover(Contest contest) {
       var node = new CompletableFuture<Boolean>();
       repeatUntil(node, () -> attempt(client, ResourceTypes.NODES, Manifests.node(), node));
       probe(client, pods, "before-" + server);
-      contest.time().pause(SETTLING);
-      fault.inflict(plane.pids(server));
+      contest.time().pause(SETTLING.plus(outage.calm()));
+      outage.fault().inflict(plane.pids(server));
       return probe(client, pods, "after-" + server);
     }
   }
