@@ -28,13 +28,14 @@ public final class Connection implements Closeable {
 
   /**
    * Takes over the socket, says hello, and begins to read once the peer has said hello as well: one that speaks
-   * something else, or refuses our certificate, shows only now.
+   * something else, or refuses our certificate, shows only now. The socket's timeout applies only until then.
    */
   public static Connection over(Socket socket) throws IOException {
     var connection = new Connection(socket, socket.getOutputStream());
     connection.writer.preface();
     var reader = connection.reader(socket.getInputStream());
     reader.sendPreface();
+    socket.setSoTimeout(0); // before the reader starts, because a read keeps the timeout with which it began
     Thread.ofPlatform().daemon().name("http2 reader").start(() -> reader.run(connection));
     return connection;
   }

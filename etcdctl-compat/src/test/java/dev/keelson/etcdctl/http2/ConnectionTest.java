@@ -50,6 +50,12 @@ final class ConnectionTest {
     return arrival;
   }
 
+  /** A server is silent while it prepares a snapshot, and while a watched key does not change. */
+  @Test
+  void the_timeout_of_the_greeting_does_not_apply_to_later_frames() throws IOException {
+    assertEquals(0, peer.ourReadTimeoutMillis());
+  }
+
   @Test
   void fields_data_and_trailers_come_in_order() throws Exception {
     var exchange = connection.start(REQUEST);

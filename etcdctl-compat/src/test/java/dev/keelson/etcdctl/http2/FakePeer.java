@@ -10,6 +10,7 @@ import java.util.List;
 /** The other end of a connection, written and read frame by frame. */
 final class FakePeer implements AutoCloseable {
   private static final int PREFACE_BYTES = 24;
+  private static final int GREETING_MILLIS = 20_000;
 
   private final Socket ours;
   private final Socket theirs;
@@ -31,9 +32,14 @@ final class FakePeer implements AutoCloseable {
   /** Our side, greeted and greeting. */
   Connection connect() throws IOException {
     send(Frame.SETTINGS, 0, 0); // waits in the socket until our side reads
+    ours.setSoTimeout(GREETING_MILLIS);
     var connection = Connection.over(ours);
     theirs.getInputStream().skipNBytes(PREFACE_BYTES);
     return connection;
+  }
+
+  int ourReadTimeoutMillis() throws IOException {
+    return ours.getSoTimeout();
   }
 
   void send(int type, int flags, int stream, int... octets) throws IOException {

@@ -24,11 +24,9 @@ final class Dialer {
     var socket = file.isPresent() ? UnixSocket.connect(file.get()) : connect(endpoint, millis);
     try {
       socket.setSoTimeout(millis);
-      var connection = Connection.over(isSecure(endpoint)
+      return Connection.over(isSecure(endpoint)
           ? security.files().over(socket, endpoint.host(), endpoint.port(), HTTP2)
           : socket);
-      socket.setSoTimeout(0);
-      return connection;
     } catch (IOException failed) {
       socket.close();
       throw failed;
