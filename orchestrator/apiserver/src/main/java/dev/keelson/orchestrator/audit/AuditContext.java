@@ -68,4 +68,7 @@ public class AuditContext {
    * @param whole false if the body follows piece by piece
    */
   public void responding(int code, boolean whole) {}
+
+  /** The end of a body that went piece by piece is about to be sent. */
+  public void responseEnding() {}
 }

@@ -250,6 +250,21 @@ final class AuditTest {
     }
   }
 
+  /** The first attempt fails, so an event that did not hold back the response would arrive after it. */
+  @Test
+  void a_streamed_list_ends_after_a_blocking_sink_has_its_event(@TempDir Path directory) throws Exception {
+    try (var receiver = new FakeProvider(directory);
+        var blocking = new AuditedApi(directory,
+            "rules: [{level: Metadata, users: [alice], omitStages: [RequestReceived]}]",
+            "--audit-webhook-config-file=" + receiver.kubeconfig, "--audit-webhook-mode=blocking",
+            "--audit-webhook-initial-backoff=500ms")) {
+      receiver.failures.add(503);
+      assertEquals(200, blocking.send("list", "alice", "GET " + MAPS, ""));
+      assertEquals(List.of("ResponseComplete", "ResponseComplete"),
+          receiver.reviews.stream().map(list -> list.at("/items/0/stage").asText()).toList());
+    }
+  }
+
   @Test
   void by_default_no_request_waits_for_a_webhook_or_fails_with_the_log(@TempDir Path directory) throws Exception {
     try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {

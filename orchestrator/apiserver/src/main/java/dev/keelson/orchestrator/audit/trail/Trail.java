@@ -137,6 +137,11 @@ final class Trail extends AuditContext {
     }
   }
 
+  @Override
+  public void responseEnding() {
+    complete();
+  }
+
   private void start() {
     if (!isStarted && !isDone && facts.isLongRunning()) {
       isStarted = true;

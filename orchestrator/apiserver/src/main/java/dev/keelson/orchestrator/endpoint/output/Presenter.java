@@ -152,6 +152,7 @@ public final class Presenter {
     Body body = body(served.resource(), acceptance, listing); // which may be refused while no answer has begun
     try (var out = call.stream(200, acceptance.contentType())) {
       body.write(out);
+      AuditContext.current().responseEnding();
     } catch (IOException disconnected) {
       throw new UncheckedIOException(disconnected);
     }
