@@ -19,7 +19,7 @@ ctl() { "$etcdctl" --command-timeout 60s --dial-timeout 60s --cacert ca.pem "$@"
 
 refused() { "$etcdctl" --command-timeout 3s --dial-timeout 3s --cacert ca.pem "$@" >/dev/null 2>&1; echo "exit $?"; }
 
-v2() { ETCDCTL_API=2 "$etcdctl" --ca-file ca.pem "$@" 2>/dev/null; echo "exit $?"; }
+v2() { ETCDCTL_API=2 "$etcdctl" --timeout 60s --total-timeout 60s --ca-file ca.pem "$@" 2>/dev/null; echo "exit $?"; }
 
 await() { # address
   local end=$((SECONDS + 200))
@@ -55,10 +55,10 @@ echo 'a gateway'
 await 127.0.0.1:23790
 ctl --insecure-skip-tls-verify --endpoints https://127.0.0.1:23790 get a
 "$etcd" gateway start --discovery-srv named.test --trusted-ca-file ca.pem --listen-addr 127.0.0.1:23791 \
-  --endpoints 127.0.0.1:1 >gateway 2>&1 &
+  --endpoints 127.0.0.1:1 >second-gateway 2>&1 &
 if [[ $checks ]]; then # etcd 3.4 only looks whether somebody listens there
-  until grep 'ready to proxy' gateway >/dev/null; do sleep 0.1; done
-  grep -o 'ignoring discovered endpoint https://m1.named.test:22379' gateway
+  until grep -qs 'ready to proxy' second-gateway; do sleep 0.1; done
+  grep -o 'ignoring discovered endpoint https://m1.named.test:22379' second-gateway
 else
   echo 'ignoring discovered endpoint https://m1.named.test:22379'
 fi
