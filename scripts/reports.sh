@@ -20,6 +20,14 @@ outcomes() {
     function client_timed_out(message, sides) {
       return split(message, sides, /expected: &lt;|&gt; but was: &lt;/) == 3 && sides[2] !~ gave_up && sides[3] ~ gave_up
     }
+    # Two long texts would not fit, so they are shown from shortly before their first difference.
+    function shortened(message, sides, at) {
+      if (length(message) <= 340 || split(message, sides, /expected: &lt;|&gt; but was: &lt;/) != 3) return message
+      at = 1
+      while (at < length(sides[2]) && substr(sides[2], at, 1) == substr(sides[3], at, 1)) at++
+      at = at > 60 ? at - 60 : 1
+      return substr(sides[1], 1, 60) "from character " at ", expected: <" substr(sides[2], at, 120) "> but was: <" substr(sides[3], at, 120)
+    }
     function end_case() { if (outcome) print outcome "\t" class "\t" method "\t" reason; outcome = reason = "" }
     quoted { quoted = !/\]\]><\//; next }
     /^<testsuite / { class = attribute("name"); sub(/[$].*/, "", class); cases = 0 }
@@ -29,7 +37,7 @@ outcomes() {
         attribute("message") ~ /^replay with -Dseed=[-0-9]+: [a-z.]+OutOfTime: / ||
         client_timed_out(attribute("message"))
       outcome = late && outcome != "failed" ? "timeout" : "failed"
-      reason = substr(attribute("type") " " attribute("message"), 1, 400)
+      reason = substr(attribute("type") " " shortened(attribute("message")), 1, 400)
       sub(/ $/, "", reason); gsub(/&#10;/, " ", reason); gsub(/&lt;/, "<", reason); gsub(/&gt;/, ">", reason)
     }
     /^    <skipped[ >\/]/ {

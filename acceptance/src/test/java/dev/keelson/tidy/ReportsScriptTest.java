@@ -49,6 +49,14 @@ final class ReportsScriptTest {
   }
 
   @Test
+  void long_texts_are_listed_from_where_they_differ() throws Exception {
+    var same = "x".repeat(60);
+    report("a.GoldenIT", comparison(same.repeat(10) + "1", same.repeat(10) + "2"));
+    assertEquals("from character 541, expected: <" + same + "1> but was: <" + same + "2>\nexit 0\n",
+        run("summary start 0 | grep -o 'from.*' || true"));
+  }
+
+  @Test
   void what_a_test_prints_is_no_result() throws Exception {
     report("a.ReportTest", "  <testcase name=\"prints\">\n    <system-out><![CDATA[a report:\n" + PASSED
         + "    <failure type=\"x\"/>\n]]></system-out>\n  </testcase>\n" + PASSED);
