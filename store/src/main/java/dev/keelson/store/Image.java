@@ -22,11 +22,6 @@ record Image(OpenState live, Reading reading, StateRow state, TreeState tree) {
         treeRow == null ? tree : TreeState.decode(treeRow));
   }
 
-  /** See {@link Reading#uncached}. */
-  Image uncached() {
-    return new Image(live, reading.uncached(), state, tree);
-  }
-
   boolean hold() {
     return reading.hold();
   }

@@ -14,6 +14,7 @@ import dev.keelson.store.model.KeyRange;
 import dev.keelson.store.model.KeyValue;
 import dev.keelson.store.model.Lease;
 import dev.keelson.store.model.Member;
+import dev.keelson.store.mvcc.NewestKeys;
 import dev.keelson.store.mvcc.RangeExecutor;
 import dev.keelson.store.mvcc.Version;
 import dev.keelson.store.row.AlarmRow;
@@ -71,7 +72,8 @@ public final class View implements AutoCloseable {
    * measure the result first, and it leaves the block cache as it is.
    */
   public <E extends Exception> void export(KeyRange range, KeyVisitor<E> visitor) throws E {
-    try (var versions = image().uncached().keysAt(0).scan(range)) {
+    var keys = new NewestKeys(image().reading().uncached(), image().state().keyCount());
+    try (var versions = keys.scan(range)) {
       for (Version version = versions.next(); version != null; version = versions.next()) {
         visitor.visit(version.kv());
       }
