@@ -15,8 +15,13 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>Such an entry is written in several parts. Readers do not notice, because they still use the image from before the
  * entry. A restart would, so until the last part is on disk, the next start opens a hard-linked copy of the state from
  * before the entry. The lock keeps others from copying the state while the applying thread writes such an entry.
+ *
+ * <p>All other writes wait for the entry, and the entry waits for the disk. So RocksDB merges its files afterwards.
  */
 final class LongEntries {
+  /** RocksDB slows down writes at 20 such files, and the full memtables make two more. */
+  static final int UNMERGED_FILES_MAX = 17;
+
   private final StoreDirectory home;
   private final ReentrantLock whole = new ReentrantLock();
 
@@ -28,10 +33,13 @@ final class LongEntries {
   Parts on(Engine engine) {
     return new Parts() {
       private Path before = engine.directory();
+      private boolean mergesWait;
 
       @Override
       public void begin() {
         whole.lock();
+        mergesWait = true;
+        engine.allowMerges(false);
         attempt(() -> {
           engine.flush();
           before = home.spare();
@@ -41,13 +49,28 @@ final class LongEntries {
       }
 
       @Override
+      public void written() {
+        if (mergesWait && engine.unmergedFiles() >= UNMERGED_FILES_MAX) {
+          resumeMerges();
+        }
+      }
+
+      @Override
       public void end() {
         attempt(() -> {
           engine.flush();
           home.makeLive(engine.directory()); // RocksDB has forced its files, and removes some at any time
           StoreDirectory.delete(before);
         });
+        if (mergesWait) {
+          resumeMerges();
+        }
         whole.unlock();
+      }
+
+      private void resumeMerges() {
+        mergesWait = false;
+        engine.allowMerges(true);
       }
     };
   }

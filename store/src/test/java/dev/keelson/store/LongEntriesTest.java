@@ -10,6 +10,7 @@ import dev.keelson.store.command.RangeQuery;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.disk.StoreDirectory;
 import dev.keelson.store.engine.Batch;
+import dev.keelson.store.engine.Engine;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;
 import java.io.IOException;
@@ -20,7 +21,10 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Log entries that change more than fits into one write. */
 final class LongEntriesTest {
@@ -58,15 +62,44 @@ final class LongEntriesTest {
     var live = OpenState.open(home.live(), StoreDriver.SMALL, entries);
     Parts parts = entries.on(live.engine());
     parts.begin();
-    try (var part = new Batch()) {
-      part.put(ROW, ROW);
-      live.engine().write(part);
-    }
-    live.engine().flush();
+    writeFile(live.engine());
     assertNull(rowAfterKill("between"));
     parts.end();
     assertArrayEquals(ROW, rowAfterKill("after"));
     live.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Timeout(60)
+  void files_are_merged_after_the_entry_or_when_there_are_too_many(boolean ends) throws Exception {
+    var home = StoreDirectory.open(directory.resolve("store"));
+    var engine = Engine.open(home.live(), StoreDriver.SMALL.blockCacheBytes(), StoreDriver.SMALL.memtableBytes());
+    Parts parts = new LongEntries(home).on(engine);
+    parts.begin();
+    for (int files = 1; files < LongEntries.UNMERGED_FILES_MAX; files++) {
+      writeFile(engine);
+      parts.written();
+      assertEquals(files, engine.unmergedFiles());
+    }
+    if (ends) {
+      parts.end();
+    } else {
+      writeFile(engine);
+      parts.written();
+    }
+    while (engine.unmergedFiles() > 0) {
+      Thread.sleep(10);
+    }
+    engine.release();
+  }
+
+  private static void writeFile(Engine engine) throws IOException {
+    try (var part = new Batch()) {
+      part.put(ROW, ROW);
+      engine.write(part);
+    }
+    engine.flush();
   }
 
   private byte @Nullable [] rowAfterKill(String name) throws IOException {

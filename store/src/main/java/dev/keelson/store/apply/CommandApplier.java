@@ -175,6 +175,7 @@ public final class CommandApplier implements AutoCloseable {
     }
     engine.write(batch);
     batch.clear();
+    parts.written();
   }
 
   private void requireNext(LogPosition at) {

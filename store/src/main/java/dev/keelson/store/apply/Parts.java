@@ -5,6 +5,9 @@ public interface Parts {
   /** Before the first part is written. */
   void begin();
 
+  /** After each part but the last. */
+  void written();
+
   /** After the last. */
   void end();
 }

@@ -9,6 +9,7 @@ import org.rocksdb.Checkpoint;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Options;
 import org.rocksdb.Range;
 import org.rocksdb.RocksDB;
@@ -157,6 +158,24 @@ public final class Engine {
   /** Makes {@link #compactFiles} return early, now and from now on. For an owner that is about to leave. */
   public void cancelCompactFiles() {
     rewriteOptions.setCanceled(true);
+  }
+
+  /** Whether merges of files may start in the background, as they may after {@link #open}. */
+  public void allowMerges(boolean allowed) {
+    try {
+      db.setOptions(MutableColumnFamilyOptions.builder().setDisableAutoCompactions(!allowed).build());
+    } catch (RocksDBException e) {
+      throw failure("write to", e); // a file with the options
+    }
+  }
+
+  /** The files that flushes have written and that wait for their first merge. */
+  public long unmergedFiles() {
+    try {
+      return Long.parseLong(db.getProperty("rocksdb.num-files-at-level0"));
+    } catch (RocksDBException e) {
+      throw failure("measure", e);
+    }
   }
 
   /** Files and memory tables. */
