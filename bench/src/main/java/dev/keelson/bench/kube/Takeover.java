@@ -65,8 +65,9 @@ public record Takeover(Contest contest) {
     try (var plane = side.startControlPlane(SERVERS, contest.plan().under(), contest.time())) {
       for (int server = 0; server < SERVERS; server++) {
         all.add(fail(plane, server, outage));
-        contest.progress("%-18s %s of server %d: controllers %.2f s, scheduler %.2f s".formatted(side.serverName(),
-            outage.fault().title(), server + 1, all.getLast().controllers(), all.getLast().scheduler()));
+        contest.progress("%-18s %s of server %d%s: controllers %.2f s, scheduler %.2f s".formatted(side.serverName(),
+            outage.fault().title(), server + 1, outage.condition(), all.getLast().controllers(),
+            all.getLast().scheduler()));
         if (server < SERVERS - 1) {
           plane.restart(server);
         }
