@@ -196,7 +196,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
 
   private void write(WireMessage message) {
     if (stage == Stage.OPEN) {
-      guarded(() -> responses.write(message));
+      guarded(() -> responses.writeStreamed(message));
     } else {
       responses.discard(message);
     }

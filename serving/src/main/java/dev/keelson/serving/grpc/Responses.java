@@ -73,8 +73,13 @@ final class Responses<R> {
     }
   }
 
-  /** Throws a status when no client could take the message. */
-  void write(WireMessage message) {
+  /** A message of a stream. Throws a status when no client could take it. */
+  void writeStreamed(WireMessage message) {
+    write(message);
+    writer.flushSoon();
+  }
+
+  private void write(WireMessage message) {
     metrics.messageSent(method, message.wireSize());
     if (message.wireSize() > GrpcLimits.SENT_MESSAGE_BYTES_MAX) {
       discard(message);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
+import dev.keelson.serving.grpc.message.EncodedMessage;
 import dev.keelson.serving.grpc.message.WireMessage;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -25,6 +26,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -193,6 +195,22 @@ class FlowTest {
         })).build();
     try (var server = new GrpcTestServer(service)) {
       assertEquals(Status.Code.INTERNAL, endOf(server, Echo.LIST).getCode());
+    }
+  }
+
+  /** Small ones share buffers, and a large or a chunked one comes between two of those. */
+  @Test
+  void messages_of_all_sizes_arrive_in_order_without_waiting_for_the_end() throws Exception {
+    var sizes = IntStream.range(1, 1_000).map(number -> number % 100 == 0 ? PIECE + number : number).boxed().toList();
+    var service = ServerServiceDefinition.builder(Echo.SERVICE)
+        .addMethod(Echo.wired(Echo.LIST), ServerCalls.asyncServerStreamingCall((_, to) -> sizes.forEach(size ->
+            to.onNext(size % 200 == 0 ? new Counted(size, PIECE) : EncodedMessage.of(bytes(size), Echo.LIST)))))
+        .build();
+    try (var server = new GrpcTestServer(service)) {
+      var answers = ClientCalls.blockingServerStreamingCall(server.channel(), Echo.LIST, CallOptions.DEFAULT, bytes(0));
+      for (int size : sizes) {
+        assertEquals(size, answers.next().getValue().size());
+      }
     }
   }
 

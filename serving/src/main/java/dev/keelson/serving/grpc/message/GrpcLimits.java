@@ -10,6 +10,9 @@ public final class GrpcLimits {
   /** Larger messages are let in as there is memory for them. */
   static final int SMALL_MESSAGE_BYTES = Stream.FIRST_BYTES_MAX;
 
+  /** Small messages share a buffer up to the size of an HTTP/2 frame. */
+  static final int BATCH_BYTES_MAX = 16 << 10;
+
   /** A piece of a chunked message: four HTTP/2 frames. */
   static final int CHUNK_BYTES = 64 << 10;
 

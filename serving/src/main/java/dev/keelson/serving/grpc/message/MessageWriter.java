@@ -29,9 +29,11 @@ public final class MessageWriter {
   private final Executor readers;
   private final Listener listener;
   private final Queue<WireMessage> waiting = new ArrayDeque<>(0);
+  private final MessageBatch batch = new MessageBatch();
   private @Nullable ChunkPump pump;
   private @Nullable Runnable end;
   private boolean stopped;
+  private boolean flushing;
 
   public MessageWriter(Stream stream, Executor readers, Listener listener) {
     this.stream = stream;
@@ -39,6 +41,7 @@ public final class MessageWriter {
     this.listener = listener;
   }
 
+  /** The message may wait for {@link #flushSoon} or {@link #finish}. */
   public void write(WireMessage message) {
     if (stopped) {
       discard(message);
@@ -49,13 +52,21 @@ public final class MessageWriter {
     }
   }
 
+  /** Writes the messages after the loop's queued tasks, so that those of these tasks can join them. */
+  public void flushSoon() {
+    if (!flushing) {
+      flushing = true;
+      stream.loop().execute(() -> {
+        flushing = false;
+        writeBatch();
+      });
+    }
+  }
+
   /** Runs {@code end} once everything before it has been written. */
   public void finish(Runnable end) {
-    if (pump == null) {
-      end.run();
-    } else {
-      this.end = end;
-    }
+    this.end = end;
+    flush();
   }
 
   /** Whether a message has been written in part: the stream can only be reset now. */
@@ -66,6 +77,7 @@ public final class MessageWriter {
   /** The client is gone: gives back what is held. */
   public void stop() {
     stopped = true;
+    batch.clear();
     waiting.forEach(this::discard);
     waiting.clear();
     if (pump != null) {
@@ -74,8 +86,15 @@ public final class MessageWriter {
   }
 
   private void begin(WireMessage message) {
+    if (!(message instanceof WireMessage.Whole next && batch.hasRoomFor(next))) {
+      writeBatch();
+    }
+    if (stopped) { // because that write has failed
+      discard(message);
+      return;
+    }
     switch (message) {
-      case WireMessage.Whole whole -> writeWhole(whole);
+      case WireMessage.Whole whole -> batch.add(whole);
       case WireMessage.Chunked chunked -> {
         pump = new ChunkPump(stream, readers, chunked, new Progress());
         pump.fill();
@@ -83,16 +102,19 @@ public final class MessageWriter {
     }
   }
 
-  private void writeWhole(WireMessage.Whole message) {
-    ByteBuf frame;
+  private void writeBatch() {
+    if (batch.isEmpty()) {
+      return;
+    }
+    ByteBuf frames;
     try {
-      frame = frame(message);
+      frames = batch.take(stream.allocator());
     } catch (RuntimeException | OutOfMemoryError broken) { // of direct memory: the stream must not go on with a gap
       listener.failed(broken);
       return;
     }
-    int bytes = frame.readableBytes();
-    stream.writeData(frame, false).addListener(written -> report(written.isSuccess(), bytes));
+    int bytes = frames.readableBytes();
+    stream.writeData(frames, false).addListener(written -> report(written.isSuccess(), bytes));
   }
 
   /** Bytes that were not written make no room for more. */
@@ -101,26 +123,6 @@ public final class MessageWriter {
       listener.sent(bytes);
     } else {
       listener.lost();
-    }
-  }
-
-  private ByteBuf frame(WireMessage.Whole message) {
-    int size = Math.toIntExact(message.wireSize());
-    ByteBuf frame = stream.allocator().buffer(GrpcLimits.PREFIX_BYTES + size);
-    try {
-      frame.writeByte(0).writeInt(size);
-      message.writeTo(frame);
-      checkSize(size, frame.readableBytes() - GrpcLimits.PREFIX_BYTES);
-      return frame;
-    } catch (RuntimeException | OutOfMemoryError broken) {
-      frame.release();
-      throw broken;
-    }
-  }
-
-  private static void checkSize(int promised, int written) {
-    if (written != promised) {
-      throw new IllegalStateException("a message announced " + promised + " bytes but wrote " + written);
     }
   }
 
@@ -136,6 +138,11 @@ public final class MessageWriter {
     while (pump == null && !stopped && !waiting.isEmpty()) {
       begin(waiting.remove());
     }
+    flush();
+  }
+
+  private void flush() {
+    writeBatch();
     if (pump == null && !stopped && end != null) {
       end.run();
     }
