@@ -40,7 +40,7 @@ final class Options {
         pods         One control plane: rollouts on hollow nodes, and memory, CPU and disk writes at rest.
         failover     Time without writes after the leader is killed or frozen.
         takeover     Time without controllers and scheduler after one of three servers is killed or frozen.
-        etcdctl      Time until the first output of a command.
+        etcdctl      Time until the first request and the first output of a command.
         single       One member: its first start, and a million keys.
         apiserver    Creates through kube-apiserver on each store.
         warm         All workloads on three warmed-up members. Single ones are selected by name:

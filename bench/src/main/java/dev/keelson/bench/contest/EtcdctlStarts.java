@@ -3,17 +3,20 @@ package dev.keelson.bench.contest;
 import dev.keelson.bench.peer.Programs;
 import dev.keelson.bench.report.Comparison;
 import dev.keelson.bench.report.Goal;
+import dev.keelson.bench.wire.SilentServer;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** The time from the start of etcdctl to its first line of output. Both programs use the same member. */
+/** The time from the start of etcdctl to its first request and first output. Both programs use the same servers. */
 public record EtcdctlStarts(Contest contest, List<Boolean> tlsModes) {
   private static final int RUNS_PER_REPEAT = 3;
-  private static final Duration OUTPUT_MAX = Duration.ofSeconds(30);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
   /**
    * @param line in which %d is a new number for each run, so that no run waits for the lock of another
@@ -30,11 +33,12 @@ public record EtcdctlStarts(Contest contest, List<Boolean> tlsModes) {
       new Command("user list", "user list", "alice"));
 
   public void run() throws IOException, InterruptedException {
-    var figures = new Comparison(contest.ours().name(), contest.theirs().name(), _ -> { });
+    var requests = new Comparison(contest.ours().name(), contest.theirs().name(), _ -> { });
+    var outputs = new Comparison(contest.ours().name(), contest.theirs().name(), _ -> { });
     var goals = new HashMap<String, Goal>();
     int runs = contest.plan().repeats() * RUNS_PER_REPEAT;
     for (boolean tls : tlsModes) {
-      try (var member = contest.start(contest.theirs(), 1, tls)) {
+      try (var member = contest.start(contest.theirs(), 1, tls); var server = new SilentServer(member.target().tls())) {
         Programs.run(member.etcdctl(contest.theirs().etcdctl(), "put", "key", "value"));
         Programs.run(member.etcdctl(contest.theirs().etcdctl(), "user", "add", "alice:secret"));
         for (var command : COMMANDS) {
@@ -44,19 +48,38 @@ public record EtcdctlStarts(Contest contest, List<Boolean> tlsModes) {
           for (int run = 0; run < 2 * runs; run++) {
             var side = contest.sides().get(run % 2);
             var words = command.line().replace("%d", Integer.toString(run)).split(" ", -1);
-            figures.add(side.name(), title, millis(member.etcdctl(side.etcdctl(), words), command.output()));
+            requests.add(side.name(), title,
+                millisToRequest(member.etcdctlAt(server.url(), side.etcdctl(), words), server));
+            outputs.add(side.name(), title, millisToOutput(member.etcdctl(side.etcdctl(), words), command.output()));
           }
         }
       }
     }
-    contest.print("etcdctl", "From the start to the first line of output, against one member of %s. Median of %d runs."
-        .formatted(contest.theirs().name(), runs), figures, goals);
+    contest.print("etcdctl: first request",
+        "From the start until a server in the benchmark has the first request. Median of %d runs.".formatted(runs),
+        requests, goals);
+    contest.print("etcdctl: first output",
+        "From the start to the first line of output, against one member of %s. Median of %d runs."
+            .formatted(contest.theirs().name(), runs), outputs, Map.of());
   }
 
-  private double millis(List<String> command, String expected) throws IOException, InterruptedException {
+  private double millisToRequest(List<String> command, SilentServer server) throws IOException, InterruptedException {
+    long began = contest.time().nanos();
+    var process = new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();
+    try {
+      if (!server.awaitRequest(WAIT_MAX)) {
+        throw new IOException(String.join(" ", command) + " sent no request");
+      }
+      return contest.time().secondsSince(began) * 1e3;
+    } finally {
+      process.destroyForcibly().waitFor();
+    }
+  }
+
+  private double millisToOutput(List<String> command, String expected) throws IOException, InterruptedException {
     long began = contest.time().nanos();
     var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    CompletableFuture.delayedExecutor(OUTPUT_MAX.toSeconds(), TimeUnit.SECONDS).execute(process::destroyForcibly);
+    CompletableFuture.delayedExecutor(WAIT_MAX.toSeconds(), TimeUnit.SECONDS).execute(process::destroyForcibly);
     try (var output = process.inputReader()) {
       var first = output.readLine();
       double millis = contest.time().secondsSince(began) * 1e3;

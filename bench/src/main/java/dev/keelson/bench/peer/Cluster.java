@@ -203,9 +203,14 @@ public final class Cluster implements AutoCloseable {
 
   /** A command line of etcdctl for the first member. */
   public List<String> etcdctl(Path program, String... words) {
+    return etcdctlAt(clientUrls().getFirst(), program, words);
+  }
+
+  /** The same for another server that has this cluster's certificates. */
+  public List<String> etcdctlAt(String url, Path program, String... words) {
     var credentials = tls.map(files -> List.of("--cacert=" + files.authority(), "--cert=" + files.certificate(),
         "--key=" + files.key())).orElse(List.of());
-    return Stream.of(List.of(program.toString(), "--endpoints=" + clientUrls().getFirst()), credentials, List.of(words))
+    return Stream.of(List.of(program.toString(), "--endpoints=" + url), credentials, List.of(words))
         .flatMap(List::stream).toList();
   }
 

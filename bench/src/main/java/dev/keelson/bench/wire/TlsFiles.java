@@ -1,6 +1,7 @@
 package dev.keelson.bench.wire;
 
 import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -15,5 +16,10 @@ public record TlsFiles(Path authority, Path certificate, Path key) {
     } catch (SSLException broken) {
       throw new UncheckedIOException(broken);
     }
+  }
+
+  SslContext serverContext() throws SSLException {
+    return GrpcSslContexts.forServer(certificate.toFile(), key.toFile()).trustManager(authority.toFile())
+        .clientAuth(ClientAuth.REQUIRE).build();
   }
 }
