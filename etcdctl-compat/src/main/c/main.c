@@ -82,7 +82,7 @@ static void check_health(struct bytes request, int64_t begin_ns) {
 }
 
 static void run_unary(struct bytes request) {
-  bool printed_here = is_plain_output() && (line.command & (GET | PUT | DEL | GRANT)) != 0;
+  bool printed_here = is_plain_output() && (line.command & (GET | PUT | DEL | GRANT | NAME_LIST)) != 0;
   record_up_to(printed_here ? RECORD_BYTES_MAX : SIZE_MAX);
   note(" unary");
   struct bytes answer = ask_once(line.method, request);

@@ -71,8 +71,26 @@ static bool pairs(struct bytes answer, bool printed) {
   return true;
 }
 
+/* Of users or roles. */
+static bool names(struct bytes answer, bool printed) {
+  struct field field;
+  while (answer.length > 0) {
+    if (!take_field(&answer, &field)) {
+      return false;
+    }
+    if (printed && field.number == 2) {
+      print_line(field.content);
+    }
+  }
+  return true;
+}
+
+static bool rows(struct bytes answer, bool printed) {
+  return line.command == NAME_LIST ? names(answer, printed) : pairs(answer, printed);
+}
+
 bool is_whole(struct bytes answer) {
-  return pairs(answer, false);
+  return rows(answer, false);
 }
 
 bool has_only_header(struct bytes answer) {
@@ -96,7 +114,7 @@ void print(struct bytes answer) {
   }
   write_out((struct bytes){(const unsigned char *)text, strlen(text)});
   if (line.command != HEALTH) {
-    pairs(answer, true);
+    rows(answer, true);
   }
   flush_output();
 }

@@ -15,12 +15,12 @@ struct bytes {
   size_t length;
 };
 
-/* Commands that differ in their flags or in the form of their request. The words of NAMES are the fields of its request. */
+/* Commands that differ in their flags, their request or their output. The words of NAMES are the fields of its request. */
 enum command {
   GET = 1 << 0, PUT = 1 << 1, DEL = 1 << 2, GRANT = 1 << 3, HEALTH = 1 << 4, WATCH = 1 << 5, LOCK = 1 << 6, ELECT = 1 << 7,
   TXN = 1 << 8, NAMES = 1 << 9, USER_GET = 1 << 10, USER_ADD = 1 << 11, PASSWD = 1 << 12, PERMIT = 1 << 13,
   FORBID = 1 << 14, MEMBERS = 1 << 15, STATUS = 1 << 16, REVOKE = 1 << 17, TIME_TO_LIVE = 1 << 18, RENEW = 1 << 19,
-  ANY = (1 << 20) - 1
+  NAME_LIST = 1 << 20, ANY = (1 << 21) - 1
 };
 
 /* Further words are only counted. */

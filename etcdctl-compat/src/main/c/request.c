@@ -170,6 +170,7 @@ struct bytes request(void) {
     case REVOKE:
     case RENEW:
     case TIME_TO_LIVE: put_number(1, number(line.words[0], 16)); put_number(2, line.keys); break;
+    case NAME_LIST: break;
     case NAMES:
     case USER_GET: put_names(); break;
     case USER_ADD: put_user_add(); break;

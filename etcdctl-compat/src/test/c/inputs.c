@@ -85,7 +85,8 @@ static void add_flag(struct part *to) {
 static void generate_arguments(struct part *to) {
   static const char *const commands[][2] = {{"get"}, {"put"}, {"del"}, {"lease", "grant"}, {"endpoint", "health"},
       {"txn"}, {"watch"}, {"lock"}, {"elect"}, {"lease", "keep-alive"}, {"endpoint", "status"}, {"user", "add"},
-      {"user", "passwd"}, {"user", "grant-role"}, {"role", "grant-permission"}, {"role", "revoke-permission"}};
+      {"user", "passwd"}, {"user", "grant-role"}, {"role", "grant-permission"}, {"role", "revoke-permission"},
+      {"user", "list"}};
   if (below(8) == 0) {
     add_flag(to);
   }

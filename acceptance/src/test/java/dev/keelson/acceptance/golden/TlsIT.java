@@ -41,6 +41,8 @@ final class TlsIT {
   private static final List<String> QUICK_LINES = List.of(
       V3 + V3_FILES + "put quick 1",
       V3 + V3_FILES + "get --prefix quick",
+      V3 + V3_FILES + "user list",
+      V3 + V3_FILES + "role list",
       V3 + "--cacert=ca.pem --cert=ec.pem --key=ec.key get quick --print-value-only",
       V3 + V3_FILES + "put quick 2 && " + V3
           + "--insecure-skip-tls-verify --cert=client.pem --key=client.key del quick --prev-kv",
@@ -103,9 +105,9 @@ final class TlsIT {
       }
       assertEquals("", String.join("\n", differences));
       var quick = WithoutJava.copy(home);
-      for (var line : QUICK_LINES) {
-        assertQuick(line, theirAddress, quick);
-        assertQuick(line, ourAddress, quick);
+      for (var address : List.of(theirAddress, ourAddress)) {
+        addUsersAndRole(address);
+        QUICK_LINES.forEach(line -> assertQuick(line, address, quick));
       }
     } finally {
       etcd.kill();
@@ -155,6 +157,13 @@ final class TlsIT {
   private void assertQuick(String line, String address, Path quick) {
     var expected = run(line, address, Program.etcdctl());
     assertEquals(expected, runUntil(expected::equals, line, address, quick), line);
+  }
+
+  private void addUsersAndRole(String address) {
+    for (var words : List.of("user add ann --no-password", "user add 'bob b' --no-password", "role add readers")) {
+      var answer = run(V3 + V3_FILES + "--dial-timeout=1m --command-timeout=1m " + words, address, Program.etcdctl());
+      assertTrue(answer.contains(" created"), answer);
+    }
   }
 
   /** The first answer that counts, or the last one. */
