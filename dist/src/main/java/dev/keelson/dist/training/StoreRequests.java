@@ -44,6 +44,8 @@ public final class StoreRequests {
   private static final int WATCHED_REQUESTS = 40;
   private static final int WATCH_STREAMS = 4;
   private static final int WATCHES_PER_STREAM = 10;
+  private static final int LISTS = 10;
+  private static final int PAGE_KEYS = 500;
   private static final String PREFIX = "/training/";
   private static final String PREFIX_END = "/training0";
   private static final int KEYS = 5_000;
@@ -67,6 +69,7 @@ public final class StoreRequests {
       requests.send(1, SINGLE_REQUESTS);
       requests.send(CLIENTS, REQUESTS_PER_CLIENT);
       requests.sendWatched();
+      requests.sendLists();
     }
     requests.channels.forEach(ManagedChannel::shutdownNow);
   }
@@ -121,6 +124,19 @@ public final class StoreRequests {
     }
     send(1, WATCHED_REQUESTS);
     streams.forEach(stream -> stream.cancel("the round is over", null));
+  }
+
+  /** As the API server lists and counts objects. Both go over all keys, because a page comes with the total count. */
+  private void sendLists() {
+    var kv = KVGrpc.newBlockingStub(channels.getFirst()).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    var all = RangeRequest.newBuilder()
+        .setKey(ByteString.copyFromUtf8(PREFIX)).setRangeEnd(ByteString.copyFromUtf8(PREFIX_END)).build();
+    for (int sent = 0; sent < LISTS; sent++) {
+      var request = sent % 2 == 0 ? all.toBuilder().setLimit(PAGE_KEYS) : all.toBuilder().setCountOnly(true);
+      attempt(() -> {
+        var _ = kv.range(request.build());
+      });
+    }
   }
 
   private void sendOne(SplittableRandom random) {
