@@ -25,6 +25,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
  */
 final class SegmentScan {
   private static final byte[] HEAD = "RaftLog1".getBytes(US_ASCII);
+  private static final byte[] ZEROS = new byte[4_096];
   private static final int SECTOR_BYTES = 512;
   private static final int CHECKSUM_BYTES = Integer.BYTES;
 
@@ -168,9 +169,11 @@ final class SegmentScan {
     return Math.min(bytes.limit(), (at / SECTOR_BYTES + 1) * SECTOR_BYTES);
   }
 
+  /** In blocks, because the open segment ends with megabytes of zeros, and this runs before it is compiled. */
   private boolean isZero(int from, int to) {
-    for (int i = from; i < to; i++) {
-      if (bytes.get(i) != 0) {
+    for (int at = from; at < to; at += ZEROS.length) {
+      int length = Math.min(ZEROS.length, to - at);
+      if (!bytes.slice(at, length).equals(ByteBuffer.wrap(ZEROS, 0, length))) {
         return false;
       }
     }

@@ -123,6 +123,18 @@ final class LogFilesTest {
   }
 
   @Test
+  void a_written_byte_anywhere_in_the_unused_space_is_cut_off() throws Exception {
+    int used = segment(0, 2).length;
+    for (int offset : List.of(4_095, 4_096, SET_ASIDE_BYTES - 1)) {
+      byte[] torn = setAside(segment(0, 2));
+      torn[used + offset] = 1;
+      Path file = Files.write(directory.resolve("log_inprogress_0"), torn);
+      assertEquals(2, recover(-1).next());
+      assertEquals(used, Files.size(file), "offset " + offset);
+    }
+  }
+
+  @Test
   void a_file_that_ends_within_an_entry_is_cut_off() throws Exception {
     byte[] whole = segment(0, 3);
     Files.write(directory.resolve("log_inprogress_0"), Arrays.copyOf(whole, whole.length - 100));
