@@ -74,7 +74,8 @@ final class SoleVoter {
     } catch (InvalidProtocolBufferException halfWritten) {
       inFile = inLog;
     }
-    RaftConfigurationProto newest = (inFile.getIndex() > inLog.getIndex() ? inFile : inLog).getConfigurationEntry();
+    boolean fromFile = !inLog.hasConfigurationEntry() || inFile.getIndex() > inLog.getIndex();
+    RaftConfigurationProto newest = (fromFile ? inFile : inLog).getConfigurationEntry();
     return newest.getOldPeersCount() == 0 && newest.getPeersCount() == 1
         && newest.getPeers(0).getId().equals(MemberIds.of(memberId).toByteString());
   }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,15 @@ final class RestartAloneTest {
       TestCluster.Running again = cluster.start(id);
       assertTrue(again.replica().isRecovered());
       assertEquals(ACKNOWLEDGED, again.applier().commands());
+    }
+  }
+
+  /** That configuration has the index 0, like the default instance that stands for none. */
+  @Test
+  void the_only_voter_is_recognized_after_its_first_configuration_was_purged_from_the_log() throws Exception {
+    try (TestCluster cluster = written(1)) {
+      long id = stopAll(cluster).getFirst();
+      assertTrue(SoleVoter.isSole(log(id).files().directory(), LogEntryProto.getDefaultInstance(), id));
     }
   }
 
