@@ -4,8 +4,11 @@ import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.ratis.TestCluster.Running;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,6 +43,21 @@ final class PromotionTest {
 
       cluster.network.heal();
       cluster.putOnAll(cluster.leader(), "after", "1");
+    }
+  }
+
+  /** The leader's log then goes beyond its checkpoint. The race needs a few tries. */
+  @RepeatedTest(4)
+  @Execution(ExecutionMode.CONCURRENT)
+  void a_learner_joins_while_an_entry_is_not_committed() throws Exception {
+    try (TestCluster cluster = TestCluster.calm(2, directory)) {
+      Running leader = cluster.leader();
+      cluster.network.cut(cluster.follower().id());
+      var _ = leader.replica().propose(TestCluster.putCommand("during", "1"), TestCluster.PATIENCE);
+      Running learner = cluster.member(cluster.addLearner());
+      Await.until("a checkpoint came", () -> learner.replica().figures().checkpointsReceived() > 0);
+      cluster.network.heal();
+      cluster.putOnAll(leader, "after", "1");
     }
   }
 

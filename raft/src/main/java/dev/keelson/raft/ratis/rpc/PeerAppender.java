@@ -173,7 +173,7 @@ final class PeerAppender extends LogAppenderBase {
     boolean sent = true;
     try {
       while (sent && isRunning() && hasAppendEntries() && takesEntries()) {
-        sent = isNearEnd() && link.isUsable() && append(false);
+        sent = isNearEnd() && !awaitsFirstCheckpoint() && link.isUsable() && append(false);
       }
     } catch (RaftLogIOException | RuntimeException unreadable) {
       LOG.debug("{}: failed to send entries from the event loop", this, unreadable);
@@ -182,6 +182,14 @@ final class PeerAppender extends LogAppenderBase {
     if (!sent) {
       super.notifyLogAppender(); // its thread tries again, or meets the same fault and reports it
     }
+  }
+
+  /**
+   * A new member must get no entries before its checkpoint. If they went beyond it, Ratis would lose track of the end
+   * of the member's log, and close it at the next entry.
+   */
+  private boolean awaitsFirstCheckpoint() {
+    return getLeaderState().isFollowerBootstrapping(getFollower()) && !getFollower().hasAttemptedToInstallSnapshot();
   }
 
   private boolean isNearEnd() {
