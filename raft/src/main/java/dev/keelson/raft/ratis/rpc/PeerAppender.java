@@ -60,6 +60,7 @@ final class PeerAppender extends LogAppenderBase {
   private final RaftRpcRequestProto head;
   private Timestamp lastComplete = Timestamp.currentTime();
   private long nextCall = 1;
+  private volatile boolean offering;
 
   PeerAppender(RaftServer.Division division, LeaderState state, FollowerInfo follower, Link link, Appenders appenders) {
     super(division, state, follower);
@@ -99,6 +100,7 @@ final class PeerAppender extends LogAppenderBase {
       if (!pause && shouldSendAppendEntries()) {
         TermIndex first = checkpointNeededBefore();
         if (first != null) {
+          offering = true;
           offer.make(first);
         }
         boolean beatOnly = first != null || !takesEntries();
@@ -106,6 +108,7 @@ final class PeerAppender extends LogAppenderBase {
       }
       getLeaderState().checkHealth(getFollower());
       await(pause);
+      offering = false;
     }
   }
 
@@ -134,6 +137,9 @@ final class PeerAppender extends LogAppenderBase {
    */
   @Override
   public void notifyLogAppender() {
+    if (offering) {
+      return; // each offer costs the follower an fsync, so the pause after it must not end early
+    }
     boolean entries = hasAppendEntries();
     if (entries && isNearEnd()) {
       appenders.soon(this::sendNew);
