@@ -26,8 +26,8 @@ final class UpstreamNodeIT {
 
   /** None of these is caused by the API server. */
   private static final List<String> EXPECTED_OF_KUBELET = List.of(
-      // Before it has registered its node, or its cache has that node.
-      "nodes? \\\\\"node3\\\\\" not found",
+      // Before it has registered its node, or its cache has that node. Only structured lines escape the quotes.
+      "nodes? \\\\?\"node3\\\\?\" not found",
       // At every first start.
       "checkpoint is not found", "no imagefs label for configured runtime", "Skipping pod synchronization",
       // Between kubelet and containerd.
