@@ -2,17 +2,20 @@ package dev.keelson.raft.ratis;
 
 import dev.keelson.raft.FaultHandler;
 import dev.keelson.raft.apply.EntryApplier;
+import dev.keelson.raft.disk.ConfigurationFile;
 import dev.keelson.raft.disk.LogFiles;
 import dev.keelson.raft.ratis.internal.RatisInternals;
 import dev.keelson.raft.ratis.rpc.MemberIds;
 import dev.keelson.store.command.LogPosition;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -96,6 +99,18 @@ final class LogMachine extends BaseStateMachine {
       events.committed(at.index());
       applier.apply(at, entry.getStateMachineLogEntry().getLogData().toByteArray());
     });
+  }
+
+  /** A failure leaves the entry unapplied, so that it stays in the log, and is saved after the restart. */
+  @Override
+  public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
+    try {
+      new ConfigurationFile(files.directory()).ensure(
+          LogEntryProto.newBuilder().setTerm(term).setIndex(index).setConfigurationEntry(configuration).build());
+    } catch (IOException failed) {
+      faults.fault("the log cannot be written", failed);
+      throw new UncheckedIOException(failed);
+    }
   }
 
   @Override

@@ -3,21 +3,18 @@ package dev.keelson.raft.ratis;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.keelson.raft.ReplicaSettings;
+import dev.keelson.raft.disk.AtomicFile;
+import dev.keelson.raft.disk.ConfigurationFile;
 import dev.keelson.raft.disk.LogFiles;
 import dev.keelson.raft.ratis.rpc.MemberIds;
 import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.disk.PrivateFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +30,6 @@ import org.slf4j.LoggerFactory;
  */
 final class SoleVoter {
   private static final Logger LOG = LoggerFactory.getLogger(SoleVoter.class);
-  private static final String CONFIGURATION = "raft-meta.conf";
 
   private SoleVoter() {}
 
@@ -57,7 +53,7 @@ final class SoleVoter {
         .setConfigurationEntry(RaftConfigurationProto.newBuilder()
             .addPeers(RatisNode.peer(settings.memberId(), RaftPeerRole.FOLLOWER).getRaftPeerProto()))
         .build();
-    write(directory.resolve(CONFIGURATION), entry.toByteString().asReadOnlyByteBuffer());
+    new ConfigurationFile(directory).write(entry);
     RatisNode.files(settings).forceNames();
   }
 
@@ -67,15 +63,9 @@ final class SoleVoter {
    * @param inLog the last configuration entry of the log in {@code directory}, or the default instance
    */
   static boolean isSole(Path directory, LogEntryProto inLog, long memberId) throws IOException {
-    Path file = directory.resolve(CONFIGURATION);
-    LogEntryProto inFile;
-    try {
-      inFile = Files.exists(file) ? LogEntryProto.parseFrom(Files.readAllBytes(file)) : inLog;
-    } catch (InvalidProtocolBufferException halfWritten) {
-      inFile = inLog;
-    }
-    boolean fromFile = !inLog.hasConfigurationEntry() || inFile.getIndex() > inLog.getIndex();
-    RaftConfigurationProto newest = (fromFile ? inFile : inLog).getConfigurationEntry();
+    RaftConfigurationProto newest = new ConfigurationFile(directory).read()
+        .filter(inFile -> !inLog.hasConfigurationEntry() || inFile.getIndex() > inLog.getIndex())
+        .orElse(inLog).getConfigurationEntry();
     return newest.getOldPeersCount() == 0 && newest.getPeersCount() == 1
         && newest.getPeers(0).getId().equals(MemberIds.of(memberId).toByteString());
   }
@@ -83,16 +73,6 @@ final class SoleVoter {
   /** An empty log in the term of the state: terms never go back. */
   private static void begin(Path directory, long term) throws IOException {
     PrivateFiles.create(directory);
-    write(directory.resolve(LogFiles.VOTE), US_ASCII.encode("term=" + term + "\nvotedFor=\n"));
-  }
-
-  private static void write(Path file, ByteBuffer content) throws IOException {
-    Path draft = file.resolveSibling(file.getFileName() + ".new");
-    try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
-        StandardOpenOption.WRITE)) {
-      channel.write(content);
-      channel.force(true);
-    }
-    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    AtomicFile.write(directory.resolve(LogFiles.VOTE), ("term=" + term + "\nvotedFor=\n").getBytes(US_ASCII));
   }
 }

@@ -1,12 +1,10 @@
 package dev.keelson.raft.ratis.internal;
 
 import dev.keelson.raft.FaultHandler;
-import java.io.FileOutputStream;
+import dev.keelson.raft.disk.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 
@@ -37,21 +35,12 @@ final class VoteFile implements RaftStorageMetadataFile {
       return;
     }
     try {
-      write("term=" + next.getTerm() + "\nvotedFor=" + next.getVotedFor() + "\n");
+      String text = "term=" + next.getTerm() + "\nvotedFor=" + next.getVotedFor() + "\n";
+      AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8));
     } catch (IOException failed) {
       faults.fault("the log cannot be written", failed);
       throw failed;
     }
     saved = next;
-  }
-
-  /** Not with a channel, which fails if Ratis interrupts the thread. Ratis deletes a leftover file when it starts. */
-  private void write(String text) throws IOException {
-    Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-    try (var out = new FileOutputStream(temporary.toFile())) {
-      out.write(text.getBytes(StandardCharsets.UTF_8));
-      out.getFD().sync();
-    }
-    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
   }
 }

@@ -1,0 +1,22 @@
+package dev.keelson.raft.disk;
+
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/** Replaces one of the small files beside the log, or leaves it as it was. */
+public final class AtomicFile {
+  private AtomicFile() {}
+
+  /** Does not use a channel, which fails if Ratis interrupts the thread. The temporary file has Ratis' name for it. */
+  public static void write(Path file, byte[] content) throws IOException {
+    Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+    try (var out = new FileOutputStream(temporary.toFile())) {
+      out.write(content);
+      out.getFD().sync();
+    }
+    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+}

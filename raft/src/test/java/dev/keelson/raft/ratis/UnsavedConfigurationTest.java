@@ -1,0 +1,62 @@
+package dev.keelson.raft.ratis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.keelson.raft.disk.ConfigurationFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The disk takes a change of members into the log, but not into the file that outlives the log. */
+final class UnsavedConfigurationTest {
+  @TempDir
+  private Path directory;
+
+  @Test
+  void the_member_stops_and_saves_the_configuration_after_its_restart() throws Exception {
+    try (TestCluster cluster = TestCluster.steady(3, directory)) {
+      cluster.putOnAll(cluster.leader(), "before", "1");
+      long id = cluster.follower().id();
+      Path log = RatisNode.storage(cluster.settings(id));
+      Path obstacle = Files.createDirectories(log.resolve("raft-meta.conf.tmp").resolve("obstacle"));
+
+      cluster.addLearner();
+      Await.until("the member reports the failure", () -> !cluster.faults.isEmpty());
+      cluster.stop(id);
+      assertEquals("the log cannot be written", cluster.faults.remove().getMessage());
+
+      Files.delete(obstacle);
+      Files.delete(obstacle.getParent());
+      Files.write(log.resolve("raft-meta.conf"), new byte[0]); // as Ratis leaves it on a full disk
+      cluster.start(id);
+      cluster.putOnAll(cluster.leader(), "after", "1");
+      Await.until("the file has the learner", () -> saved(log).getConfigurationEntry().getListenersCount() == 1);
+    }
+  }
+
+  @Test
+  void a_file_that_lacks_any_part_of_its_end_is_written_again() throws Exception {
+    LogEntryProto whole;
+    try (TestCluster cluster = TestCluster.calm(1, directory)) {
+      cluster.putOnAll(cluster.leader(), "k", "v");
+      whole = saved(RatisNode.storage(cluster.settings(cluster.leader().id())));
+    }
+    var file = new ConfigurationFile(directory);
+    for (int length = 0; length < whole.getSerializedSize(); length++) {
+      Files.write(directory.resolve("raft-meta.conf"), Arrays.copyOf(whole.toByteArray(), length));
+      assertFalse(file.read().isPresent(), length + " bytes");
+      file.ensure(whole);
+      assertEquals(Optional.of(whole), file.read());
+    }
+  }
+
+  private static LogEntryProto saved(Path log) throws IOException {
+    return new ConfigurationFile(log).read().orElseThrow();
+  }
+}
