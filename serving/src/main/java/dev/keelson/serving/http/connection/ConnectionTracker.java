@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Chooses which connection is closed when there are too many: first the one that has sent no request for the longest
@@ -25,6 +27,7 @@ public final class ConnectionTracker {
   private final LinkedHashSet<Channel> withoutRequest = new LinkedHashSet<>();
   private final LinkedHashSet<Channel> handshaking = new LinkedHashSet<>();
   private final Map<Channel, TrackedConnection> withRequests = new HashMap<>();
+  private CompletableFuture<Boolean> firstRequests = CompletableFuture.completedFuture(true);
   private int open;
 
   /** @param handshakesMax of TLS connections without a request: a handshake costs much more than waiting */
@@ -80,6 +83,18 @@ public final class ConnectionTracker {
     }
   }
 
+  /** Waits until every open connection has begun a request, or the time is over. */
+  public void awaitFirstRequests(Duration limit) {
+    var _ = firstRequests().completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS).join();
+  }
+
+  private synchronized CompletableFuture<Boolean> firstRequests() {
+    if (firstRequests.isDone() && !withoutRequest.isEmpty()) {
+      firstRequests = new CompletableFuture<>();
+    }
+    return firstRequests;
+  }
+
   private synchronized void closed(Channel channel) {
     forget(channel);
     withRequests.remove(channel);
@@ -89,6 +104,9 @@ public final class ConnectionTracker {
   private void forget(Channel channel) {
     withoutRequest.remove(channel);
     handshaking.remove(channel);
+    if (withoutRequest.isEmpty()) {
+      firstRequests.complete(true);
+    }
   }
 
   /** From the first handler on, and so past what later ones would still wait for. */

@@ -19,6 +19,7 @@ import dev.keelson.serving.http.h2.RequestBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,14 +106,24 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
-    if (event instanceof Drain) {
-      closing = true;
-      draining = true;
-      if (!answering || openAnswer.isEndless()) {
-        var _ = context.close();
-      }
+    if (event instanceof Drain(var grace)) {
+      drain(context, grace);
     }
     super.userEventTriggered(context, event);
+  }
+
+  private void drain(ChannelHandlerContext context, Duration grace) {
+    draining = true;
+    if (head != null && !closing) {
+      return; // a body is arriving; its request will be the last one
+    }
+    closing = true;
+    if (!answering) {
+      Http1Writer.close(context); // a large response may not have left yet
+      LingeringClose.closeAfter(context, grace);
+    } else if (openAnswer.isEndless()) {
+      var _ = context.close();
+    }
   }
 
   @Override
@@ -186,11 +197,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
   }
 
   private void admitted(ChannelHandlerContext context, RequestHead requestHead) {
-    if (closing) {
-      var _ = context.close(); // the server is shutting down, so this request would get no response
-      return;
-    }
-    if (!checkingAccess) {
+    if (closing || !checkingAccess) {
       return;
     }
     answering = false;
@@ -221,6 +228,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
     timer.arrived();
     var request = request(context, whole, content.isTooLong() ? new byte[0] : content.bytes());
     answering = true;
+    closing |= draining;
     if (content.isTooLong()) {
       closing = true;
       bodyArriving = true;

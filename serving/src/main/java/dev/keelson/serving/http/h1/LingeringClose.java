@@ -34,6 +34,11 @@ final class LingeringClose extends ChannelInboundHandlerAdapter {
   static void closeAfterClient(ChannelHandlerContext context, Duration limit) {
     context.channel().config().setAutoRead(true);
     context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> endOutput(context));
+    closeAfter(context, limit);
+  }
+
+  /** Closes the connection if it is still open when the time is over. */
+  static void closeAfter(ChannelHandlerContext context, Duration limit) {
     var end = context.executor().schedule(() -> {
       var _ = context.close();
     }, limit.toMillis(), TimeUnit.MILLISECONDS);

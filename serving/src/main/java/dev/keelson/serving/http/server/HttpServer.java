@@ -25,11 +25,13 @@ public final class HttpServer implements AutoCloseable {
 
   private final Loops loops;
   private final ChannelGroup connections;
+  private final ConnectionTracker tracker;
   private final List<ListenAddress> listenAddresses = new ArrayList<>();
   private final List<Channel> listeners = new ArrayList<>();
 
-  private HttpServer(Loops loops) {
+  private HttpServer(Loops loops, ConnectionTracker tracker) {
     this.loops = loops;
+    this.tracker = tracker;
     this.connections = new DefaultChannelGroup(loops.group().next());
   }
 
@@ -48,7 +50,7 @@ public final class HttpServer implements AutoCloseable {
       Executor readers)
       throws IOException {
     var pipelines = new Pipelines(services, http, limits, metrics, readers);
-    var server = new HttpServer(Loops.start(limits.loops()));
+    var server = new HttpServer(Loops.start(limits.loops()), pipelines.connectionTracker());
     try {
       for (var address : listenAddresses) {
         var listener = server.loops.listen(address, server.connections, pipelines);
@@ -79,11 +81,17 @@ public final class HttpServer implements AutoCloseable {
         .map(InetSocketAddress.class::cast).toList();
   }
 
-  /** Stops accepting, ends endless streams, and gives other requests {@code grace} to end. May be repeated. */
+  /**
+   * Stops accepting, ends endless streams, and gives other requests {@code grace} to end. Up to half of that time is
+   * spent waiting for the first requests of new connections: clients do not repeat those. May be repeated.
+   */
   public void drain(Duration grace) {
-    listeners.forEach(listener -> listener.close().awaitUninterruptibly());
-    connections.forEach(connection -> connection.pipeline().fireUserEventTriggered(new Drain(grace)));
-    connections.newCloseFuture().awaitUninterruptibly(grace.toMillis());
+    loops.stopListening(listeners);
+    var ticker = loops.group().ticker();
+    long end = ticker.nanoTime() + grace.toNanos();
+    tracker.awaitFirstRequests(grace.dividedBy(2));
+    Loops.fire(connections, new Drain(grace));
+    connections.newCloseFuture().awaitUninterruptibly(end - ticker.nanoTime(), TimeUnit.NANOSECONDS);
     connections.forEach(ConnectionTracker::hangUp);
   }
 

@@ -23,18 +23,28 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * The server's threads and their read buffers. They accept connections too, because a separate thread for that would be
  * idle.
  */
 record Loops(EventLoopGroup group, boolean epoll, ByteBufAllocator memory) {
+  /** Enough to empty a listener's queue. */
+  private static final Duration LAST_ACCEPTS = Duration.ofMillis(10);
+
   static Loops start(int count) {
     boolean epoll = Epoll.isAvailable();
+    return new Loops(group(count, epoll), epoll, memory(count));
+  }
+
+  private static EventLoopGroup group(int count, boolean epoll) {
     var io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-    var group = new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory("http", true), io);
-    return new Loops(group, epoll, memory(count));
+    return new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory("http", true), io);
   }
 
   /**
@@ -51,6 +61,37 @@ record Loops(EventLoopGroup group, boolean epoll, ByteBufAllocator memory) {
         HttpLimits.ARENA_CACHE_SMALL,
         HttpLimits.ARENA_CACHE_NORMAL,
         false);
+  }
+
+  /**
+   * Closes the listeners, and returns when the last connections have their pipelines. The kernel resets connections
+   * that are not accepted by then, and they pile up while a loop is busy. So the listeners first move to an idle one.
+   */
+  synchronized void stopListening(List<Channel> listeners) {
+    var open = listeners.stream().filter(Channel::isOpen).toList();
+    if (open.isEmpty()) {
+      return;
+    }
+    var acceptor = group(1, epoll);
+    for (var listener : open) {
+      listener.deregister().awaitUninterruptibly();
+      acceptor.register(listener).awaitUninterruptibly();
+    }
+    acceptor.execute(() -> open.forEach(listener -> {
+      // Scheduled on the loop itself, so that it accepts at least once in between.
+      var _ = acceptor.schedule(() -> {
+        var _ = listener.close();
+      }, LAST_ACCEPTS.toMillis(), TimeUnit.MILLISECONDS);
+    }));
+    open.forEach(listener -> listener.closeFuture().awaitUninterruptibly());
+    acceptor.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
+    group.forEach(loop -> loop.submit(() -> {}).awaitUninterruptibly());
+  }
+
+  /** Sends an event to the connections, with one task for each loop instead of one for each connection. */
+  static void fire(ChannelGroup connections, Object event) {
+    connections.stream().collect(Collectors.groupingBy(Channel::eventLoop)).forEach((loop, own) ->
+        loop.execute(() -> own.forEach(connection -> connection.pipeline().fireUserEventTriggered(event))));
   }
 
   Channel listen(ListenAddress listenAddress, ChannelGroup connections, Pipelines pipelines) throws IOException {

@@ -68,6 +68,10 @@ final class Pipelines {
     this.grpc = new GrpcRouter(services, calls);
   }
 
+  ConnectionTracker connectionTracker() {
+    return connectionTracker;
+  }
+
   /** Any client; not authenticated yet. */
   void open(Channel channel, ListenAddress listenAddress) {
     var timer = new ArrivalTimer(limits.requestArrivalMax(), budget);
