@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.client.https;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -127,6 +129,34 @@ class ServerRingTest {
       }
       assertEquals("default", Metadata.name(retried(() -> client.get(ResourceTypes.NAMESPACES, DEFAULT))));
       assertEquals(Optional.of(other), learned.preferred());
+    }
+  }
+
+  @Test
+  void a_server_that_is_about_to_shut_down_is_not_ready_but_still_serves() throws Exception {
+    try (var api = LiveApi.start(directory); var transport =
+        new HttpsTransport(Kubeconfig.read(kubeconfig(api, "leaving", api.address().getPort())), "tester")) {
+      awaitReadiness(transport, true);
+      var retirement = new FutureTask<>(() -> {
+        api.server().retire(Optional.of(Duration.ofHours(1)));
+        return true;
+      });
+      Thread.startVirtualThread(retirement);
+      try {
+        awaitReadiness(transport, false);
+        assertTrue(transport.isServing(PATIENT).get());
+      } finally {
+        retirement.cancel(true);
+      }
+      api.server().retire(Optional.of(Duration.ZERO));
+      assertFalse(transport.isServing(PATIENT).get());
+    }
+  }
+
+  private static void awaitReadiness(HttpsTransport server, boolean expected) {
+    var patience = new Patience();
+    while (server.isReady(PATIENT).join() != expected) {
+      assertTrue(patience.lasts(), () -> "readiness is not " + expected);
     }
   }
 

@@ -127,7 +127,16 @@ public final class HttpsTransport implements Transport, AutoCloseable {
 
   /** Whether the server reaches its store in time. A refusal of the credentials does not count against the server. */
   CompletableFuture<Boolean> isReady(Duration limit) {
-    var probe = request(new Request("GET", "/readyz", "", new byte[0])).timeout(limit).build();
+    return probe("/readyz", limit);
+  }
+
+  /** Like {@link #isReady}, but also true for a server that is about to shut down. */
+  CompletableFuture<Boolean> isServing(Duration limit) {
+    return probe("/readyz?exclude=shutdown", limit);
+  }
+
+  private CompletableFuture<Boolean> probe(String target, Duration limit) {
+    var probe = request(new Request("GET", target, "", new byte[0])).timeout(limit).build();
     return client.sendAsync(probe, BodyHandlers.discarding())
         .handle((response, failure) -> failure == null && response.statusCode() < 500)
         .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS);

@@ -29,6 +29,9 @@ import org.slf4j.LoggerFactory;
  * old connection, so that watches move too. This covers a killed process, a machine that drops packets, and a server
  * that has lost its quorum, and it causes no switching while the whole cluster is slow or down.
  *
+ * <p>A server that shuts down is kept until it ends the connection. A switch interrupts the watches for a second or
+ * two, and in just that time a node has to learn that pods must not be sent to this server any more.
+ *
  * <p>A failed write is repeated on the new server only if it was never sent; otherwise the caller decides.
  */
 public final class ServerRing implements Transport, AutoCloseable {
@@ -172,13 +175,13 @@ public final class ServerRing implements Transport, AutoCloseable {
     }
   }
 
-  /** The first of the other servers that is ready, unless this one is. */
+  /** The first of the other servers that is ready, unless this one still serves. */
   private Optional<HttpsTransport> replacement(HttpsTransport server) {
     var configs = servers().stream().filter(config -> !config.server().equals(server.url())).toList();
     if (configs.isEmpty()) {
       return Optional.empty();
     }
-    var own = server.isReady(period.multipliedBy(3));
+    var own = server.isServing(period.multipliedBy(3));
     if (own.copy().completeOnTimeout(false, period.toMillis(), TimeUnit.MILLISECONDS).join()) {
       return Optional.empty();
     }
