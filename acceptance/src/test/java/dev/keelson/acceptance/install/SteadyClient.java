@@ -1,6 +1,8 @@
 package dev.keelson.acceptance.install;
 
 import static dev.keelson.acceptance.install.InstalledCluster.KUBECTL;
+import static dev.keelson.acceptance.install.InstalledCluster.MACHINES;
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
@@ -24,25 +26,33 @@ final class SteadyClient {
       account=$(echo /var/lib/kubelet/pods/"$1"/volumes/*projected/kube-api-access-*)
       for ((n = 1; ; n++)); do
         for _ in {1..20}; do
-          status=0
-          code=$(curl -s -m 70 -o /root/answer -w '%{http_code}' --cacert "$account/ca.crt" \\
+          status=0 began=$(date +%T.%3N)
+          code=$(curl -sS -m 70 -o /root/answer --stderr /root/error -w '%{http_code}' --cacert "$account/ca.crt" \\
             -H "Authorization: Bearer $(<"$account/token")" -H 'Content-Type: application/json' \\
             -d '{"metadata": {"name": "write-'$n'"}, "stringData": {"n": "'$n'"}}' \\
             https://10.96.0.1/api/v1/namespaces/default/secrets) || status=$?
           ((status == 7)) || break
           sleep 0.2
         done
-        [[ $code == 201 ]] || code+=" at $(date +%T), curl $status: $(tr -d '\\n' </root/answer)"
+        [[ $code == 201 ]] || code+=" from $began to $(date +%T.%3N): $(cat /root/error /root/answer | tr -d '\\n')"
         echo "$n $code" >>/root/writes
         : >/root/answer
         sleep 1
       done
       """;
 
+  /** Starts, exits and warnings. They show whether a server was stopping, had crashed, or was still an endpoint. */
+  private static final String EVENTS = """
+      journalctl --no-pager -o short-precise -u keelson-server -u keelson-agent |
+        awk '!/"level":"info"/ || /Shutting down|Serving securely|API servers are/' | tail -n 40 | cut -c -300
+      """;
+
+  private final Site site;
   private final Shell node;
 
   /** Returns when the first write is acknowledged. */
   SteadyClient(Site site, Shell node) {
+    this.site = site;
     this.node = node;
     site.share("fetch.sh", FETCH);
     site.share("write.sh", WRITE);
@@ -65,7 +75,8 @@ final class SteadyClient {
     int first = awaitWrite();
     step.run();
     int last = awaitWrite();
-    assertEquals(List.of(), writes().subList(first, last).stream().filter(line -> !isAcknowledged(line)).toList());
+    assertEquals(List.of(), writes().subList(first, last).stream().filter(line -> !isAcknowledged(line)).toList(),
+        () -> MACHINES.stream().map(number -> site.machine(number).run(EVENTS).out()).collect(joining()));
   }
 
   /** Waits for a write that begins after this call and is acknowledged, and returns its number. */
