@@ -186,8 +186,8 @@ final class BackupTest {
     var spared = new ArrayList<>(List.of(server.save()));
     server.becomeCluster("22222222-second");
     var oldest = server.save();
-    spared.add(Files.copy(oldest, Path.of(oldest.toString().replace("2026", "2025"))));
-    spared.add(Files.writeString(Path.of(oldest.toString().replace("2026", "2024")), "notes"));
+    spared.add(Files.copy(oldest, inYear(oldest, "2025")));
+    spared.add(Files.writeString(inYear(oldest, "2024"), "notes"));
     spared.add(Path.of(server.saver().saveAs(server.backups.toString(), server.targets().s3()).location()));
     spared.add(server.save());
     var damaged = server.save();
@@ -196,6 +196,11 @@ final class BackupTest {
 
     assertEquals(1, server.saver().prune(server.targets("--backup-keep=1"), home));
     assertEquals(spared.stream().sorted().toList(), server.backupFiles());
+  }
+
+  /** Changes only the name, because the number of the temporary directory may contain a year too. */
+  private static Path inYear(Path backup, String year) {
+    return backup.resolveSibling(String.valueOf(backup.getFileName()).replace("2026", year));
   }
 
   @Test
