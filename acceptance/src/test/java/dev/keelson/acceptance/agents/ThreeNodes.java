@@ -8,14 +8,11 @@ import dev.keelson.acceptance.cluster.Expectation;
 import dev.keelson.acceptance.cluster.Expectation.Kind;
 import dev.keelson.acceptance.cluster.Ports;
 import dev.keelson.acceptance.cluster.Ran;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** What {@code ./dev up} starts, in a run directory, on ports and in a network of its own. */
 final class ThreeNodes implements AutoCloseable {
@@ -26,8 +23,6 @@ final class ThreeNodes implements AutoCloseable {
 
   /** Three ports for each of three members. */
   private static final int PORTS = 30;
-
-  private static final String NETWORK = "172.28";
 
   /** The disk of the third node: small enough to be filled, and gone with the nodes. */
   private static final String SMALL_DISK = "$KEELSON_RUN/node3/lib";
@@ -70,7 +65,7 @@ final class ThreeNodes implements AutoCloseable {
   /** For a test that runs {@code ./dev up} itself. */
   static ThreeNodes notYetUp(String registries) {
     var nodes = new ThreeNodes("acceptance/target/nodes-" + ProcessHandle.current().pid(), Map.of(
-        "KEELSON_NETWORK", freeNetwork(), "KEELSON_PORT_BASE", Integer.toString(Ports.row(PORTS)),
+        "KEELSON_NETWORK", NodeNetwork.reserved(), "KEELSON_PORT_BASE", Integer.toString(Ports.row(PORTS)),
         "KEELSON_REGISTRIES", registries, "KEELSON_OCI_RUNTIME", "crun,runc,crun"));
     // A test run that is interrupted must not leave nodes behind, nor a mount that ./dev clean cannot remove.
     Runtime.getRuntime().addShutdownHook(new Thread(nodes::closeIfUp));
@@ -95,18 +90,6 @@ final class ThreeNodes implements AutoCloseable {
       checkout = requireNonNull(checkout.getParent(), "no checkout above " + home);
     }
     return checkout;
-  }
-
-  /** Containers of others may have one, or a tunnel, or the nodes of another test run. */
-  private static String freeNetwork() {
-    try {
-      var process = new ProcessBuilder("ip", "-4", "route").start();
-      var routes = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return IntStream.range(28, 32).mapToObj(second -> "172." + second)
-          .filter(network -> !routes.contains(network + ".")).findFirst().orElse(NETWORK);
-    } catch (IOException noTool) {
-      return NETWORK;
-    }
   }
 
   /** In bash with {@code pipefail}, in the checkout, with kubectl as administrator. */
