@@ -31,7 +31,11 @@ final class UpstreamNodeIT {
       // At every first start.
       "checkpoint is not found", "no imagefs label for configured runtime", "Skipping pod synchronization",
       // Between kubelet and containerd.
-      "from runtime service failed.*code = (Unimplemented|NotFound)");
+      "from runtime service failed.*code = (Unimplemented|NotFound)",
+      // containerd's streaming server, on loopback, closes the connection as soon as a command has ended.
+      "Error proxying data .* 127[.]0[.]0[.]1:\\d+: (write: broken pipe|(read|write): connection reset by peer)",
+      // The kernel's log is the machine's, and other tests can fill it faster than kubelet reads.
+      "oomparser[.]go.*(/dev/kmsg: broken pipe|exiting analyzeLines)");
 
   private static final ThreeNodes NODES = ThreeNodes.notYetUp("none");
   private static final Optional<String> OBSTACLE = ThreeNodes.obstacle();
