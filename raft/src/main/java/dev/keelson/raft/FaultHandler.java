@@ -11,6 +11,11 @@ public interface FaultHandler {
   /** Called from any thread; must not block. This member takes no further part. */
   void fault(String what, Throwable cause);
 
+  /** The table of messages in docs/operations.md has this text. */
+  default void logUnwritable(Throwable cause) {
+    fault("the log cannot be written", cause);
+  }
+
   /** The first fault says what happened; those that follow from it would only hide it. */
   default FaultHandler once() {
     AtomicBoolean reported = new AtomicBoolean();

@@ -1,5 +1,6 @@
 package dev.keelson.raft.disk;
 
+import dev.keelson.store.disk.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,11 @@ package dev.keelson.raft.disk;
 
 import dev.keelson.raft.proposal.EntryCodec;
 import dev.keelson.store.command.LogPosition;
+import dev.keelson.store.disk.AtomicFile;
 import dev.keelson.store.disk.FileSync;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -91,6 +93,11 @@ public final class LogFiles {
   /** Whether a log exists, even an empty one. */
   public boolean exists() {
     return Files.exists(directory.resolve(VOTE));
+  }
+
+  /** Replaces a {@link #VOTE} file, in Ratis' format. {@code votedFor} is empty before the member has voted. */
+  public static void writeVote(Path file, long term, String votedFor) throws IOException {
+    AtomicFile.write(file, ("term=" + term + "\nvotedFor=" + votedFor + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
   /**

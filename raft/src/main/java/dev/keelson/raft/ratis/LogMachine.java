@@ -108,7 +108,7 @@ final class LogMachine extends BaseStateMachine {
       new ConfigurationFile(files.directory()).ensure(
           LogEntryProto.newBuilder().setTerm(term).setIndex(index).setConfigurationEntry(configuration).build());
     } catch (IOException failed) {
-      faults.fault("the log cannot be written", failed);
+      faults.logUnwritable(failed);
       throw new UncheckedIOException(failed);
     }
   }
@@ -150,7 +150,7 @@ final class LogMachine extends BaseStateMachine {
 
   @Override
   public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto failed) {
-    faults.fault("the log cannot be written", cause);
+    faults.logUnwritable(cause);
   }
 
   @Override

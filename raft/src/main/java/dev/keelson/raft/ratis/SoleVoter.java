@@ -1,9 +1,6 @@
 package dev.keelson.raft.ratis;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import dev.keelson.raft.ReplicaSettings;
-import dev.keelson.raft.disk.AtomicFile;
 import dev.keelson.raft.disk.ConfigurationFile;
 import dev.keelson.raft.disk.LogFiles;
 import dev.keelson.raft.ratis.rpc.MemberIds;
@@ -73,6 +70,6 @@ final class SoleVoter {
   /** An empty log in the term of the state: terms never go back. */
   private static void begin(Path directory, long term) throws IOException {
     PrivateFiles.create(directory);
-    AtomicFile.write(directory.resolve(LogFiles.VOTE), ("term=" + term + "\nvotedFor=\n").getBytes(US_ASCII));
+    LogFiles.writeVote(directory.resolve(LogFiles.VOTE), term, "");
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd.member;
 
+import dev.keelson.store.disk.AtomicFile;
 import dev.keelson.store.disk.FileSync;
 import dev.keelson.store.model.DataFormat;
 import dev.keelson.store.model.Member;
@@ -7,7 +8,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -89,10 +89,7 @@ final class IdentityFile {
   }
 
   private void replace(CharSequence text) throws IOException {
-    Path draft = path.resolveSibling(path.getFileName() + ".new");
-    Files.writeString(draft, text);
-    FileSync.sync(draft);
-    Files.move(draft, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    AtomicFile.write(path, text.toString().getBytes(StandardCharsets.UTF_8));
     FileSync.sync(directory);
   }
 }

@@ -1,16 +1,15 @@
 package dev.keelson.raft.ratis.internal;
 
 import dev.keelson.raft.FaultHandler;
-import dev.keelson.raft.disk.AtomicFile;
+import dev.keelson.raft.disk.LogFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 
 /**
- * Saves the term and the vote, in Ratis' format. Ratis renames its new file over the old one even if writing it has
- * failed, so an election on a full disk would leave an empty file, and the member could not start again. Any thread.
+ * Saves the term and the vote. Ratis renames its new file over the old one even if writing it has failed, so an
+ * election on a full disk would leave an empty file, and the member could not start again. Any thread.
  */
 final class VoteFile implements RaftStorageMetadataFile {
   private final Path file;
@@ -35,10 +34,9 @@ final class VoteFile implements RaftStorageMetadataFile {
       return;
     }
     try {
-      String text = "term=" + next.getTerm() + "\nvotedFor=" + next.getVotedFor() + "\n";
-      AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8));
+      LogFiles.writeVote(file, next.getTerm(), next.getVotedFor().toString());
     } catch (IOException failed) {
-      faults.fault("the log cannot be written", failed);
+      faults.logUnwritable(failed);
       throw failed;
     }
     saved = next;

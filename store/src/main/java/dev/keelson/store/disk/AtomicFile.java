@@ -1,4 +1,4 @@
-package dev.keelson.raft.disk;
+package dev.keelson.store.disk;
 
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** Replaces one of the small files beside the log, or leaves it as it was. */
+/** Replaces a small file, or leaves it as it was. The caller syncs the directory. */
 public final class AtomicFile {
   private AtomicFile() {}
 
