@@ -5,7 +5,6 @@ import dev.keelson.serving.http.HttpHandler;
 import dev.keelson.serving.http.connection.ConnectionTracker;
 import dev.keelson.serving.http.connection.Drain;
 import io.grpc.ServerServiceDefinition;
-import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import java.io.IOException;
@@ -24,13 +23,14 @@ public final class HttpServer implements AutoCloseable {
   private static final Duration LOOPS_END_MAX = Duration.ofSeconds(1);
 
   private final Loops loops;
+  private final Listeners listeners;
   private final ChannelGroup connections;
   private final ConnectionTracker tracker;
   private final List<ListenAddress> listenAddresses = new ArrayList<>();
-  private final List<Channel> listeners = new ArrayList<>();
 
   private HttpServer(Loops loops, ConnectionTracker tracker) {
     this.loops = loops;
+    this.listeners = new Listeners(loops);
     this.tracker = tracker;
     this.connections = new DefaultChannelGroup(loops.group().next());
   }
@@ -53,10 +53,7 @@ public final class HttpServer implements AutoCloseable {
     var server = new HttpServer(Loops.start(limits.loops()), pipelines.connectionTracker());
     try {
       for (var address : listenAddresses) {
-        var listener = server.loops.listen(address, server.connections, pipelines);
-        server.listeners.add(listener);
-        server.listenAddresses.add(
-            listener.localAddress() instanceof InetSocketAddress tcp ? address.boundTo(tcp) : address);
+        server.listenAddresses.add(server.listeners.open(address, server.connections, pipelines));
       }
       return server;
     } catch (IOException refused) {
@@ -86,7 +83,7 @@ public final class HttpServer implements AutoCloseable {
    * spent waiting for the first requests of new connections: clients do not repeat those. May be repeated.
    */
   public void drain(Duration grace) {
-    loops.stopListening(listeners);
+    listeners.close();
     var ticker = loops.group().ticker();
     long end = ticker.nanoTime() + grace.toNanos();
     tracker.awaitFirstRequests(grace.dividedBy(2));
