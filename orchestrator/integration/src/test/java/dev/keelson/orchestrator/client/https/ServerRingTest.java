@@ -133,9 +133,14 @@ class ServerRingTest {
   }
 
   @Test
-  void a_server_that_is_about_to_shut_down_is_not_ready_but_still_serves() throws Exception {
-    try (var api = LiveApi.start(directory); var transport =
-        new HttpsTransport(Kubeconfig.read(kubeconfig(api, "leaving", api.address().getPort())), "tester")) {
+  void a_server_that_is_about_to_shut_down_is_kept_until_it_ends_the_connection() throws Exception {
+    var learned = new LearnedServers();
+    try (var api = LiveApi.start(directory); var other = LiveApi.start(directory);
+        var transport = new HttpsTransport(configOf(api), "tester");
+        var spare = new HttpsTransport(configOf(other), "tester");
+        var ring = ServerRing.start(List.of(configOf(api)), learned, "tester", PATIENT)) {
+      learned.set(List.of(spare.url()));
+      awaitReadiness(spare, true);
       awaitReadiness(transport, true);
       var retirement = new FutureTask<>(() -> {
         api.server().retire(Optional.of(Duration.ofHours(1)));
@@ -144,13 +149,19 @@ class ServerRingTest {
       Thread.startVirtualThread(retirement);
       try {
         awaitReadiness(transport, false);
-        assertTrue(transport.isServing(PATIENT).get());
+        assertFalse(ring.checkCurrent());
       } finally {
         retirement.cancel(true);
       }
       api.server().retire(Optional.of(Duration.ZERO));
-      assertFalse(transport.isServing(PATIENT).get());
+      assertTrue(ring.checkCurrent());
+      assertEquals(Optional.of(spare.url()), learned.preferred());
     }
+  }
+
+  private Kubeconfig configOf(LiveApi api) throws IOException {
+    int port = api.address().getPort();
+    return Kubeconfig.read(kubeconfig(api, "port-" + port, port));
   }
 
   private static void awaitReadiness(HttpsTransport server, boolean expected) {

@@ -151,13 +151,18 @@ public final class ServerRing implements Transport, AutoCloseable {
         Thread.sleep(period);
         quietPeriods = answered.getAndSet(false) || !current.isBusy() ? 0 : quietPeriods + 1;
         if (serverError.getAndSet(false) || quietPeriods >= (waiting.get() > 0 ? 1 : QUIET_PERIODS_MAX)) {
-          leaveIfDown(current);
+          checkCurrent();
           quietPeriods = 0;
         }
       }
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Returns whether the ring has switched. */
+  boolean checkCurrent() {
+    return leaveIfDown(current);
   }
 
   /** Returns whether another server is the current one now. Threads that fail together share one check. */
