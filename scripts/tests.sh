@@ -41,8 +41,12 @@ run_tests() {
   # Tests that run side by side would otherwise install these at the same time.
   ((EUID != 0)) || need_packages "${node_packages[@]:?}" "${lab_packages[@]:?}" crun:crun /lib/systemd/systemd:systemd \
     buildah:buildah /usr/lib/nginx/modules/ngx_stream_module.so:libnginx-mod-stream
-  ((EUID != 0)) || [[ ${options[*]} == *-DskipITs* ]] || need_addon_images || say "the tests of these add-ons will fail"
-  ((${#names[@]})) || lint || die "a linter found problems: see above"
+  ((${#names[@]})) || need_linters
+  # These two steps use one core each.
+  ((EUID != 0)) || [[ ${options[*]} == *-DskipITs* ]] || need_addon_images || say "the tests of these add-ons will fail" &
+  ((${#names[@]})) || lint || status=$?
+  wait
+  ((status == 0)) || die "a linter found problems: see above"
   need_maven
   started=$(mktemp)
   maven_tests -T3 --builder smart "${options[@]}" "${names[@]}" || status=$?
