@@ -102,7 +102,7 @@
     <!-- Three modules are built at a time. Each further process loads and compiles a module's classes again, so only
          modules whose tests mostly wait have more than one. -->
     <tests.processes>1</tests.processes>
-    <tests.processes.integration>4</tests.processes.integration>
+    <tests.processes.integration>3</tests.processes.integration>
     <tests.processes.first>2</tests.processes.first>
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
     <!-- Tests finish before C2 pays off: without it, a module's tests take a quarter less time. Classes

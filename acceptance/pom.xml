@@ -95,8 +95,8 @@
           </systemPropertyVariables>
         </configuration>
         <executions>
-          <!-- InstallIT keeps both processors busy, and allows no failed request. So only classes that start no
-               cluster run beside it. -->
+          <!-- InstallIT often keeps both processors busy, and allows no failed request. So only one small class at a
+               time runs beside it, and uses the time in which it waits. In this order, InstallIT starts before them. -->
           <execution>
             <id>first</id>
             <goals>
@@ -104,6 +104,7 @@
             </goals>
             <configuration>
               <groups>first</groups>
+              <runOrder>reversealphabetical</runOrder>
               <forkCount>${tests.processes.first}</forkCount>
             </configuration>
           </execution>

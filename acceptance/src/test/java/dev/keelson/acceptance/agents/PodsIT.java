@@ -29,6 +29,7 @@ final class PodsIT {
 
   @BeforeAll
   static void up() throws IOException, GeneralSecurityException {
+    CpuShare.claim(); // this is the longest class, and would end long after all others
     outside = new OutsideRegistry();
     cluster = STARTS_NODES ? ThreeNodes.up(outside) : ThreeNodes.runningIn(RUNNING);
   }

@@ -22,9 +22,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The nemesis must find faults that are there, or its silence proves nothing. */
+@Tag("first")
 final class PlantedFaultsIT {
   private static final long SEED = 7;
 

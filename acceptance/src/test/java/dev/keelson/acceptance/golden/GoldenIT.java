@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.TestInstance;
  * the files whose names match it, such as {@code v3/watch}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("first")
 final class GoldenIT {
   private static final Path FILES = Path.of("src", "test", "resources", "golden");
   private static final Pattern ASKED = Pattern.compile(System.getProperty("lines", ""));

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Fuzzes the C part of etcdctl under AddressSanitizer and UBSan with command lines, environments and responses.
  * {@code -Dseed=7} selects other inputs, and {@code -Dkeelson.fuzz.seconds=3600} continues for that long.
  */
+@Tag("first")
 final class QuickFuzzIT {
   private static final int INPUTS = 200_000;
   /** Shows that the inputs reach every way in which the program can end. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * golden list that the program in C does not hand over unseen.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("first")
 final class QuickIT {
   private static final Pattern LINES =
       Pattern.compile("(printf .*)?etcdctl (get|put|del|lease grant)\\b(?!.* (-w|--write-out|--hex|--nonsense)\\b).*");

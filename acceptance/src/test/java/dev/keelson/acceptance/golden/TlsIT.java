@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Debian's etcdctl and ours on a real etcd and on our server, which want certificates: the same words, the same exit
  * codes.
  */
+@Tag("first")
 final class TlsIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final int TRIES = 10;

@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's etcdctl and ours on a real etcd and on our server, by unix sockets: the same words, the same exit codes. */
+@Tag("first")
 final class UnixSocketIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
