@@ -33,7 +33,7 @@ final class UpstreamNodeIT {
       // Between kubelet and containerd.
       "from runtime service failed.*code = (Unimplemented|NotFound)",
       // containerd's streaming server, on loopback, closes the connection as soon as a command has ended.
-      "Error proxying data .* 127[.]0[.]0[.]1:\\d+: (write: broken pipe|(read|write): connection reset by peer)",
+      "Error proxying data .*->127[.]0[.]0[.]1:\\d+: (write: broken pipe|(read|write): connection reset by peer)",
       // The kernel's log is the machine's, and other tests can fill it faster than kubelet reads.
       "oomparser[.]go.*(/dev/kmsg: broken pipe|exiting analyzeLines)");
 
