@@ -14,10 +14,12 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life of a cluster of {@code keelson up}, with hollow nodes, which need no root. */
+@Tag("first")
 final class HollowUpIT {
   private static final String KEELSON = Program.keelson() + " ";
 

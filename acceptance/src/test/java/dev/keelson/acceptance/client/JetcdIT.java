@@ -36,11 +36,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** What programs do with jetcd. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("first")
 final class JetcdIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final int CONTENDERS = 5;

@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Patroni, which many run PostgreSQL with, keeps its leader and its settings in three members. */
+@Tag("first")
 final class PatroniIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
