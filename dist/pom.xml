@@ -87,6 +87,10 @@
                   <includes>
                     <include>*.jar</include>
                   </includes>
+                  <!-- A new file would make Maven compile the acceptance tests again. -->
+                  <excludes>
+                    <exclude>${project.build.finalName}.jar</exclude>
+                  </excludes>
                 </fileset>
               </filesets>
             </configuration>
@@ -253,7 +257,7 @@
               <executable>bash</executable>
               <arguments>
                 <argument>-c</argument>
-                <argument>"$0/lib/train.sh" >target/training.log 2>&amp;1 || echo "no AOT caches: see dist/target/training.log"</argument>
+                <argument>"$0/lib/train.sh" --if-needed >target/training.log 2>&amp;1 || echo "no AOT caches: see dist/target/training.log"</argument>
                 <argument>${keelson.home}</argument>
               </arguments>
             </configuration>

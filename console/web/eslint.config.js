@@ -5,7 +5,7 @@ const MARKUP = '/^(innerHTML|outerHTML|insertAdjacentHTML|dangerouslySetInnerHTM
 const message = 'Names, labels, logs and keys are text. Render them as children, never as markup.';
 
 export default ts.config(js.configs.recommended, ts.configs.recommended, {
-  languageOptions: {globals: {process: 'readonly', console: 'readonly'}},
+  languageOptions: {globals: {process: 'readonly', console: 'readonly', TextEncoder: 'readonly'}},
   rules: {
     'eqeqeq': 'error',
     'max-len': ['error', {code: 120, ignorePattern: '^import '}],

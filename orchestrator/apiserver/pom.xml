@@ -99,9 +99,10 @@
               <executable>sh</executable>
               <arguments>
                 <argument>-c</argument>
-                <argument>git rev-parse HEAD 2>/dev/null || true</argument>
+                <!-- Writes only a new value: a newer file would make Maven compile all dependent modules. -->
+                <argument>commit=$(git rev-parse HEAD 2>/dev/null); grep -qsx "$commit" "$0" || echo "$commit" >"$0"</argument>
+                <argument>${project.build.outputDirectory}/dev/keelson/orchestrator/server/page/commit</argument>
               </arguments>
-              <outputFile>${project.build.outputDirectory}/dev/keelson/orchestrator/server/page/commit</outputFile>
             </configuration>
           </execution>
           <execution>

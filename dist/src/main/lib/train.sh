@@ -2,7 +2,8 @@
 # Creates the AOT caches, the *.aot files beside this script, which halve the start time of Keelson's programs.
 #
 #   train.sh               train now
-#   train.sh --background  train only if a cache is missing or outdated, at the lowest priority and with less memory
+#   train.sh --if-needed   train only if a cache is missing or outdated
+#   train.sh --background  the same, at the lowest priority and with less memory
 #   train.sh --stop        stop a training that runs
 #
 # A training runs three etcd members, and a control plane with a hollow node, on temporary data. Java writes each cache as its
@@ -239,11 +240,11 @@ stop_training() {
 # The first run of this script decides whether to train, and runs it again with limits and, if it can, without a network.
 isolate() {
   local wrap=() available
+  if [[ -n $mode ]] && cache_matches keelson '*.jar' && cache_matches agent '*.jar' && cache_matches command '*.jar' &&
+    cache_matches etcd '*.jar'; then
+    exit 0
+  fi
   if [[ $mode == --background ]]; then
-    if cache_matches keelson '*.jar' && cache_matches agent '*.jar' && cache_matches command '*.jar' &&
-      cache_matches etcd '*.jar'; then
-      exit 0
-    fi
     available=$(awk '/^MemAvailable:/ { print int($2 / 1024) }' /proc/meminfo)
     ((available >= memory_needed_mb)) ||
       die "not training, because $available MB of memory are available and $memory_needed_mb MB are needed"
@@ -262,7 +263,7 @@ isolate() {
 }
 
 case $mode in
-  '') ready_seconds=180 ;;
+  '' | --if-needed) ready_seconds=180 ;;
   --background)
     ready_seconds=1200
     unset KEELSON_JAVA_HOME KEELSON_JAVA_OPTS # the services will not have the installer's
@@ -271,7 +272,7 @@ case $mode in
     stop_training
     exit
     ;;
-  *) die "unknown argument $mode; usage: train.sh [--background | --stop]" ;;
+  *) die "unknown argument $mode; usage: train.sh [--if-needed | --background | --stop]" ;;
 esac
 
 # shellcheck source=dist/src/main/lib/java.sh
