@@ -57,6 +57,7 @@
     <!-- Maven may run on an older Java. ./dev runs it on Java 25 and compiles inside Maven's process, where the
          compiler is warm after the first modules; .mvn/jvm.config opens the compiler to Error Prone. -->
     <compiler.fork>true</compiler.fork>
+    <compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:DoNotCallSuggester:OFF -XepExcludedPaths:.*/target/generated.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR</compiler.checks>
 
     <ratis.version>3.3.0</ratis.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
@@ -499,7 +500,7 @@
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:DoNotCallSuggester:OFF -XepExcludedPaths:.*/target/generated.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR</arg>
+              <arg>${compiler.checks}</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -630,6 +631,15 @@
   </build>
 
   <profiles>
+    <!-- For ./dev up and ./dev build: the same classes without the linters, which ./dev test runs. -->
+    <profile>
+      <id>unchecked</id>
+      <properties>
+        <compiler.checks>-Xlint:none</compiler.checks>
+        <enforcer.skip>true</enforcer.skip>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
     <!-- Lists the jars of Error Prone and NullAway, for scripts/maven.sh. -->
     <profile>
       <id>checkers</id>

@@ -78,8 +78,9 @@ nodes_up() {
   need_packages curl:curl
   need_kubectl
   [[ $* =~ (^| )--hollow[=\ ][1-9] ]] || any_runs m1 m2 m3 || nodes_possible >/dev/null || true # up reports what is missing
-  is_built || build
+  need_product
   need_jdk
+  train_afterwards
   [[ $* == *kubeconfig* ]] || set -- --no-kubeconfig "$@"
   exec "$product/bin/keelson" up --checkout --dir "$PWD/$run" --registry-storage "$PWD/$images" "$@"
 }
@@ -126,10 +127,11 @@ cluster_down() {
       (($# == 0)) || wipe
       return
     fi
-    build
+    assemble dist
   fi
   need_jdk
   "$product/bin/keelson" down --checkout --dir "$PWD/$run" "$@"
+  stop_training
 }
 
 wipe() {
@@ -145,7 +147,7 @@ images() {
   [[ $* =~ ^(--addons)?$ ]] || die "images accepts only --addons; see ./dev help"
   need_packages "${node_packages[@]}"
   (($# == 0)) || need_addon_images || die "some images of the add-ons are missing: see above"
-  is_built || build
+  need_product
   need_jdk
   "$product/bin/keelson" images --storage "$images"
 }

@@ -45,11 +45,30 @@ compiling_maven() {
     org.codehaus.plexus.classworlds.launcher.Launcher "${maven_arguments[@]}" "$@"
 }
 
-# Shows one line per module; on failure the whole log.
-quiet_maven() {
+# Maven does not notice that the compiler's options have changed. This file is older than all unchecked classes.
+readonly unchecked_since=target/unchecked-since
+
+# checked_maven ARGUMENT...: compiles with the linters, also what unchecked_maven has compiled without them.
+checked_maven() {
+  local module
+  if [[ -e $unchecked_since ]]; then
+    for module in ./*/target ./*/*/target; do
+      [[ ! -d $module/classes || -z $(find "$module/classes" -name '*.class' -newer $unchecked_since -print -quit) ]] ||
+        rm -rf "${module:?}/maven-status"
+    done
+    rm $unchecked_since
+  fi
+  compiling_maven "$@"
+}
+
+# unchecked_maven MODULE,...: packages these modules and those that they need, without linters and tests.
+# Shows one line per module; on failure the errors.
+unchecked_maven() {
   local log status=0
   log=$(mktemp)
-  compiling_maven "$@" 2>&1 | tee "$log" |
+  mkdir -p target
+  [[ -e $unchecked_since ]] || touch $unchecked_since
+  maven package -Punchecked -T2 --builder smart --also-make --projects "$1" 2>&1 | tee "$log" |
     sed -un 's/^\[INFO\] Building \(Keelson .*\) [0-9][^ ]* *\(\[.*\]\)$/  \1 \2/p' >&2 || status=$?
   ((status == 0)) || grep -E 'ERROR|FAIL' "$log" >&2 || cat "$log" >&2
   rm -f "$log"

@@ -15,7 +15,7 @@ figure() { printf '| %-56s | %-12s | %-8s |\n' "$1" "$2" "$3"; }
 bench_nodes() {
   local why
   command -v kubectl >/dev/null || die "kubectl is not installed: see https://kubernetes.io/docs/tasks/tools"
-  is_built || build
+  need_benchmarks
   why=$(nodes_possible) || die "cannot start real nodes: $why"
   [[ -n ${KEELSON_RUN:-} ]] || exec env KEELSON_RUN=target/bench KEELSON_NETWORK="${KEELSON_NETWORK:-172.30}" \
     KEELSON_PORT_BASE="${KEELSON_PORT_BASE:-28500}" KEELSON_REGISTRIES=none ./dev bench nodes
