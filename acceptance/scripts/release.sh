@@ -28,7 +28,7 @@ cp -R "$product/lib/native" "$home/lib/"
 libraries=()
 for library in "$product"/lib/*.jar; do
   case ${library##*/} in
-    keelson-proto-* | keelson-picocli-*) ;;
+    keelson-proto-* | keelson-cri-* | keelson-picocli-*) ;;
     keelson-*) continue ;;
   esac
   libraries+=("$library")
@@ -40,14 +40,17 @@ if [ ! -f "$jar" ]; then
   work=$(mktemp -d "$cache/build.XXXXXX")
   trap 'rm -rf "$work"' EXIT
   mkdir "$work/sources" "$work/classes"
-  git -C "$checkout" archive "$commit" '*/src/main/*' ':!agent' ':!bench' | tar -x -C "$work/sources"
+  git -C "$checkout" archive "$commit" '*/src/main/*' ':!bench' | tar -x -C "$work/sources"
   cd "$work/sources"
-  # The agent's commands are left out.
-  sed -Ei '/^import dev.keelson.agent|AgentClasses/d; s/(Agent|Token|Hollow)Command\.class,?//g' \
-    dist/src/main/java/dev/keelson/dist/Main.java
+  # The agent is left out of the releases in which no other module needs it.
+  if [ ! -d setup ]; then
+    rm -r agent
+    sed -Ei '/^import dev.keelson.agent|AgentClasses/d; s/(Agent|Token|Hollow)Command\.class,?//g' \
+      dist/src/main/java/dev/keelson/dist/Main.java
+  fi
   # Besides the two programs, the classes that only META-INF/services names.
   mapfile -t roots < <(find . -path '*/dist/Main.java' -o -path '*/api/etcd/Main.java' \
-    -o -name QuietStart.java -o -name LogMetrics.java)
+    -o -name QuietStart.java -o -name LogMetrics.java -o -name ApiAddress.java)
   "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-Xms512m -proc:none -nowarn -encoding UTF-8 \
     -sourcepath "$(find . -type d -path '*/src/main/java' | paste -sd:)" -cp "$home/lib/*" -d ../classes "${roots[@]}"
   find . -type d -path '*/src/main/resources' -exec cp -R {}/. ../classes \;

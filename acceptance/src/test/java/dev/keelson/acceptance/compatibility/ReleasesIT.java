@@ -1,12 +1,12 @@
 package dev.keelson.acceptance.compatibility;
 
+import static dev.keelson.acceptance.compatibility.SampleObjects.DEFAULT;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import dev.keelson.acceptance.cluster.Await;
 import dev.keelson.acceptance.cluster.Cluster;
@@ -45,8 +45,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ReleasesIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
-  private static final String DEFAULT = "/api/v1/namespaces/default/";
-  private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";
   private static final String FIRST = "0d0422f";
   private static final String SECOND = "8c994a69";
   private static final String NEWER_DATA = "written in another format .*keelson-data-format 3";
@@ -185,7 +183,7 @@ final class ReleasesIT {
     var release = requireNonNull(releases.get(commit)).keelson();
     try (var servers = new Servers(home)) {
       servers.start(release);
-      var objects = createObjects(servers.get(0));
+      var objects = SampleObjects.create(servers.get(0));
       var load = new Load("up-", (ordinal, name) -> createConfigMap(servers.get(ordinal), name), servers::logs);
       try (load) {
         load.replacing(0, () -> servers.restart(0, Program.keelson()));
@@ -196,11 +194,11 @@ final class ReleasesIT {
         load.replacing(1, () -> servers.restart(1, Program.keelson()));
         load.replacing(2, () -> servers.restart(2, Program.keelson()));
         load.replacing(0, () -> servers.restart(0, release));
-        assertEquals(objects, readObjects(servers.get(0)));
+        assertEquals(objects, SampleObjects.read(servers.get(0)));
         load.replacing(0, () -> servers.restart(0, Program.keelson()));
       }
       load.assertNothingLost(configMaps(servers.get(1)));
-      assertEquals(objects, readObjects(servers.get(2)));
+      assertEquals(objects, SampleObjects.read(servers.get(2)));
       if (commit.equals(SECOND)) {
         assertLeaderRestartsUnnoticed(servers);
       }
@@ -268,25 +266,5 @@ final class ReleasesIT {
   private static Map<String, String> configMaps(Server server) throws IOException, InterruptedException {
     return server.ask("GET", DEFAULT + "configmaps", "").path("items").valueStream().collect(Collectors.toMap(
         item -> item.at("/metadata/name").asText(), item -> item.at("/metadata/resourceVersion").asText()));
-  }
-
-  private static List<JsonNode> createObjects(Server server) throws IOException, InterruptedException {
-    server.ask("POST", DEFAULT + "secrets", "{'metadata':{'name':'web'},'stringData':{'password':'pw'}}");
-    server.ask("POST", DEFAULT + "services", "{'metadata':{'name':'web'},'spec':{'type':'NodePort',"
-        + "'selector':{'app':'web'},'ports':[{'port':80}]}}");
-    server.ask("POST", DEPLOYMENTS, "{'metadata':{'name':'web'},'spec':{'replicas':2,"
-        + "'selector':{'matchLabels':{'app':'web'}},'template':{'metadata':{'labels':{'app':'web'}},"
-        + "'spec':{'containers':[{'name':'c','image':'nginx:1'}]}}}}");
-    Await.until("the deployment has pods", LIMIT, server::log,
-        () -> server.ask("GET", DEFAULT + "pods", "").path("items").size() == 2);
-    return readObjects(server);
-  }
-
-  /** With the pods' ids, because a changed template or hash would replace them. */
-  private static List<JsonNode> readObjects(Server server) throws IOException, InterruptedException {
-    var parts = new ArrayList<>(List.of(server.ask("GET", DEFAULT + "secrets/web", ""),
-        server.ask("GET", DEFAULT + "services/web", ""), server.ask("GET", DEPLOYMENTS + "/web", "").path("spec")));
-    server.ask("GET", DEFAULT + "pods", "").path("items").forEach(pod -> parts.add(pod.at("/metadata/uid")));
-    return parts;
   }
 }

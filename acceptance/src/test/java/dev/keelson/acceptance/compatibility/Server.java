@@ -58,6 +58,14 @@ final class Server implements AutoCloseable {
     return "127.0.0." + number;
   }
 
+  String peerUrl() {
+    return peerUrl;
+  }
+
+  Path data() {
+    return home.resolve("m" + number);
+  }
+
   Path kubeconfig() {
     return home.resolve("m" + number + ".conf");
   }
@@ -65,7 +73,7 @@ final class Server implements AutoCloseable {
   /** With flags that all releases have. The election timeout also gives requests time on a slow machine. */
   void start(Path keelson, String cluster) {
     process = ServerProcess.start(List.of(keelson.toString(), "server", "--name=m" + number,
-        "--data-dir=" + home.resolve("m" + number), "--cert-dir=" + certDir(), "--write-kubeconfig=" + kubeconfig(),
+        "--data-dir=" + data(), "--cert-dir=" + certDir(), "--write-kubeconfig=" + kubeconfig(),
         "--listen-client-urls=" + clientUrl, "--advertise-client-urls=" + clientUrl, "--listen-peer-urls=" + peerUrl,
         "--initial-advertise-peer-urls=" + peerUrl, "--initial-cluster=" + cluster, "--bind-address=" + host(),
         "--advertise-address=" + advertised(), "--secure-port=" + port, "--election-timeout=3000"),
@@ -89,11 +97,15 @@ final class Server implements AutoCloseable {
 
   /** Kills the server, and returns the output of another program that must refuse to start on its data. */
   String refusalOf(Path keelson, String cluster) {
-    requireNonNull(process).kill();
+    kill();
     start(keelson, cluster);
     assertFalse(requireNonNull(process).awaitReady(LIMIT), this::log);
     assertEquals(1, process.awaitExit(LIMIT), this::log);
     return process.log();
+  }
+
+  void kill() {
+    requireNonNull(process).kill();
   }
 
   void stop() {
