@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # What every kubectl on this machine has to do with the pods of streams.yaml; all do it at once, because most of it is
 # waiting. Ends with a sentence that says so, or with what some of them answered instead.
-# With ONE_KUBECTL set, only the default kubectl runs: a slow node cannot start the pods of all of them at once.
 set -euo pipefail
 
 tool=$(readlink -f "$(command -v kubectl)")
@@ -66,7 +65,6 @@ for kubectl in "$tool" "$tool".1.*; do
   [[ -x $kubectl ]] || continue
   speak "$kubectl" "by-$RANDOM-${#speaking[@]}" &
   speaking+=($!)
-  [[ -z ${ONE_KUBECTL:-} ]] || break
 done
 status=0
 for each in "${speaking[@]}"; do wait "$each" || status=1; done

@@ -29,14 +29,15 @@ public record Manifests(Path directory, Consumer<String> run, Consumer<Expectati
         file -> DynamicTest.dynamicTest(String.valueOf(file.getFileName()), () -> check(file))));
   }
 
-  /** For a node that is too slow to run the pods of all manifests at once. */
-  public Stream<DynamicTest> testsOneAtATime() throws IOException {
-    return files().stream().map(file -> DynamicTest.dynamicTest(String.valueOf(file.getFileName()), () -> {
+  /** These manifests, for a node that is too slow to run the pods of several at once. */
+  public Stream<DynamicTest> testsOneAtATime(String... names) {
+    return Stream.of(names).map(name -> DynamicTest.dynamicTest(name, () -> {
+      var file = directory.resolve(name);
       try {
         apply(file);
         check(file);
       } finally {
-        run.accept("kubectl delete deployments,pods --all --grace-period=1");
+        run.accept("kubectl delete --ignore-not-found --grace-period=1 -f " + file);
       }
     }));
   }

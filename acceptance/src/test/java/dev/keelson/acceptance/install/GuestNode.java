@@ -25,15 +25,14 @@ final class GuestNode implements AutoCloseable {
       mkdir -p acceptance/src/test/resources; cp -r '%s' acceptance/src/test/resources
       sed -Ei 's/\\bnode[123]/m1/g; s/(KEELSON_NETWORK.0.1)[123]/\\1/; s/\\btimeout [0-9]+/&0/g' \
         acceptance/src/test/resources/containers/*.*
-      cp /usr/lib/nginx/modules/ngx_stream_module.so .
       """.formatted(Manifests.FILES);
 
   private final Site site = Site.ofGuests("node", "docker.io", "docker-cli", "ufw", "dnsmasq", "systemd-resolved",
       "wireguard-tools");
   private final List<Process> outsiders = new ArrayList<>();
 
-  /** Installs the package before the guest boots, which takes seconds and not minutes. */
-  void install() {
+  /** Installs the package and runs these commands before the guest boots, which takes seconds and not minutes. */
+  void install(String... commands) {
     site.locally("cd '" + site.share() + "'\n" + SHARE_MANIFESTS);
     site.share("dev", """
         #!/bin/sh
@@ -45,8 +44,8 @@ final class GuestNode implements AutoCloseable {
     site.editDisk(1, """
         KEELSON_AOT=off dpkg --install /mnt/keelson_*.deb; cp /mnt/caches/* /usr/lib/keelson/lib
         mkdir -p "$(dirname '%1$s')"; ln -s /mnt '%1$s'
-        install -D -t /usr/lib/nginx/modules /mnt/ngx_stream_module.so
-        echo 'nameserver 10.0.0.254' >/etc/resolv.conf""".formatted(site.share()));
+        echo 'nameserver 10.0.0.254' >/etc/resolv.conf
+        """.formatted(site.share()) + String.join("\n", commands));
     site.boot(1);
     site.share("registry.yml", """
         version: 0.1
@@ -59,7 +58,10 @@ final class GuestNode implements AutoCloseable {
   }
 
   private void startOutside(String name, String... command) {
-    outsiders.add(site.outside().start(site.share().resolveSibling(name + ".log"), command));
+    var process = site.outside().start(site.share().resolveSibling(name + ".log"), command);
+    // A test run that is interrupted must not leave it behind.
+    Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+    outsiders.add(process);
   }
 
   /** Starts a server outside, and makes the guest its only node. */
@@ -68,8 +70,7 @@ final class GuestNode implements AutoCloseable {
         "--data-dir=" + site.share().resolveSibling("server"), "--write-kubeconfig=" + site.share() + "/admin.conf");
     kubectl().until("ok", "kubectl get --raw /readyz");
     var line = kubectl().succeeds("%s '%s' token".formatted(JAVA_HOME, Program.keelson())).strip();
-    shell().succeeds("keelson join %s --timeout=25m --pod-manifest-path=/etc/kubernetes/manifests".formatted(line)
-        + " --registry-mirror=http://" + REGISTRY);
+    shell().succeeds("keelson join %s --timeout=25m --registry-mirror=http://%s".formatted(line, REGISTRY));
   }
 
   Site site() {
@@ -83,15 +84,13 @@ final class GuestNode implements AutoCloseable {
 
   /** Outside the guest, with kubectl as administrator, and with {@code ./dev node N} leading into the guest. */
   Shell kubectl() {
-    return site.outside().after("cd '%s'; export KUBECONFIG=$PWD/admin.conf KEELSON_NETWORK=10.0 ONE_KUBECTL=yes"
+    return site.outside().after("cd '%s'; export KUBECONFIG=$PWD/admin.conf KEELSON_NETWORK=10.0"
         .formatted(site.share()));
   }
 
-  /** The pod tests of {@code PodsIT}. Their commands go on after one that fails, and one probes its node's API. */
+  /** The pod tests of {@code PodsIT}. Their commands go on after one that fails. */
   Manifests manifests() {
-    shell().succeeds("""
-        systemd-run --socket-property=ListenStream=6443 /usr/lib/systemd/systemd-socket-proxyd 10.0.0.254:6443
-        mkdir -p /opt/cni; ln -s /usr/lib/cni /opt/cni/bin # the only place where ctr looks""");
+    shell().succeeds("mkdir -p /opt/cni; ln -s /usr/lib/cni /opt/cni/bin"); // the only place where ctr looks
     return new Manifests(site.share().resolve("acceptance/src/test/resources/containers"), kubectl()::succeeds,
         expected -> kubectl().await(expected.withCommand("set +e\n" + expected.command())));
   }

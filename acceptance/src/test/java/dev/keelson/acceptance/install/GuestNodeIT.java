@@ -10,11 +10,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** What ordinary machines do to a node: {@code ./dev test --machines}. All scenarios share one guest. */
 @Tag("machines")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class GuestNodeIT {
   private static final String CONTAINERS = "kubectl get pods -l 'app in (web, client)' -o jsonpath='{..containerID}'";
   private static final String RESTART_AGENT = "systemctl restart keelson-agent\n";
@@ -24,6 +28,7 @@ final class GuestNodeIT {
   private static Shell kubectl;
 
   private String undo = "";
+  private boolean runsPods = true;
 
   @BeforeAll
   static void start() {
@@ -39,8 +44,10 @@ final class GuestNodeIT {
 
   @AfterEach
   void undo() {
-    guest.succeeds("set +e\n" + undo + "\ntrue");
-    node.awaitTraffic();
+    if (runsPods) {
+      guest.succeeds("set +e\n" + undo + "\ntrue");
+      node.awaitTraffic();
+    }
   }
 
   @AfterAll
@@ -160,23 +167,18 @@ final class GuestNodeIT {
     runPod("\"securityContext\": {\"runAsUser\": 1000}", "cat /etc/resolv.conf /etc/hosts /etc/hostname");
   }
 
+  /** Last, because the node cannot run pods afterwards. */
+  @Order(Integer.MAX_VALUE)
   @Test
   void the_memory_controller_is_switched_off_at_boot() {
-    try {
-      bootAgain("cgroup_disable=memory");
-      var check = guest.run("keelson check");
-      assertEquals(1, check.exit(), check::toString);
-      assertTrue(check.out().contains("cgroup_disable=memory"), check::toString);
-      guest.untilContains("cgroup_disable=memory", "journalctl -b -o cat -u keelson-agent");
-    } finally {
-      bootAgain("");
-    }
-  }
-
-  private static void bootAgain(String kernelParameters) {
+    runsPods = false;
     guest.succeeds("sync");
     node.site().cutPower(1);
-    node.site().boot(1, kernelParameters);
+    node.site().boot(1, "cgroup_disable=memory");
+    var check = guest.run("keelson check");
+    assertEquals(1, check.exit(), check::toString);
+    assertTrue(check.out().contains("cgroup_disable=memory"), check::toString);
+    guest.untilContains("cgroup_disable=memory", "journalctl -b -o cat -u keelson-agent");
   }
 
   @Test

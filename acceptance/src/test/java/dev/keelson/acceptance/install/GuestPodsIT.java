@@ -1,6 +1,5 @@
 package dev.keelson.acceptance.install;
 
-import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -8,7 +7,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** The pod tests of {@code PodsIT} with cgroup v2, systemd and current containerd: {@code ./dev test --machines}. */
+/** The manifests of {@code PodsIT} whose results come from cgroups, with cgroup v2, systemd and containerd 2. */
 @Tag("machines")
 final class GuestPodsIT {
   private GuestNode node;
@@ -17,7 +16,9 @@ final class GuestPodsIT {
   void install() {
     Site.assumePossible();
     node = new GuestNode();
-    node.install();
+    node.install("dpkg --install /opt/unstable/containerd_*.deb");
+    node.join();
+    node.kubectl().untilContains("containerd://2.", "kubectl get nodes -o wide");
   }
 
   @AfterEach
@@ -28,19 +29,8 @@ final class GuestPodsIT {
   }
 
   @TestFactory
-  Stream<DynamicTest> with_containerd_1_7() throws IOException {
-    return podTests("1.7.");
-  }
-
-  @TestFactory
-  Stream<DynamicTest> with_containerd_2() throws IOException {
-    node.shell().succeeds("dpkg --install /opt/unstable/containerd_*.deb");
-    return podTests("2.");
-  }
-
-  private Stream<DynamicTest> podTests(String version) throws IOException {
-    node.join();
-    node.kubectl().untilContains("containerd://" + version, "kubectl get nodes -o wide");
-    return node.manifests().testsOneAtATime();
+  Stream<DynamicTest> pods_are_limited_measured_and_resized() {
+    return node.manifests()
+        .testsOneAtATime("environment.yaml", "inside.yaml", "observed.yaml", "resize.yaml", "trouble.yaml");
   }
 }
