@@ -100,11 +100,12 @@
 
     <!-- JUnit tags that a plain run excludes; ./dev test has a flag for each. -->
     <tests.excluded>soak,machines</tests.excluded>
+    <!-- The tag of the acceptance tests to run: core, a suite, or machines. Empty for all. -->
+    <tests.tag/>
     <!-- Three modules are built at a time. Each further process loads and compiles a module's classes again, so only
          modules whose tests mostly wait have more than one. -->
     <tests.processes>1</tests.processes>
     <tests.processes.integration>3</tests.processes.integration>
-    <tests.processes.first>2</tests.processes.first>
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
     <!-- Tests finish before C2 pays off: without it, a module's tests take a quarter less time. Classes
          are verified where the product runs, in the acceptance tests. -->
@@ -548,9 +549,9 @@
           <configuration>
             <argLine>${tests.jvm.flags} -Dkeelson.fork=${surefire.forkNumber}</argLine>
             <forkCount>${tests.processes.integration}</forkCount>
-            <!-- Alphabetical instead of file system order: the last classes are short, so no process ends long before
-                 the others. -->
+            <!-- The packages with the longest classes sort early, so no process ends long after the others. -->
             <runOrder>alphabetical</runOrder>
+            <groups>${tests.tag}</groups>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${tests.excluded}</excludedGroups>
           </configuration>

@@ -95,28 +95,11 @@
           </systemPropertyVariables>
         </configuration>
         <executions>
-          <!-- InstallIT often keeps both processors busy, and allows no failed request. So only one small class at a
-               time runs beside it, and uses the time in which it waits. In this order, InstallIT starts before them. -->
           <execution>
-            <id>first</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <groups>first</groups>
-              <runOrder>reversealphabetical</runOrder>
-              <forkCount>${tests.processes.first}</forkCount>
-            </configuration>
-          </execution>
-          <execution>
-            <id>rest</id>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
-            <configuration>
-              <excludedGroups>first,${tests.excluded}</excludedGroups>
-            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -4,11 +4,12 @@
 # Nothing is installed. The images are cached, and their layers are not compressed, which saves CPU time at each pull.
 
 readonly addon_cache=${XDG_CACHE_HOME:-$HOME/.cache}/keelson/addon-images
+readonly debian_keyring=/usr/share/keyrings/debian-archive-keyring.gpg:debian-archive-keyring
 
 # An image that cannot be built does not keep the others from being built.
 need_addon_images() {
   local status=0
-  need_packages busybox:busybox-static /usr/share/keyrings/debian-archive-keyring.gpg:debian-archive-keyring
+  need_packages busybox:busybox-static $debian_keyring
   addon_image library/traefik:v3.7.9 unpack_conda traefik=3.7.1 || status=1
   addon_image prom/prometheus:v3.5.3 unpack_debian unstable prometheus promtool || status=1
   addon_image library/influxdb:1.12.4 unpack_debian trixie influxdb influxdb-client || status=1

@@ -11,6 +11,7 @@ apiVersion: v1
 kind: Pod
 metadata: {name: image-volume}
 spec:
+  nodeSelector: {kubernetes.io/hostname: node3}
   terminationGracePeriodSeconds: 1
   volumes:
   - {name: v, image: {reference: nginx, pullPolicy: Always}}

@@ -13,8 +13,9 @@
 # > 1\n0
 apiVersion: v1
 kind: Pod
-metadata: {name: users-a, labels: {app: users}}
+metadata: {name: users-a}
 spec:
+  nodeSelector: {kubernetes.io/hostname: node3}
   terminationGracePeriodSeconds: 1
   hostUsers: false
   securityContext: {fsGroup: 2000}
@@ -36,10 +37,7 @@ apiVersion: v1
 kind: Pod
 metadata: {name: users-b}
 spec:
+  nodeSelector: {kubernetes.io/hostname: node3}
   terminationGracePeriodSeconds: 1
   hostUsers: false
-  affinity:
-    podAffinity:
-      requiredDuringSchedulingIgnoredDuringExecution:
-      - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: users}}}
   containers: [{name: c, image: "busybox:1", command: [sleep, "3600"], securityContext: {procMount: Unmasked}}]

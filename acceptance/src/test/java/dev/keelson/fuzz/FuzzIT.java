@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs Jazzer on each parser, starting from its samples. {@code -Dseed} sets the seed, {@code -Dfuzz.only=YAML,JSON}
  * selects parsers, and {@code -Dfuzz.seconds=300} fuzzes each for that long instead of a fixed number of inputs.
  */
-@Tag("first")
+@Tag("store")
 final class FuzzIT {
   private static final int INPUT_BYTES_MAX = 4_096;
   /** Only catches endless loops, so that a slow machine does not fail. */

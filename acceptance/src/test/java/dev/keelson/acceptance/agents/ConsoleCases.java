@@ -18,10 +18,16 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class ConsoleCases {
   private static final String SPECS = System.getProperty("keelson.specs", "");
 
-  private final ThreeNodes nodes;
+  /** These specs belong to the core, and all others to the suite for the console. */
+  static final String LOGIN = "login.spec.ts";
 
-  ConsoleCases(ThreeNodes nodes) {
+  private final ThreeNodes nodes;
+  private final String filter;
+
+  /** @param filter Playwright's option that selects the specs */
+  ConsoleCases(ThreeNodes nodes, String filter) {
     this.nodes = nodes;
+    this.filter = filter;
   }
 
   @TestFactory
@@ -35,8 +41,8 @@ abstract class ConsoleCases {
         export PLAYWRIGHT_JSON_OUTPUT_FILE='%s'
         network=$(<$KEELSON_RUN/network); hub=$(ip -o route show ${network:-10.89}.0.0/24 | cut -d' ' -f3)-hub
         cd console/web && nsenter --net=/run/netns/$hub \
-          node_modules/.bin/playwright test --forbid-only --global-timeout=840000 --reporter=json %s
-        """.formatted(System.getProperty("java.home"), report, SPECS));
+          node_modules/.bin/playwright test --forbid-only --global-timeout=840000 --reporter=json %s %s
+        """.formatted(System.getProperty("java.home"), report, filter, SPECS));
     // A run that was interrupted may have left a server down.
     nodes.succeeds("chmod +x $KEELSON_RUN/node*/services/member");
     assertTrue(Files.exists(report), () -> "Playwright wrote no report: " + ran);

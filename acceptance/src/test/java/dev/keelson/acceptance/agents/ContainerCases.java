@@ -2,6 +2,7 @@ package dev.keelson.acceptance.agents;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.keelson.acceptance.cluster.Manifests;
 import java.io.IOException;
@@ -31,12 +32,23 @@ abstract class ContainerCases {
     nodes.untilContains("Address", "kubectl exec look -- nslookup kubernetes.default.svc.cluster.local");
   }
 
-  /** For the cases of containerd 2, put it on the PATH, with runc 1.2 or crun 1.9 or later. */
   @TestFactory
-  Stream<DynamicTest> a_pod_gets_the_features_of_the_runtime_or_a_refusal() throws IOException {
-    var runtime = nodes.succeeds("kubectl get node node1 -o jsonpath='{.status.nodeInfo.containerRuntimeVersion}'");
-    var directory = Manifests.FILES.resolve(runtime.startsWith("containerd://1.") ? "containerd-1" : "containerd-2");
-    return new Manifests(directory, nodes::succeeds, nodes::await).tests();
+  Stream<DynamicTest> containerd_1_refuses_pods_that_it_would_run_wrongly() throws IOException {
+    return withContainerd(1, "node1");
+  }
+
+  @TestFactory
+  Stream<DynamicTest> containerd_2_has_user_namespaces_and_image_volumes() throws IOException {
+    return withContainerd(2, "node3");
+  }
+
+  /** The manifests select this node. */
+  private Stream<DynamicTest> withContainerd(int major, String node) throws IOException {
+    var runtime = nodes.succeeds("kubectl get node " + node + " -o jsonpath={..containerRuntimeVersion}");
+    if (!runtime.startsWith("containerd://" + major + ".")) {
+      return Stream.of(DynamicTest.dynamicTest("containerd " + major, () -> abort(node + " runs " + runtime)));
+    }
+    return new Manifests(Manifests.FILES.resolve("containerd-" + major), nodes::succeeds, nodes::await).tests();
   }
 
   @Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life of a cluster of {@code keelson up}, with hollow nodes, which need no root. */
-@Tag("first")
+@Tag("install")
 final class HollowUpIT {
   private static final String KEELSON = Program.keelson() + " ";
 

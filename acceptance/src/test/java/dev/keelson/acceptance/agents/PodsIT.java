@@ -1,55 +1,21 @@
 package dev.keelson.acceptance.agents;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import java.io.IOException;
-import java.security.GeneralSecurityException;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.ClassOrderer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.TestClassOrder;
+import org.junit.jupiter.api.Tag;
 
-/**
- * Three nodes, real containers and an unmodified kubectl. All cases share one cluster. With {@code -Dkeelson.nodes=run}
- * they use the nodes that {@code ./dev up} has started in that directory, and leave them running.
- */
-@TestClassOrder(ClassOrderer.OrderAnnotation.class)
-final class PodsIT {
-  private static final String RUNNING = System.getProperty("keelson.nodes", "");
-  private static final Optional<String> OBSTACLE = ThreeNodes.obstacle();
-  private static final boolean STARTS_NODES = RUNNING.isEmpty() && OBSTACLE.isEmpty();
-
-  private static OutsideRegistry outside;
-  private static ThreeNodes cluster;
-
-  @BeforeAll
-  static void up() throws IOException, GeneralSecurityException {
-    CpuShare.claim(); // this is the longest class, and would end long after all others
-    outside = new OutsideRegistry();
-    cluster = STARTS_NODES ? ThreeNodes.up(outside) : ThreeNodes.runningIn(RUNNING);
-  }
-
-  /** For each case, because Maven does not report the reason why a whole class is skipped. */
-  @BeforeEach
-  void assumeNodes() {
-    OBSTACLE.ifPresent(Assumptions::abort);
-  }
-
-  @AfterAll
-  static void down() {
-    outside.close();
-    if (cluster == null || !STARTS_NODES) {
-      return;
-    }
-    cluster.close();
-    var left = cluster.run(
-        "ls -d $KEELSON_RUN 2>/dev/null; ip route | grep -F $KEELSON_NETWORK.; mount | grep $KEELSON_RUN");
-    assertEquals("", left.out());
+/** What nodes do for pods, also after crashes. The third node runs containerd 2. */
+@Tag("nodes")
+final class PodsIT extends OnThreeNodes {
+  /** scripts/test-programs.sh sets the variable. */
+  @Override
+  ThreeNodes newNodes() {
+    var programs = System.getenv("KEELSON_TEST_CONTAINERD_2");
+    return programs == null || !Files.isDirectory(Path.of(programs))
+        ? super.newNodes()
+        : super.newNodes().withRuntimeOnThirdNode(Path.of(programs));
   }
 
   @Nested
@@ -85,7 +51,7 @@ final class PodsIT {
   }
 
   @Nested
-  @Order(4)
+  @Order(5)
   final class Storage extends StorageCases {
     Storage() {
       super(cluster);
@@ -93,7 +59,7 @@ final class PodsIT {
   }
 
   @Nested
-  @Order(4)
+  @Order(6)
   final class Devices extends DeviceCases {
     Devices() {
       super(cluster);
@@ -101,7 +67,7 @@ final class PodsIT {
   }
 
   @Nested
-  @Order(5)
+  @Order(7)
   final class Services extends ServiceCases {
     Services() {
       super(cluster);
@@ -109,7 +75,7 @@ final class PodsIT {
   }
 
   @Nested
-  @Order(6)
+  @Order(8)
   final class Network extends NetworkCases {
     Network() {
       super(cluster);
@@ -117,7 +83,7 @@ final class PodsIT {
   }
 
   @Nested
-  @Order(7)
+  @Order(9)
   final class Registries extends RegistryCases {
     Registries() {
       super(cluster, outside);
@@ -125,81 +91,7 @@ final class PodsIT {
   }
 
   @Nested
-  @Order(7)
-  final class Commands extends CommandCases {
-    Commands() {
-      super(cluster);
-    }
-  }
-
-  @Nested
-  @Order(8)
-  final class Images extends ImageCases {
-    Images() {
-      super(cluster);
-    }
-  }
-
-  @Nested
-  @Order(8)
-  final class Examples extends ExampleCases {
-    Examples() {
-      super(cluster);
-    }
-  }
-
-  @Nested
-  @Order(8)
-  final class Addons {
-    /** Their images would leave the third node's small disk under pressure in later cases. */
-    @BeforeAll
-    static void cordon() {
-      if (OBSTACLE.isEmpty()) {
-        cluster.succeeds("kubectl cordon node3");
-      }
-    }
-
-    /** DaemonSets have run there all the same. */
-    @AfterAll
-    static void uncordon() {
-      if (OBSTACLE.isEmpty()) {
-        cluster.succeeds("kubectl uncordon node3");
-        cluster.removeLargeImagesFromSmallDisk();
-      }
-    }
-
-    @Nested
-    final class Ingress extends IngressCases {
-      Ingress() {
-        super(cluster);
-      }
-    }
-
-    @Nested
-    final class Monitoring extends MonitoringCases {
-      Monitoring() {
-        super(cluster);
-      }
-    }
-
-    @Nested
-    final class Logging extends LoggingCases {
-      Logging() {
-        super(cluster);
-      }
-    }
-  }
-
-  @Nested
-  @Order(9)
-  final class Console extends ConsoleCases {
-    Console() {
-      super(cluster);
-    }
-  }
-
-  @Nested
-  @Order(9)
+  @Order(10)
   final class Bystander extends BystanderCases {
     Bystander() {
       super(cluster);
@@ -207,7 +99,7 @@ final class PodsIT {
   }
 
   @Nested
-  @Order(10)
+  @Order(11)
   final class Outages extends OutageCases {
     Outages() {
       super(cluster);
@@ -215,17 +107,9 @@ final class PodsIT {
   }
 
   @Nested
-  @Order(11)
+  @Order(12)
   final class Crashes extends CrashCases {
     Crashes() {
-      super(cluster);
-    }
-  }
-
-  @Nested
-  @Order(12)
-  final class Tutorials extends TutorialCases {
-    Tutorials() {
       super(cluster);
     }
   }

@@ -14,19 +14,6 @@ abstract class ServiceCases {
   }
 
   @Test
-  void a_web_page_answers_on_every_node() {
-    nodes.succeeds("kubectl create deployment web --image=nginx --replicas=3"
-        + " && kubectl expose deployment web --port=80 --type=NodePort"
-        + " && kubectl rollout status deployment/web --timeout=300s");
-    assertEquals("3\n", nodes.succeeds("kubectl get nodes --no-headers | grep -c ' Ready '"));
-    for (int node = 1; node <= 3; node++) {
-      nodes.untilContains("Welcome to nginx!", "curl -s -m 5 http://$KEELSON_NETWORK.0.1" + node
-          + ":$(kubectl get service web -o jsonpath='{.spec.ports[0].nodePort}')");
-    }
-    nodes.untilContains("Welcome to nginx!", "kubectl exec deploy/web -- cat /usr/share/nginx/html/index.html");
-  }
-
-  @Test
   void a_policy_lets_in_whom_it_names_and_nobody_else() {
     nodes.succeeds("kubectl create deployment shut --image=nginx --replicas=3"
         + " && kubectl run friend --image=busybox --labels=role=friend --command -- sleep 3600"

@@ -11,6 +11,7 @@ import dev.keelson.acceptance.cluster.Ran;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -47,22 +48,7 @@ final class ThreeNodes implements AutoCloseable {
     this.environment = environment;
   }
 
-  /** Whatever registry an image names, its nodes reach this one and no other. */
-  static ThreeNodes up(OutsideRegistry outside) {
-    var nodes = notYetUp(outside.address());
-    try {
-      nodes.succeeds("mkdir -p " + SMALL_DISK + " && mount -t tmpfs -o size=2g keelson-test " + SMALL_DISK);
-      nodes.succeeds("for certificates in $KEELSON_RUN/node{1,2,3}/etc/ssl/certs; do mkdir -p $certificates"
-          + " && echo '" + outside.authority() + "' >$certificates/outside.pem; done");
-      nodes.succeeds("./dev up && ./dev node 1 true");
-      return nodes;
-    } catch (RuntimeException | AssertionError failed) {
-      nodes.close();
-      throw failed;
-    }
-  }
-
-  /** For a test that runs {@code ./dev up} itself. */
+  /** Whatever registry an image names, the nodes will reach this one and no other. */
   static ThreeNodes notYetUp(String registries) {
     var nodes = new ThreeNodes("acceptance/target/nodes-" + ProcessHandle.current().pid(), Map.of(
         "KEELSON_NETWORK", NodeNetwork.reserved(), "KEELSON_PORT_BASE", Integer.toString(Ports.row(PORTS)),
@@ -70,6 +56,29 @@ final class ThreeNodes implements AutoCloseable {
     // A test run that is interrupted must not leave nodes behind, nor a mount that ./dev clean cannot remove.
     Runtime.getRuntime().addShutdownHook(new Thread(nodes::closeIfUp));
     return nodes;
+  }
+
+  /** The third node will use the containerd and runc in this directory, which are on no other node's PATH. */
+  ThreeNodes withRuntimeOnThirdNode(Path programs) {
+    var changed = new HashMap<>(environment);
+    changed.put("PATH", "/etc/keelson/runtime:" + System.getenv("PATH"));
+    changed.put("KEELSON_OCI_RUNTIME", "crun,runc,runc");
+    succeeds("mkdir -p $KEELSON_RUN/node3/config && ln -s '" + programs + "' $KEELSON_RUN/node3/config/runtime");
+    return new ThreeNodes(run, changed);
+  }
+
+  /** Starts the nodes, which trust this registry's certificate. */
+  ThreeNodes up(OutsideRegistry outside) {
+    try {
+      succeeds("mkdir -p " + SMALL_DISK + " && mount -t tmpfs -o size=2g keelson-test " + SMALL_DISK);
+      succeeds("for certificates in $KEELSON_RUN/node{1,2,3}/etc/ssl/certs; do mkdir -p $certificates"
+          + " && echo '" + outside.authority() + "' >$certificates/outside.pem; done");
+      succeeds("./dev up && ./dev node 1 true");
+      return this;
+    } catch (RuntimeException | AssertionError failed) {
+      close();
+      throw failed;
+    }
   }
 
   /** Why this machine cannot run nodes, if it cannot. */

@@ -5,8 +5,7 @@
  * nobody make nodes, {@code ./dev up} starts hollow ones and says why, and that is what the tests hold it to. Anywhere
  * else, hollow nodes are a failure.
  *
- * <p>Classes start in alphabetical order. PodsIT takes nearly as long as all others together, so this name must sort
- * first.
+ * <p>Classes start in alphabetical order. Those on nodes are the longest of their suites, so this name must sort first.
  */
 @NullMarked
 package dev.keelson.acceptance.agents;

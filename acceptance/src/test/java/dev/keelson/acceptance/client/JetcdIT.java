@@ -42,7 +42,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** What programs do with jetcd. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("first")
+@Tag("core")
 final class JetcdIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final int CONTENDERS = 5;

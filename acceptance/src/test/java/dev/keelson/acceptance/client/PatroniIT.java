@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Patroni, which many run PostgreSQL with, keeps its leader and its settings in three members. */
-@Tag("first")
+@Tag("store")
 final class PatroniIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
 

@@ -18,7 +18,7 @@ public final class Upstream {
 
   private Upstream() {}
 
-  /** scripts/tests.sh sets the variable. The other programs are next to kube-apiserver. */
+  /** scripts/test-programs.sh sets the variable. The other programs are next to kube-apiserver. */
   public static Optional<Path> program(String name) {
     return Optional.ofNullable(System.getenv("KEELSON_TEST_KUBE_APISERVER"))
         .map(server -> Path.of(server).resolveSibling(name)).filter(Files::isExecutable);

@@ -16,7 +16,7 @@ import net.jqwik.api.lifecycle.Store;
  *
  * <p>A failure prints its seed and the shortest sequence found; {@code @Property(seed = "…")} plays it again.
  */
-@Tag("first")
+@Tag("store")
 final class DifferentialIT {
   private static final int SEQUENCES_IN_CI = 80;
   private static final int SEQUENCES_IN_SOAK = 800;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>Each commit has its own seed. {@code -Dseed=…} repeats the faults of a run (not the interleaving of its calls).
  */
+@Tag("core")
 final class FaultsIT {
   @Test
   void every_fault_once_breaks_no_promise() {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The nemesis must find faults that are there, or its silence proves nothing. */
-@Tag("first")
+@Tag("store")
 final class PlantedFaultsIT {
   private static final long SEED = 7;
 

@@ -12,9 +12,11 @@ import dev.keelson.acceptance.machine.Machines;
 import dev.keelson.acceptance.wire.Wire;
 import dev.keelson.api.proto.etcd.PutRequest;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A disk may hang for as long as it likes, also the leader's. Needs root, for disks of their own. */
+@Tag("store")
 final class StalledLeaderIT {
   private static final Duration STALL = Duration.ofSeconds(60);
   private static final Duration CALL_LIMIT = Duration.ofSeconds(10);

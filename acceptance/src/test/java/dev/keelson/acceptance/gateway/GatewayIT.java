@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** The requests of {@code gateway/requests.txt}, on a real etcd 3.4 and on ours: same status, same body. */
+@Tag("store")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class GatewayIT {
   private final GatewayClient etcd = new GatewayClient(Program.reference());

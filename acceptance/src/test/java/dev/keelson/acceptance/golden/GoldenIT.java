@@ -23,7 +23,7 @@ import org.junit.jupiter.api.TestInstance;
  * the files whose names match it, such as {@code v3/watch}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("first")
+@Tag("store")
 final class GoldenIT {
   private static final Path FILES = Path.of("src", "test", "resources", "golden");
   private static final Pattern ASKED = Pattern.compile(System.getProperty("lines", ""));

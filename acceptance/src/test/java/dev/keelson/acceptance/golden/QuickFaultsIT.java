@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Where a server answers wrongly, or not at all, our etcdctl sends as many requests and says the same whether it begins
  * in C or in Java. Above all, no change is sent twice.
  */
+@Tag("store")
 final class QuickFaultsIT {
   private static final byte[] STATUS_OK = headers(true, "grpc-status", "0");
   private static final int[] GOING_AWAY_AFTER_STREAM_1 = {0, 0, 0, 1, 0, 0, 0, 0};

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Fuzzes the C part of etcdctl under AddressSanitizer and UBSan with command lines, environments and responses.
  * {@code -Dseed=7} selects other inputs, and {@code -Dkeelson.fuzz.seconds=3600} continues for that long.
  */
-@Tag("first")
+@Tag("store")
 final class QuickFuzzIT {
   private static final int INPUTS = 200_000;
   /** Shows that the inputs reach every way in which the program can end. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * golden list that the program in C does not hand over unseen.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("first")
+@Tag("store")
 final class QuickIT {
   private static final Pattern LINES =
       Pattern.compile("(printf .*)?etcdctl (get|put|del|lease grant)\\b(?!.* (-w|--write-out|--hex|--nonsense)\\b).*");

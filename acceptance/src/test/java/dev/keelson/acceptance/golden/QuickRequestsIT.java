@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Java reads the response to the C program's request as that to its own, so both must send the same bytes. */
+@Tag("store")
 final class QuickRequestsIT {
   /** On a busy machine, a server may need longer to say hello than the C program waits. */
   private static final int TRIES = 10;

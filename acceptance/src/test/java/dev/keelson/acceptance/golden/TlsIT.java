@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Debian's etcdctl and ours on a real etcd and on our server, which want certificates: the same words, the same exit
  * codes.
  */
-@Tag("first")
+@Tag("store")
 final class TlsIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final int TRIES = 10;

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a tutorial of 2018 lets people type into a shell beside etcd works as printed there. */
-@Tag("first")
+@Tag("store")
 final class TutorialIT {
   private static final Path TUTORIAL = Path.of("src", "test", "resources", "golden", "tutorial.txt");
 

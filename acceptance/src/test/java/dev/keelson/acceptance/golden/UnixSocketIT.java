@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's etcdctl and ours on a real etcd and on our server, by unix sockets: the same words, the same exit codes. */
-@Tag("first")
+@Tag("store")
 final class UnixSocketIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
 

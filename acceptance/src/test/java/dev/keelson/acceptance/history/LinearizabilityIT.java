@@ -13,9 +13,11 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The checker must itself be right, or its silence proves nothing. */
+@Tag("core")
 final class LinearizabilityIT {
   private static final int SEEDS = 2_000;
 

@@ -3,9 +3,11 @@ package dev.keelson.acceptance.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rules must find what is wrong, or their silence proves nothing. */
+@Tag("core")
 final class TreeRulesIT {
   private static final TreeCall FIRST = write("a", 5, 0, 0, 10);
 

@@ -26,10 +26,12 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** The HTTP surface of one member. */
+@Tag("store")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class HttpIT {
   private static final Duration LIMIT = Duration.ofMinutes(1);

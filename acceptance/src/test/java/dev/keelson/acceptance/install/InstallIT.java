@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plays docs/install.md and docs/operations.md with the real packages, on machines with systemd and no Java. */
-@Tag("first")
+@Tag("install")
 final class InstallIT {
   private Manual manual;
   private Site site;

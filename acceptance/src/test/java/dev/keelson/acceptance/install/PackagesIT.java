@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the packages contain, and that their programs run when they are only unpacked. Installs nothing. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("first")
+@Tag("install")
 final class PackagesIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final long BYTES_MAX = 120_000_000;

@@ -14,11 +14,13 @@ import java.util.Map;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What no honest client sends: answered with 4xx or hung up on, never with 500, and never out of memory. */
+@Tag("api")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class AbuseIT {
   private static final String MAPS = "/api/v1/namespaces/default/configmaps";

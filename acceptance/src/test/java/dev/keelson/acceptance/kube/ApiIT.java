@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** The API with the store in its process. */
+@Tag("api")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ApiIT implements ApiExpectations {
   private final ApiProcess server = ApiProcess.start();

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.TestInstance;
  * What people apply: popular kinds of applications, reduced to their shape, on one server with hollow nodes. A file
  * begins with commands, each with the {@link Expectation} that it has to meet sooner or later.
  */
+@Tag("api")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class AppsIT {
   private static final Path APPS = Path.of("src", "test", "resources", "apps").toAbsolutePath();

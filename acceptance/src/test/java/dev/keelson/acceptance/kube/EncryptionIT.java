@@ -29,10 +29,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster that turns encryption on, grows to three servers, changes its key, and returns to an earlier backup. */
+@Tag("api")
 final class EncryptionIT {
   /** Without repetitions, so that compression leaves them as they are. */
   private static final String EARLY = "qZ7wK2xV9mB4tH6jR1cY8n";

@@ -15,12 +15,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Every verb and subresource of every resource that discovery names, and the status that it is answered with: the table
  * in docs/kubernetes-resources.md, which {@code -Drewrite=true} records.
  */
+@Tag("api")
 final class EveryKindIT {
   private static final Path TABLE = Path.of("..", "docs", "kubernetes-resources.md");
   private static final Path SAMPLES = Path.of("src", "test", "resources", "kube", "samples.yaml");

@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** What a running server shows to others on its machine and its network, as docs/security.md says. */
+@Tag("api")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ExposureIT {
   private static final Pattern LISTENING = Pattern.compile("127\\.0\\.0\\.1]?:(\\d+)");

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A control plane as guides for Kubernetes 1.4 set it up by hand: static tokens, ABAC, and the flags of that time. */
+@Tag("api")
 final class HardWayIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";

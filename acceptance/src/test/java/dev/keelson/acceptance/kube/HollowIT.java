@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * kubectl against a server with nodes that run pods in name only: what people type, and what they see. {@code
  * -Dplays=nodes} plays only the files with that in their name; {@code -Drewrite=true} writes down what is printed.
  */
+@Tag("api")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class HollowIT {
   private static final Path PLAYS = Path.of("src", "test", "resources", "hollow").toAbsolutePath();

@@ -24,9 +24,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Informers of other people's clients, with nothing but our admin.conf. */
+@Tag("api")
 final class InformerIT {
   private static final String MAPS = "/api/v1/namespaces/default/configmaps";
   private static final Duration LIMIT = Duration.ofMinutes(3);

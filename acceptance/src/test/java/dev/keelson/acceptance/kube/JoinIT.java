@@ -14,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life of a cluster whose servers join with a token. One test, because each step needs the cluster before it. */
+@Tag("api")
 final class JoinIT {
   private static final String NODE_TOKEN = "nodes1.0123456789abcdef";
   private static final String BOOTSTRAP_PART = "server.fedcba9876543210";

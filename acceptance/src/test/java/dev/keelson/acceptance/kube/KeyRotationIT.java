@@ -37,10 +37,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rotates every key of three real servers. The node is the certificate code of an agent, in this process. */
+@Tag("api")
 final class KeyRotationIT {
   private static final InstantSource NOW = InstantSource.system();
   private static final String CONTROLLERS = "--controllers=certificatesigningrequest-approving,"

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The control plane with the command lines that kubeadm 1.32 writes into its manifests; only ports are others. */
+@Tag("api")
 final class KubeadmIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.TestFactory;
  * {@code --soak} by the rest as well, each in a namespace of its own. With {@code -Drewrite=true} the files are
  * recorded anew.
  */
+@Tag("core")
 final class KubectlIT {
   private static final Path FILES = Path.of("src", "test", "resources", "kubectl").toAbsolutePath();
   private static final boolean REWRITE = Boolean.getBoolean("rewrite");

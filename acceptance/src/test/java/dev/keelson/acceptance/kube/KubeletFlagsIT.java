@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How API server and nodes' agents know each other: the flags {@code --kubelet-*}. */
+@Tag("api")
 final class KubeletFlagsIT {
   private static final String UNKNOWN =
       "tls: failed to verify certificate: x509: certificate signed by unknown authority";

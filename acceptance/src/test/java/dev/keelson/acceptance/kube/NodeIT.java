@@ -14,11 +14,13 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the API server passes on to the agents of nodes. */
+@Tag("api")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class NodeIT {
   private static final String POD = "/api/v1/namespaces/default/pods/p";

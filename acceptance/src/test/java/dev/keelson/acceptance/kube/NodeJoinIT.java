@@ -40,10 +40,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code --join} does to a node that has joined before, with real servers of two clusters. */
+@Tag("api")
 final class NodeJoinIT {
   private static final InstantSource NOW = InstantSource.system();
   private static final String EXPIRED = "abcdef.0123456789abcdef@";

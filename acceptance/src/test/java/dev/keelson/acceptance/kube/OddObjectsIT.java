@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One tenant's odd but valid objects stop neither controllers, scheduler nor the lifecycle of pods on hollow nodes. */
+@Tag("api")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class OddObjectsIT {
   private static final int COPIES = 8;

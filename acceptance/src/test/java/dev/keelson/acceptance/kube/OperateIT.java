@@ -18,10 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Errors, manifests, {@code keelson status} and {@code keelson remove}, with real servers and hollow nodes. */
+@Tag("api")
 final class OperateIT {
   private static final Duration LIMIT = Duration.ofMinutes(4);
   private static final ObjectMapper JSON = new ObjectMapper();

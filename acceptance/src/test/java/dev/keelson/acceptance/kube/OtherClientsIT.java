@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients of other languages and encodings, with nothing but our admin.conf. */
+@Tag("api")
 final class OtherClientsIT {
   private static final String MAPS = "/api/v1/namespaces/default/configmaps";
 

@@ -38,10 +38,12 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server that was off for longer than its certificates last, loses its disks, and returns from a backup. */
+@Tag("api")
 final class RestoreIT {
   @TempDir
   private Path home;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What is stored as a secret, and what somebody proves himself with, right or wrong, is found in no log, event, metric,
  * error or command line of the server.
  */
+@Tag("api")
 final class SecretsIT {
   private static final String SECRETS = "/api/v1/namespaces/default/secrets";
   private static final String ACCOUNTS = "/api/v1/namespaces/default/serviceaccounts";

@@ -14,9 +14,11 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Several API servers on one store; one of them is killed while all are written to. */
+@Tag("api")
 final class ServersIT {
   private static final String MAPS = "/api/v1/namespaces/default/configmaps";
   private static final int WRITERS = 4;

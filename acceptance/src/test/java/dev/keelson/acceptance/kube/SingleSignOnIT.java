@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** kubectl with webhooks, and a real OIDC provider that is down at first, changes its key, and goes down again. */
+@Tag("api")
 final class SingleSignOnIT {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final String CONFIG = """

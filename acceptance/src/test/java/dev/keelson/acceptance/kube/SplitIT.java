@@ -15,9 +15,11 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** API server, controllers and scheduler in processes of their own, each with what it needs of the keys. */
+@Tag("api")
 final class SplitIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";

@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real kube-controller-manager and kube-scheduler, with kubeadm's flags, in place of Keelson's. */
+@Tag("api")
 final class UpstreamControlPlaneIT {
   private static final Path WORKLOADS = Path.of("src/test/resources/upstream/workloads.yaml").toAbsolutePath();
   private static final Duration LIMIT = Duration.ofMinutes(5);

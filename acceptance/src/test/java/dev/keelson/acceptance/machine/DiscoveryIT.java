@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members, etcdctl and the gateway find each other by a domain's SRV records, as the real ones do. */
+@Tag("store")
 final class DiscoveryIT {
   private static final Path RESOURCES = Path.of("src", "test", "resources").toAbsolutePath();
   private static final int MINUTES_MAX = 8;

@@ -16,9 +16,11 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Faults must be faults, or surviving them proves nothing. */
+@Tag("store")
 final class MachinesIT {
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final int PACKETS = 5;

@@ -7,12 +7,14 @@ import dev.keelson.acceptance.cluster.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How members reach each other: by unix sockets, by names whose addresses change, and not with a wrong certificate. */
+@Tag("store")
 final class PeersIT {
   private static final Path SCRIPT = Path.of("src", "test", "resources", "peers.sh").toAbsolutePath();
 

@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code keelson server} serves to another machine on an http:// client URL. */
+@Tag("store")
 final class PlainClientUrlIT {
   private static final String URL = "http://198.18.0.1:2379";
 

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.keelson.orchestrator.pki.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Small files that everything else depends on. */
+@Tag("core")
 final class PowerCutIT {
   @Test
   void a_key_that_was_written_survives_a_power_cut() throws IOException {

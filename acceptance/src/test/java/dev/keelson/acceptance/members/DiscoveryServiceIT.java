@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * New members find each other in the v2 keys of another etcd. The real one does the same as ours, and each of them is
  * found in the keys of the other.
  */
+@Tag("store")
 final class DiscoveryServiceIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
 

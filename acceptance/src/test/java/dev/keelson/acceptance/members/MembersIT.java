@@ -12,9 +12,11 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One member becomes three and one again, with the data on all of them. */
+@Tag("store")
 final class MembersIT {
   private static final Duration LIMIT = Duration.ofMinutes(5);
 

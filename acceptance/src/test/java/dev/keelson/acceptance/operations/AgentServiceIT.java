@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The agent as systemd sees it. It never reaches a server here, so it changes nothing outside its data directory. */
+@Tag("install")
 final class AgentServiceIT {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 

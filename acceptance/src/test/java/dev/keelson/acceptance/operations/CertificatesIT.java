@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys that do not belong to their certificates: no start with them, and no renewal. */
+@Tag("store")
 final class CertificatesIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Path CERTIFICATES = Path.of("src", "test", "resources", "certificates.sh");

@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code etcdutl} on the data of a real etcd and on ours, with that etcd's own tools as witnesses. */
+@Tag("store")
 final class EtcdutlIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Flags do what they do in etcd. In flags.txt, each part begins with a member's flags; behind it are commands, and what
  * they print. They are tried on our server, and on the installed etcd where that knows the flags.
  */
+@Tag("store")
 final class FlagsIT {
   private static final Path RESOURCES = Path.of("src", "test", "resources");
   private static final String COMMAND = "$ ";

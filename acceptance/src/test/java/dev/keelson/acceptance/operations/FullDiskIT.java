@@ -19,10 +19,12 @@ import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No room left: writes are refused with etcd's words, reads and deletes go on, and nothing acknowledged is lost. */
+@Tag("store")
 final class FullDiskIT {
   private static final String NO_SPACE = "RESOURCE_EXHAUSTED etcdserver: mvcc: database space exceeded";
   private static final int VALUE_BYTES = 256 * 1024;

@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that was away for longer than the log reaches gets a snapshot; its watchers must not notice. */
+@Tag("store")
 final class LaggingMemberIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final int WRITERS = 50;

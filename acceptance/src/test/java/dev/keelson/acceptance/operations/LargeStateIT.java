@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
  * How long it takes with much data, and how much memory. Prints both for each step; fails when memory grows with the
  * data. {@code -Dkeelson.state.megabytes} says how much there is with {@code --soak}.
  */
+@Tag("store")
 final class LargeStateIT {
   private static final int VALUE_BYTES = 64 << 10;
   private static final int WRITERS = 16;

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Cron, units and containers set no locale: octets stay what they are all the same. */
+@Tag("store")
 final class LocaleIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commands of our etcdctl that run for long. */
+@Tag("store")
 final class LongCommandsIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
 

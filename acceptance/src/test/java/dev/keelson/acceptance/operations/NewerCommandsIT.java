@@ -6,10 +6,12 @@ import dev.keelson.acceptance.cluster.Cluster;
 import dev.keelson.acceptance.cluster.Program;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands of our etcdctl that need a newer server than the etcd with which {@code GoldenIT} compares. */
+@Tag("store")
 final class NewerCommandsIT {
   @Test
   void ranges_are_streamed_and_a_downgrade_is_validated(@TempDir Path home) throws Exception {

@@ -10,9 +10,11 @@ import dev.keelson.acceptance.cluster.Program;
 import dev.keelson.acceptance.wire.Wire;
 import dev.keelson.api.proto.etcd.PutRequest;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A long garbage collection or a suspended machine costs no election, unless other members have started one. */
+@Tag("store")
 final class PausedLeaderIT {
   /** Longer than any election timeout that a member draws. */
   private static final Duration PAUSE = Duration.ofMillis(2_500);

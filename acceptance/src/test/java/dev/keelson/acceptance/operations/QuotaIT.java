@@ -8,9 +8,11 @@ import dev.keelson.acceptance.cluster.Cluster;
 import dev.keelson.acceptance.cluster.Program;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The manual's way out of the alarm NOSPACE works without a defragmentation. */
+@Tag("store")
 final class QuotaIT {
   private static final long QUOTA_BYTES = 24 << 20;
   private static final String PUT = "head -c 750000 /dev/urandom | base64 -w0 | etcdctl put ";

@@ -16,6 +16,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The runbook in docs/operations.md, played as it stands there by {@code runbook.sh}. Only addresses and directories
  * are others: all machines are this one.
  */
+@Tag("store")
 final class RunbookIT {
   private static final Duration LIMIT = Duration.ofMinutes(20);
   private static final int MACHINES = 7;

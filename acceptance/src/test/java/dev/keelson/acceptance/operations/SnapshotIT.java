@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A snapshot of ours is a database that the real etcd goes on with, and what that leaves behind, ours goes on with. */
+@Tag("store")
 final class SnapshotIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   /** The store's, although the last change is a deletion. */

@@ -17,12 +17,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A start that cannot succeed says why in one sentence, exits with a code, and leaves data alone. */
+@Tag("store")
 final class StartIT {
   private static final Duration EXIT_LIMIT = Duration.ofMinutes(3);
   private static final Duration START_LIMIT = Duration.ofMinutes(3);

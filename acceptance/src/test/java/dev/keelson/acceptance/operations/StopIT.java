@@ -19,10 +19,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SIGTERM: the member ends, another leads at once, nothing that was acknowledged is gone. */
+@Tag("store")
 final class StopIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
 

@@ -11,9 +11,11 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All members are killed, and one starts alone: it has everything that it had, or refuses and says why. */
+@Tag("store")
 final class SurvivorIT {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final String REASON = "--force-new-cluster";

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.opentest4j.AssertionFailedError;
 
 /** The real etcdctl must print against each of our members what it prints against a real etcd 3.4. */
+@Tag("core")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TranscriptIT {
   private static final boolean REWRITE = Boolean.getBoolean("rewrite");

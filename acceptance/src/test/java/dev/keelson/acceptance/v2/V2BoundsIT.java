@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How much many watchers take, and how late many keys end. Prints the figures. */
+@Tag("store")
 final class V2BoundsIT {
   private static final int WATCHERS = 5_000;
   private static final long WATCHERS_BYTES_MAX = 100_000_000;

@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** What known clients of the v2 API do and depend on, one test for each. */
+@Tag("store")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class V2ClientsIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -10,9 +10,11 @@ import dev.keelson.acceptance.cluster.Program;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The v2 API on several members, and after one of them was away. */
+@Tag("store")
 final class V2ClusterIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final int WRITES = 3_000;

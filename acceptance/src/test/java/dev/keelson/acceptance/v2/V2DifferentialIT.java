@@ -17,6 +17,7 @@ import net.jqwik.api.lifecycle.Store;
  *
  * <p>A failure prints its seed and the shortest sequence found; {@code @Property(seed = "…")} plays it again.
  */
+@Tag("store")
 final class V2DifferentialIT {
   private static final int SEQUENCES_IN_CI = 60;
   private static final int SEQUENCES_IN_SOAK = 800;

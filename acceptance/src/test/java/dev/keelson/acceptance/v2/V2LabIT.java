@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The lines of a course on etcd as they are printed there, slips of the pen included, with curl, jq and the etcdctl of
  * a real etcd. Only the address is another.
  */
+@Tag("core")
 final class V2LabIT {
   private static final Duration LINE_MAX = Duration.ofSeconds(30);
 

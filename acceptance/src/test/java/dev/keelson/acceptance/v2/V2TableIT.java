@@ -7,6 +7,7 @@ import dev.keelson.acceptance.cluster.Program;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.TestInstance;
  * The tables in {@code v2/answers.txt} and {@code v2/users.txt}. {@code -Dkeelson.target=reference} plays them to a
  * real etcd.
  */
+@Tag("store")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class V2TableIT {
   private final ServerDriver side = new ServerDriver(Cluster.start(Program.underTest(), 1, "--enable-v2"));

@@ -11,10 +11,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** What ends by itself. */
+@Tag("store")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class V2TtlIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -10,10 +10,12 @@ import dev.keelson.acceptance.cluster.Program;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Watches over bare sockets: when heads leave, how pieces are cut, how answers end. */
+@Tag("store")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class V2WatchIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
  * Random requests must have the same answers as on the real kube-apiserver 1.34.3. docs/testing.md has the options.
  */
 @Timeout(value = 2, unit = TimeUnit.HOURS)
-@Tag("first")
+@Tag("api")
 final class ApiDifferentialIT {
   private static final Path RECORDED =
       Path.of(System.getProperty("keelson.sources", ".."), "acceptance/src/test/resources/differential/answers");

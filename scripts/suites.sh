@@ -1,0 +1,57 @@
+# shellcheck shell=bash
+# The suites of acceptance tests, and how one is chosen. Sourced by ./dev and .ci/run, in the root of the checkout.
+# Each class *IT has one JUnit tag: core, machines, or the name of a suite. SuitesTest checks that.
+
+readonly suites=(store api nodes install tutorials console)
+
+# The suites that cover a file. The first matching line counts.
+suites_covering() {
+  case $1 in
+    acceptance/*IT.java) [[ ! -e $1 ]] || tags_of "$1" ;;
+    acceptance/*/tidy/*) ;;
+    acceptance/*/agents/*) echo nodes install tutorials console ;;
+    acceptance/*/install/* | acceptance/scripts/machines/*) echo nodes install ;;
+    acceptance/*) echo "${suites[*]}" ;;
+    */src/test/*) ;;
+    docs/install.md | docs/operations.md) echo store install ;;
+    docs/kubernetes-resources.md) echo api ;;
+    examples/*) echo tutorials ;;
+    docs/* | *.md) ;;
+    store/* | raft/* | api/*) echo store api ;;
+    etcdctl-compat/* | etcdutl/*) echo store tutorials ;;
+    orchestrator/controllers/* | orchestrator/scheduler/*) echo api nodes tutorials ;;
+    orchestrator/* | agent/*) echo api nodes install tutorials console ;;
+    setup/*) echo api install ;;
+    localcluster/* | images/*) echo nodes install tutorials ;;
+    console/*) echo console ;;
+    bench/*) echo nodes ;;
+    *) echo "${suites[*]}" ;;
+  esac
+}
+
+# tags_of FILE...: the tags of the top-level classes.
+tags_of() { sed -n 's/^@Tag("\(.*\)")$/\1/p' "$@"; }
+
+# affected_suites COMMIT: one suite a line, for all that differs from this commit, also if it is not committed.
+affected_suites() {
+  local file found suite
+  found=$({ git diff -z --name-only --no-renames "$1" -- && git ls-files -z --others --exclude-standard; } |
+    while IFS= read -r -d '' file; do suites_covering "$file"; done) || return
+  for suite in "${suites[@]}"; do
+    ! grep -qw "$suite" <<<"$found" || echo "$suite"
+  done
+}
+
+# tags_of_classes NAMES: the tags of the acceptance tests that Maven selects by these names, such as A*IT,BIT$C#method.
+tags_of_classes() {
+  local patterns name files
+  IFS=, read -r -a patterns <<<"$1"
+  for name in "${patterns[@]}"; do
+    name=${name%%[\$#]*} && name=${name%.java}
+    mapfile -t files < <(find acceptance/src -name '*IT.java' -name "${name##*[./]}.java")
+    ((${#files[@]} == 0)) || tags_of "${files[@]}"
+  done | sort -u
+}
+
+# suite_of_commit HASH: the suite that CI runs.
+suite_of_commit() { echo "${suites[16#${1:0:8} % ${#suites[@]}]}"; }
