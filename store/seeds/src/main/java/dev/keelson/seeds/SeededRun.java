@@ -7,6 +7,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.opentest4j.TestAbortedException;
 
 /** One run of a test: passes the seed to it, and adds the seed to its failure. */
 record SeededRun(long seed) implements TestTemplateInvocationContext, ParameterResolver {
@@ -23,9 +24,11 @@ record SeededRun(long seed) implements TestTemplateInvocationContext, ParameterR
     return List.of(this, namesSeed);
   }
 
-  /** Maven's summary shows messages, but not the names of runs. */
-  AssertionError withSeed(Throwable failure) {
-    return new AssertionError("replay with -Dseed=" + seed + ": " + failure, failure);
+  /** Maven's summary shows messages, but not the names of runs. A test that is skipped has not failed. */
+  Throwable withSeed(Throwable failure) {
+    return failure instanceof TestAbortedException
+        ? failure
+        : new AssertionError("replay with -Dseed=" + seed + ": " + failure, failure);
   }
 
   @Override

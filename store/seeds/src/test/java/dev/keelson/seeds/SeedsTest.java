@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.opentest4j.TestAbortedException;
 
 final class SeedsTest {
   @Seeds(2)
@@ -28,6 +29,12 @@ final class SeedsTest {
     var named = new SeededRun(7).withSeed(failure);
     assertEquals("replay with -Dseed=7: java.lang.IllegalStateException: lost", named.getMessage());
     assertSame(failure, named.getCause());
+  }
+
+  @Test
+  void a_skipped_run_stays_skipped() {
+    var skipped = new TestAbortedException("needs root");
+    assertSame(skipped, new SeededRun(7).withSeed(skipped));
   }
 
   private static List<Long> seeds(Map<String, String> asked) {
