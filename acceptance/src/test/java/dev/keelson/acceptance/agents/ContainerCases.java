@@ -44,7 +44,7 @@ abstract class ContainerCases {
 
   /** The manifests select this node. */
   private Stream<DynamicTest> withContainerd(int major, String node) throws IOException {
-    var runtime = nodes.succeeds("kubectl get node " + node + " -o jsonpath={..containerRuntimeVersion}");
+    var runtime = nodes.runtimeOf(node);
     if (!runtime.startsWith("containerd://" + major + ".")) {
       return Stream.of(DynamicTest.dynamicTest("containerd " + major, () -> abort(node + " runs " + runtime)));
     }

@@ -30,11 +30,12 @@ abstract class RegistryCases {
     var run = "kubectl run far-%s --restart=Never --image=%s"
         + " --overrides='{\"spec\": {\"imagePullSecrets\": [{\"name\": \"%1$s\"}]}}'";
     nodes.succeeds(String.join(" && ", run.formatted("public", "postgres"), run.formatted("hub", "private/hub"),
-        run.formatted("tool", "registry.test/private/tool"), run.formatted("shut", "registry.test/private/tool")));
+        run.formatted("tool", "registry.test/private/tool")));
     nodes.until("this is library/postgres", "kubectl logs far-public");
     nodes.until("this is private/hub", "kubectl logs far-hub");
     nodes.until("this is private/tool", "kubectl logs far-tool");
-    nodes.untilContains("pull access denied", "kubectl describe pod far-shut");
+    assertPullWithoutSecretFails("node1");
+    assertPullWithoutSecretFails("node3");
     nodes.succeeds("""
         node=$(kubectl get pod far-tool -o jsonpath='{.spec.nodeName}')
         for secret in tool none; do
@@ -45,6 +46,15 @@ abstract class RegistryCases {
     nodes.untilContains("ErrImageNeverPull", "kubectl get pod near-none");
     assertEquals(List.of(), outside.requests().stream().filter(asked -> asked.contains("/pause/")).toList(),
         "what the machine has is not asked for outside");
+  }
+
+  /** containerd 2 prefers a mirror's "not found", here the local registry's, to the refusal of the image's own. */
+  private void assertPullWithoutSecretFails(String node) {
+    nodes.succeeds(("kubectl run shut-%s --restart=Never --image=registry.test/private/tool"
+        + " --overrides='{\"spec\": {\"nodeName\": \"%1$s\", \"imagePullSecrets\": [{\"name\": \"none\"}]}}'")
+        .formatted(node));
+    nodes.untilContains(nodes.runtimeOf(node).startsWith("containerd://1.") ? "pull access denied" : "ErrImagePull",
+        "kubectl describe pod shut-" + node);
   }
 
   /** A real docker-registry in node 3 serves the sample images, with TLS and the password "sesame". */

@@ -148,6 +148,11 @@ final class ThreeNodes implements AutoCloseable {
     });
   }
 
+  /** Such as {@code containerd://1.6.20}. */
+  String runtimeOf(String node) {
+    return succeeds("kubectl get node " + node + " -o jsonpath={..containerRuntimeVersion}");
+  }
+
   /** Running containers keep their files. */
   void removeLargeImagesFromSmallDisk() {
     succeeds("./dev node 3 ctr images ls | awk '$5 == \"MiB\" && $4 > 35 { print $1 }'"
