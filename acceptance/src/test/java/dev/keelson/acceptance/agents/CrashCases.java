@@ -82,6 +82,20 @@ abstract class CrashCases {
     assertEquals("", nodes.run(container).out(), "an adopted container ends with its pod");
   }
 
+  /** On a machine that is short of CPU time or memory, a shim responds late to a new containerd. */
+  @Test
+  void a_container_outlives_its_runtime_while_its_shim_stalls() {
+    nodes.succeeds(RUN_ON_NODE_2.formatted("stalled", "3617"));
+    var container = "./dev node 2 pgrep -xf 'sleep 3617'";
+    var running = nodes.succeeds(container);
+    nodes.succeeds("""
+        ./dev node 2 sh -ec 'shim=$(ps -o ppid= -p $1); kill -STOP $shim; kill -9 $2; sleep 12; kill -CONT $shim' \
+          - %s $(%s)""".formatted(running.strip(), CONTAINERD));
+    nodes.untilContains("sleep 3617", "kubectl exec stalled -- ps");
+    assertEquals(running, nodes.succeeds(container));
+    nodes.succeeds("kubectl delete pod stalled");
+  }
+
   private void startWithCsiVolume(String node) {
     nodes.succeeds("sed s/node2/" + node + "/ " + SampleStorage.MANIFESTS.resolve("cases/moving.yaml")
         + " | kubectl -n storage create -f -");

@@ -62,7 +62,8 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
 
   /**
    * NRI is off because 2.x would take its socket from the machine's containerd. Local pulls make 2.1 use mirrors and
-   * logins as 1.x does. CDI is off by default in 1.7, and unknown to 1.6.
+   * logins as 1.x does. CDI is off by default in 1.7, and unknown to 1.6. A containerd that starts kills the
+   * containers of a shim that misses the timeouts, and the defaults of 5 and 2 s are too short for a busy machine.
    */
   private String base(boolean mayFavour) {
     return """
@@ -71,6 +72,9 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
         state = %s
         [grpc]
           address = %s
+        [timeouts]
+          "io.containerd.timeout.shim.load" = "1m0s"
+          "io.containerd.timeout.task.state" = "10s"
         [plugins."io.containerd.internal.v1.opt"]
           path = %s
         [plugins."io.containerd.nri.v1.nri"]
