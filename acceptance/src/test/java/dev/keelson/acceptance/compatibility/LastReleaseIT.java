@@ -7,16 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.acceptance.cluster.Ports;
 import dev.keelson.acceptance.cluster.Program;
 import dev.keelson.acceptance.cluster.Ran;
-import dev.keelson.api.etcd.offline.Successor;
+import dev.keelson.acceptance.kube.RestoreTarget;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
-import dev.keelson.orchestrator.program.backup.file.BackupFile;
 import dev.keelson.orchestrator.program.backup.file.BackupSecret;
-import dev.keelson.orchestrator.program.restore.RestoredCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,14 +32,13 @@ final class LastReleaseIT {
     try (var server = new Server(home, 1, Ports.free())) {
       TokenKeyFiles.in(server.certDir());
       start(server, release);
-      succeeds(release, "secrets", "rotate", "--kubeconfig=" + server.kubeconfig());
+      outputOf(server.run(release, "secrets", "rotate"));
       var objects = SampleObjects.create(server);
       server.ask("POST", DEFAULT + "configmaps", "{'metadata':{'name':'sky'},'data':{'colour':'blue'}}");
       server.ask("PUT", DEFAULT + "configmaps/sky", "{'metadata':{'name':'sky'},'data':{'colour':'grey'}}");
       var history = history(release, server);
       assertTrue(history.contains("-  colour: blue\n+  colour: grey\n"), history);
-      succeeds(release, "backup", "save", backup.toString(), "--data-dir=" + server.data(),
-          "--cert-dir=" + server.certDir(), "--passphrase-file=" + passphrase);
+      outputOf(server.saveBackup(release, backup, passphrase));
       server.kill();
 
       start(server, Program.keelson());
@@ -52,7 +46,10 @@ final class LastReleaseIT {
       assertEquals(history, history(Program.keelson(), server));
       server.kill();
 
-      restore(server, backup, passphrase);
+      var lost = Files.move(server.data(), home.resolve("lost-data"));
+      Files.move(server.certDir(), home.resolve("lost-keys"));
+      new RestoreTarget(server.data(), server.certDir(), server.peerUrl())
+          .restore(backup, BackupSecret.ofPassphraseFile(passphrase), lost);
       start(server, Program.keelson());
       assertEquals(objects, SampleObjects.read(server));
       assertEquals(history, history(Program.keelson(), server));
@@ -64,23 +61,11 @@ final class LastReleaseIT {
     server.awaitReady();
   }
 
-  /** The steps of {@code keelson restore} that replace the store. The others need a machine. */
-  private void restore(Server server, Path backup, Path passphrase) throws Exception {
-    var lost = Files.move(server.data(), home.resolve("lost"));
-    try (var file = BackupFile.open(backup)) {
-      file.unlock(BackupSecret.ofPassphraseFile(passphrase)).extractStore(new Successor(server.data()).store());
-    }
-    new RestoredCluster(server.data()).found(List.of(server.peerUrl()), lost, Instant.now());
-  }
-
   private static String history(Path keelson, Server server) {
-    return succeeds(keelson, "history", "configmap/sky", "--diff", "--kubeconfig=" + server.kubeconfig());
+    return outputOf(server.run(keelson, "history", "configmap/sky", "--diff"));
   }
 
-  private static String succeeds(Path keelson, String... arguments) {
-    var command = new ProcessBuilder(keelson.toString());
-    command.command().addAll(List.of(arguments));
-    var ran = Ran.of(command, Duration.ofMinutes(5), "keelson " + arguments[0]);
+  private static String outputOf(Ran ran) {
     assertEquals(0, ran.exit(), ran::toString);
     return ran.out();
   }

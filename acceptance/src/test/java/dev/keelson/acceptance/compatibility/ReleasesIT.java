@@ -240,21 +240,13 @@ final class ReleasesIT {
 
   /** Fails unless the cluster is healthy. */
   private static String status(Server server) {
-    var ran = keelson(server, "status", "--wait=3m", "--timeout=1m");
+    var ran = server.run(Program.keelson(), "status", "--wait=3m", "--timeout=1m");
     assertEquals(0, ran.exit(), ran::toString);
     return ran.out();
   }
 
   private static Ran rotateKey(Server server) {
-    return keelson(server, "certs", "rotate-service-account-key", "--timeout=3m");
-  }
-
-  private static Ran keelson(Server server, String... arguments) {
-    var command = new ProcessBuilder(Program.keelson().toString());
-    command.command().addAll(List.of(arguments));
-    command.command().add("--kubeconfig=" + server.kubeconfig());
-    command.environment().putAll(Program.SHORT_LIVED);
-    return Ran.of(command, LIMIT.multipliedBy(2), "keelson " + arguments[0]);
+    return server.run(Program.keelson(), "certs", "rotate-service-account-key", "--timeout=3m");
   }
 
   /** With a list, which is a streamed response. The object exists already if a server stopped after creating it. */

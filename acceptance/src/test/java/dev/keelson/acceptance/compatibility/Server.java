@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.acceptance.cluster.Await;
 import dev.keelson.acceptance.cluster.Ports;
+import dev.keelson.acceptance.cluster.Program;
+import dev.keelson.acceptance.cluster.Ran;
 import dev.keelson.acceptance.cluster.ServerProcess;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import java.io.IOException;
@@ -102,6 +104,24 @@ final class Server implements AutoCloseable {
     assertFalse(requireNonNull(process).awaitReady(LIMIT), this::log);
     assertEquals(1, process.awaitExit(LIMIT), this::log);
     return process.log();
+  }
+
+  /** Runs a command of this program as the server's administrator. */
+  Ran run(Path keelson, String... arguments) {
+    return run(keelson, List.of(arguments), "--kubeconfig=" + kubeconfig());
+  }
+
+  private static Ran run(Path keelson, List<String> arguments, String... flags) {
+    var command = new ProcessBuilder(keelson.toString());
+    command.command().addAll(arguments);
+    command.command().addAll(List.of(flags));
+    command.environment().putAll(Program.SHORT_LIVED);
+    return Ran.of(command, LIMIT.multipliedBy(2), "keelson " + arguments.getFirst());
+  }
+
+  Ran saveBackup(Path keelson, Path file, Path passphrase) {
+    return run(keelson, List.of("backup", "save", file.toString()), "--data-dir=" + data(), "--cert-dir=" + certDir(),
+        "--passphrase-file=" + passphrase);
   }
 
   void kill() {

@@ -8,13 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.acceptance.cluster.Await;
 import dev.keelson.acceptance.cluster.Program;
-import dev.keelson.api.etcd.offline.Successor;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
-import dev.keelson.orchestrator.program.backup.file.BackupFile;
 import dev.keelson.orchestrator.program.backup.file.BackupSecret;
-import dev.keelson.orchestrator.program.restore.RestoredCluster;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -22,7 +19,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
@@ -80,7 +76,8 @@ final class EncryptionIT {
       }
       List.of(a, b, c).forEach(JoiningServer::kill);
 
-      unpack(backup, a, restored);
+      new RestoreTarget(restored.data(), restored.pki(), restored.peerUrl())
+          .restore(backup, BackupSecret.ofTokenFile(a.pki().resolve(JoinToken.SERVER_FILE)), a.data());
       assertEquals(Set.of("store"), partsWith(IN_CONFIG_MAP, restored.data()));
       for (var value : List.of(EARLY, LATE)) {
         assertEquals(Set.of(), partsWith(value, restored.data()));
@@ -110,16 +107,6 @@ final class EncryptionIT {
     server.join(ticket).awaitReady();
     Await.until("all servers report their keys", JoiningServer.LIMIT, other::log,
         () -> !secrets(other, "status").output().matches("(?s).*(does not respond|no keys|quorum).*"));
-  }
-
-  /** The steps of {@code keelson restore} that do not need a machine. */
-  private static void unpack(Path backup, JoiningServer source, JoiningServer target) throws Exception {
-    try (var file = BackupFile.open(backup)) {
-      var unlocked = file.unlock(BackupSecret.ofTokenFile(source.pki().resolve(JoinToken.SERVER_FILE)));
-      unlocked.extractStore(new Successor(target.data()).store());
-      SharedKeyFiles.install(target.pki(), unlocked.contents().keys());
-    }
-    new RestoredCluster(target.data()).found(List.of(target.peerUrl()), source.data(), Instant.now());
   }
 
   /** Searches every file for the text, also in base64; returns the directories of {@code member}, or other paths. */

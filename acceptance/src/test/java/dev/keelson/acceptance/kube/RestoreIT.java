@@ -14,7 +14,6 @@ import dev.keelson.agent.node.MachineIds;
 import dev.keelson.agent.node.NodeHealth;
 import dev.keelson.agent.node.NodeInfo;
 import dev.keelson.agent.node.Registration;
-import dev.keelson.api.etcd.offline.Successor;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.event.EventRecorder;
@@ -24,16 +23,13 @@ import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.EncryptionKeys;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
-import dev.keelson.orchestrator.program.backup.file.BackupFile;
 import dev.keelson.orchestrator.program.backup.file.BackupSecret;
 import dev.keelson.orchestrator.program.backup.file.Contents;
-import dev.keelson.orchestrator.program.restore.RestoredCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +70,7 @@ final class RestoreIT {
       var backup = save();
       try (var late = node(api, "late")) {
         server.kill();
-        var contents = restore(backup);
+        var contents = loseDisksAndRestore(backup);
         assertEquals(token.text(), contents.keys().getOrDefault(JoinToken.SERVER_FILE, "").strip());
         assertEquals(Map.of(passphrase().toString(), "open sesame\n"), contents.named());
         server = start(Map.of());
@@ -104,17 +100,11 @@ final class RestoreIT {
     return file;
   }
 
-  /** The steps of {@code keelson restore} that need no root. */
-  private Contents restore(Path file) throws Exception {
+  private Contents loseDisksAndRestore(Path file) throws Exception {
     Files.move(data(), home.resolve("lost-data"));
     Files.move(log(), home.resolve("lost-log"));
-    try (var backup = BackupFile.open(file)) {
-      var unlocked = backup.unlock(BackupSecret.ofPassphraseFile(passphrase()));
-      unlocked.extractStore(new Successor(data()).store());
-      new RestoredCluster(data()).found(List.of(peerUrl), home.resolve("none"), Instant.now());
-      SharedKeyFiles.install(data().resolve("pki"), unlocked.contents().keys());
-      return unlocked.contents();
-    }
+    return new RestoreTarget(data(), data().resolve("pki"), peerUrl)
+        .restore(file, BackupSecret.ofPassphraseFile(passphrase()), home.resolve("none"));
   }
 
   /** The part of an agent that keeps its Node. A hollow node reads its Node only every five minutes. */
