@@ -57,14 +57,19 @@ up() {
   await "m$1 to boot (see $own/console)" is_booted "$1"
 }
 
+# All commands of a guest share one connection, because a login costs it seconds. A socket's path must be short.
+ssh_socket() { echo "/run/$prefix-$1.ssh"; }
+
 run() {
   exec nsenter "--net=/run/netns/$prefix" ssh -F none -i "$image/key" -o BatchMode=yes -o LogLevel=error \
     -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o ConnectTimeout=120 -o ServerAliveInterval=60 \
+    -o ControlMaster=auto -o ControlPersist=yes -S "$(ssh_socket "$1")" \
     -o KexAlgorithms=curve25519-sha256 "root@10.0.0.$1" "PATH=\$PATH:/mnt/bin $(printf '%q ' "${@:2}")"
 }
 
 cut_power() {
   local pid
+  ssh -F none -S "$(ssh_socket "$1")" -O exit "m$1" 2>/dev/null || true
   ! pid=$(qemu_pid "$1") || kill -9 "$pid"
   await "qemu to end" has_ended "$1"
   ip -n "$prefix" link delete "m$1" 2>/dev/null || true
