@@ -100,11 +100,11 @@ need_containerd_2() {
 
 unpack_containerd_2() (
   local home=${1:?} loader program
-  rm -rf "$home" && mkdir -p "$home"/work/{root,bin} && cd "$home/work" && unpack_debian unstable containerd runc &&
+  rm -rf "$home" && mkdir -p "$home"/unpacking/{root,bin} && cd "$home/unpacking" && unpack_debian unstable containerd runc &&
     mv root/usr/lib/*-linux-gnu* ../lib && mv root/usr/{bin/{containerd*,ctr},sbin/runc} bin &&
     loader=$(compgen -G "$home/lib/ld-linux*") || exit
   for program in bin/*; do
     "$program" -v || { patchelf --set-interpreter "$loader" --set-rpath "$home/lib" "$program" && "$program" -v; } || exit
   done
-  mv bin .. && rm -r "$home/work"
+  mv bin .. && rm -r "$home/unpacking"
 )
