@@ -97,7 +97,7 @@ run_part() {
   case $1 in
     default) selection=(-Dtests.tag=core) ;;
     # A name given to Surefire would make it run acceptance tests too, before the product is assembled.
-    named) selection=("-Dtest=$names,!*IT" "-Dit.test=$names") ;;
+    named) selection=("-Dtest=$names,!*IT,!*IT\$*" "-Dit.test=$names") ;;
     *) selection=(-Dtest=none "-Dtests.tag=$1") ;;
   esac
   # Without acceptance tests, no AOT caches are trained.
