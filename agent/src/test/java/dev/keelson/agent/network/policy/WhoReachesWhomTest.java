@@ -170,7 +170,8 @@ class WhoReachesWhomTest {
   @Test
   void addresses_that_pods_give_themselves_are_no_way_round() throws Exception {
     var listing = place("db").tools().run("ip", "-6", "-o", "addr", "show", "dev", "eth0", "scope", "link");
-    var device = place("shell").tools().run("ip", "-o", "link", "show", "dev", "eth0").split(":", 2)[0];
+    // Not "ip link", which prints an error first while another test's namespace is only half there.
+    var device = place("shell").tools().run("ip", "-4", "-o", "addr", "show", "dev", "eth0").split(":", 2)[0];
     var address = Pattern.compile("fe80:[0-9a-f:]+").matcher(listing);
     while (address.find()) {
       assertEquals("silence", askInVain(place("shell"), address.group() + "%" + device, 8080));
