@@ -76,7 +76,7 @@ final class GuestNodeIT {
     assertTrue(kubectl.succeeds(fetchFrom("10.0.0.1")).contains(PAGE));
     guest.succeeds(RESTART_AGENT);
     node.awaitTraffic();
-    assertEquals(before, kubectl.succeeds(CONTAINERS));
+    assertEquals(before, kubectl.succeeds(CONTAINERS), node::whyContainersEnded);
   }
 
   /** Docker sets the policy only if it is the one that turns forwarding on. */
