@@ -32,7 +32,7 @@ final class LastReleaseIT {
     try (var server = new Server(home, 1, Ports.free())) {
       TokenKeyFiles.in(server.certDir());
       start(server, release);
-      outputOf(server.run(release, "secrets", "rotate"));
+      outputOf(server.administer(release, "secrets", "rotate"));
       var objects = SampleObjects.create(server);
       server.ask("POST", DEFAULT + "configmaps", "{'metadata':{'name':'sky'},'data':{'colour':'blue'}}");
       server.ask("PUT", DEFAULT + "configmaps/sky", "{'metadata':{'name':'sky'},'data':{'colour':'grey'}}");
@@ -62,7 +62,7 @@ final class LastReleaseIT {
   }
 
   private static String history(Path keelson, Server server) {
-    return outputOf(server.run(keelson, "history", "configmap/sky", "--diff"));
+    return outputOf(server.administer(keelson, "history", "configmap/sky", "--diff"));
   }
 
   private static String outputOf(Ran ran) {

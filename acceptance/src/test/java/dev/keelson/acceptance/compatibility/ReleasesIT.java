@@ -240,13 +240,13 @@ final class ReleasesIT {
 
   /** Fails unless the cluster is healthy. */
   private static String status(Server server) {
-    var ran = server.run(Program.keelson(), "status", "--wait=3m", "--timeout=1m");
+    var ran = server.administer(Program.keelson(), "status", "--wait=3m", "--timeout=1m");
     assertEquals(0, ran.exit(), ran::toString);
     return ran.out();
   }
 
   private static Ran rotateKey(Server server) {
-    return server.run(Program.keelson(), "certs", "rotate-service-account-key", "--timeout=3m");
+    return server.administer(Program.keelson(), "certs", "rotate-service-account-key", "--timeout=3m");
   }
 
   /** With a list, which is a streamed response. The object exists already if a server stopped after creating it. */

@@ -106,8 +106,8 @@ final class Server implements AutoCloseable {
     return process.log();
   }
 
-  /** Runs a command of this program as the server's administrator. */
-  Ran run(Path keelson, String... arguments) {
+  /** Runs a command of that {@code keelson} as the server's administrator. */
+  Ran administer(Path keelson, String... arguments) {
     return run(keelson, List.of(arguments), "--kubeconfig=" + kubeconfig());
   }
 
