@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
@@ -50,6 +51,7 @@ final class OutsideRegistry implements AutoCloseable {
   private final Map<String, byte[]> manifests = new ConcurrentHashMap<>();
   private final Map<String, byte[]> blobs = new ConcurrentHashMap<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
+  private final AtomicInteger refusals = new AtomicInteger();
   private final HttpsServer server;
 
   OutsideRegistry() throws IOException, GeneralSecurityException {
@@ -80,6 +82,11 @@ final class OutsideRegistry implements AutoCloseable {
   /** The host and path of each so far. */
   List<String> requests() {
     return List.copyOf(requests);
+  }
+
+  /** How many requests for a private repository came with an anonymous token. */
+  int refusals() {
+    return refusals.get();
   }
 
   /** An image with the tag {@code latest}, whose one layer is a tar with {@code busybox} in it. It prints its name. */
@@ -139,6 +146,9 @@ final class OutsideRegistry implements AutoCloseable {
     if (!shown.equals("Bearer " + USER) && (path.startsWith("/v2/private/") || !shown.equals("Bearer anybody"))) {
       headers.set("WWW-Authenticate", "Bearer realm=\"https://tokens.test/token\",service=\"outside\""
           + (shown.isEmpty() ? "" : ",error=\"insufficient_scope\""));
+      if (!shown.isEmpty()) {
+        refusals.incrementAndGet();
+      }
       exchange.sendResponseHeaders(401, -1);
     } else if (path.contains("/blobs/")) {
       headers.set("Location", "https://blobs.test" + path.substring(path.lastIndexOf('/')));

@@ -1,6 +1,7 @@
 package dev.keelson.acceptance.agents;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Base64;
 import java.util.List;
@@ -36,12 +37,9 @@ abstract class RegistryCases {
     nodes.until("this is private/tool", "kubectl logs far-tool");
     assertPullWithoutSecretFails("node1");
     assertPullWithoutSecretFails("node3");
-    nodes.succeeds("""
-        node=$(kubectl get pod far-tool -o jsonpath='{.spec.nodeName}')
-        for secret in tool none; do
-          kubectl run near-$secret --restart=Never --image=registry.test/private/tool --image-pull-policy=Never \\
-            --overrides='{"spec": {"nodeName": "'$node'", "imagePullSecrets": [{"name": "'$secret'"}]}}'
-        done""");
+    var node = nodes.succeeds("kubectl get pod far-tool -o jsonpath='{.spec.nodeName}'").strip();
+    runTool("near-tool", node, "tool", "Never");
+    runTool("near-none", node, "none", "Never");
     nodes.until("this is private/tool", "kubectl logs near-tool");
     nodes.untilContains("ErrImageNeverPull", "kubectl get pod near-none");
     assertEquals(List.of(), outside.requests().stream().filter(asked -> asked.contains("/pause/")).toList(),
@@ -50,11 +48,19 @@ abstract class RegistryCases {
 
   /** containerd 2 prefers a mirror's "not found", here the local registry's, to the refusal of the image's own. */
   private void assertPullWithoutSecretFails(String node) {
-    nodes.succeeds(("kubectl run shut-%s --restart=Never --image=registry.test/private/tool"
-        + " --overrides='{\"spec\": {\"nodeName\": \"%1$s\", \"imagePullSecrets\": [{\"name\": \"none\"}]}}'")
-        .formatted(node));
+    int refusals = outside.refusals();
+    runTool("shut-" + node, node, "none", "Always");
     nodes.untilContains(nodes.runtimeOf(node).startsWith("containerd://1.") ? "pull access denied" : "ErrImagePull",
         "kubectl describe pod shut-" + node);
+    assertTrue(outside.refusals() > refusals, "the pull failed before the registry could refuse it");
+    nodes.succeeds("kubectl delete pod shut-" + node); // its retries would count for the next node
+  }
+
+  private void runTool(String pod, String node, String secret, String pullPolicy) {
+    nodes.succeeds("""
+        kubectl run %s --restart=Never --image=registry.test/private/tool --image-pull-policy=%s \\
+          --overrides='{"spec": {"nodeName": "%s", "imagePullSecrets": [{"name": "%s"}]}}'
+        """.formatted(pod, pullPolicy, node, secret));
   }
 
   /** A real docker-registry in node 3 serves the sample images, with TLS and the password "sesame". */
