@@ -115,13 +115,6 @@ final class GuestNode implements AutoCloseable {
     kubectl().until(status, "kubectl get node m1 -o jsonpath='{.status.conditions[?(@.type==\"Ready\")].status}'");
   }
 
-  /** For the message of a failure, because the guest and its logs are deleted after the tests. */
-  String whyContainersEnded() {
-    return kubectl().run("kubectl describe pods").out() + shell().run("""
-        journalctl -b --no-pager -o short-iso -n 200
-        grep -v 'loading plugin' /var/lib/keelson-agent/containerd.log | tail -n 100 | cut -c 1-400""").out();
-  }
-
   @Override
   public void close() {
     outsiders.forEach(process -> process.destroyForcibly().onExit().join());

@@ -71,12 +71,14 @@ final class GuestNodeIT {
   void containers_outlive_the_unit() {
     undo = "systemctl start keelson-agent";
     var before = kubectl.succeeds(CONTAINERS);
+    var containerd = guest.containerdPid();
     assertEquals("inactive\n", guest.succeeds("systemctl stop keelson-agent\n"
         + "systemctl show --value -p ActiveState keelson-agent"));
     assertTrue(kubectl.succeeds(fetchFrom("10.0.0.1")).contains(PAGE));
     guest.succeeds(RESTART_AGENT);
     node.awaitTraffic();
-    assertEquals(before, kubectl.succeeds(CONTAINERS), node::whyContainersEnded);
+    assertEquals(before, kubectl.succeeds(CONTAINERS), guest::logs);
+    assertEquals(containerd, guest.containerdPid(), guest::logs);
   }
 
   /** Docker sets the policy only if it is the one that turns forwarding on. */

@@ -22,8 +22,10 @@ import java.util.Map;
  * @param patience how long a command may take, and how long a condition may take to become true
  */
 record Shell(String name, List<String> prefix, Map<String, String> environment, Duration patience) {
-  private static final String LOGS = "journalctl --no-pager -o cat -n 25 -u keelson-server; "
-      + "journalctl --no-pager -o cat -n 25 -u keelson-agent";
+  private static final String LOGS = """
+      journalctl --no-pager -o cat -n 25 -u keelson-server
+      journalctl --no-pager -o cat -n 25 -u keelson-agent
+      grep -s 'level=[we]\\|leaked' /var/lib/keelson-agent/containerd.log | tail -n 25 | cut -c 1-400""";
 
   /** A shell in which these commands run before each script. */
   Shell after(String commands) {
@@ -87,7 +89,12 @@ record Shell(String name, List<String> prefix, Map<String, String> environment, 
     });
   }
 
-  private String logs() {
+  String containerdPid() {
+    return succeeds("cat /run/keelson/containerd/containerd.pid");
+  }
+
+  /** For the message of a failure, because a machine is deleted with its logs after the tests. */
+  String logs() {
     return name.matches("m\\d") ? "\nlogs:\n" + run(LOGS).out() : "";
   }
 }

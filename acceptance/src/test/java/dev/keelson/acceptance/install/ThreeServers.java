@@ -124,12 +124,14 @@ final class ThreeServers {
     site.outside().untilContains(PAGE, fetchFrom("10.0.0.1"));
   }
 
-  /** A restart of the agent applies the file, and leaves the pods alone. */
+  /** A restart of the agent applies the file, and leaves the pods and containerd alone. */
   private void changeSettings() {
     var before = cluster.containers();
+    var containerd = operator().containerdPid();
     manual.play("Settings", operator());
     operator().until("50", "kubectl get node m4 -o jsonpath='{.status.capacity.pods}'");
     assertEquals(before, cluster.containers());
+    assertEquals(containerd, operator().containerdPid(), operator()::logs);
   }
 
   /** Pods run in slices, whose limits systemd must know, because it writes them again at a reload. */

@@ -72,8 +72,7 @@ public final class Scopes {
   }
 
   private static boolean isInstalled(String program) {
-    return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":", -1))
-        .anyMatch(directory -> Files.isExecutable(Path.of(directory).resolve(program)));
+    return Tools.find(program, System.getenv().getOrDefault("PATH", "")).isPresent();
   }
 
   private static Optional<String> ownService() {

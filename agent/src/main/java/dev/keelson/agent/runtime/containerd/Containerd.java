@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -18,7 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a containerd, and restarts it when it exits. It takes over one that an earlier agent has started.
+ * Runs a containerd, and restarts it when it exits. It takes over one that an earlier agent has started, and restarts
+ * that only to apply a change, because a containerd that starts on an overloaded machine can kill running pods.
  */
 public final class Containerd implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Containerd.class);
@@ -53,9 +55,9 @@ public final class Containerd implements AutoCloseable {
     config.hosts().write(config.registries());
     var toml = config.toml(mayFavour());
     var running = running(config);
-    boolean due = Files.deleteIfExists(restartMarker(config));
-    if (running.isPresent() && (due || !toml.equals(TextFile.textIfExists(configuration(config))))) {
-      LOG.info("Restarting containerd to apply its current configuration; containers keep running");
+    var changes = running.isPresent() ? changes(config, toml) : List.<String>of();
+    if (!changes.isEmpty()) {
+      LOG.info("Restarting containerd to apply changes to its {}; containers keep running", String.join(", ", changes));
       stop(running.get());
       running = Optional.empty();
     }
@@ -68,6 +70,15 @@ public final class Containerd implements AutoCloseable {
     return containerd;
   }
 
+  private static List<String> changes(ContainerdConfig config, String toml) throws IOException {
+    var changes = new ArrayList<>(
+        StartInputs.changes(startRecord(config), StartInputs.HERE.checksums(config.ociRuntime())));
+    if (!toml.equals(TextFile.textIfExists(configuration(config)))) {
+      changes.addFirst("configuration");
+    }
+    return changes;
+  }
+
   private static Path configuration(ContainerdConfig config) {
     return config.root().resolve("config.toml");
   }
@@ -76,9 +87,22 @@ public final class Containerd implements AutoCloseable {
     return config.state().resolve("containerd.pid");
   }
 
-  /** A restart of the agent also applies what config.toml does not show: a new binary, proxy variables, CAs. */
-  private static Path restartMarker(ContainerdConfig config) {
+  private static Path startFile(ContainerdConfig config) {
+    return config.state().resolve("started-with");
+  }
+
+  /** Older agents wrote this when they stopped. It has only the first line of {@link #startRecord}. */
+  private static Path oldStartFile(ContainerdConfig config) {
     return config.state().resolve("restart-due");
+  }
+
+  /**
+   * What the running containerd was started with: its configuration file, which differs from today's if the data
+   * directory has been moved, and then the checksums of its {@link StartInputs}.
+   */
+  private static List<String> startRecord(ContainerdConfig config) throws IOException {
+    var text = TextFile.textIfExists(Files.exists(oldStartFile(config)) ? oldStartFile(config) : startFile(config));
+    return text.isBlank() ? List.of(configuration(config).toString()) : text.lines().toList();
   }
 
   /** The pid may have been reused by another process, so its command is checked. */
@@ -88,9 +112,7 @@ public final class Containerd implements AutoCloseable {
       return Optional.empty();
     }
     var text = Files.readString(file).strip();
-    // The marker names the file that it was started with, which differs if the data directory has been moved.
-    var marker = restartMarker(config);
-    var started = Files.exists(marker) ? Files.readString(marker) : configuration(config).toString();
+    var started = startRecord(config).getFirst();
     return text.matches("\\d{1,9}") ? ProcessHandle.of(Long.parseLong(text))
         .filter(handle -> command(handle.pid()).contains("--config\0" + started)) : Optional.empty();
   }
@@ -105,6 +127,9 @@ public final class Containerd implements AutoCloseable {
 
   private static ProcessHandle launch(ContainerdConfig config, Path log) throws IOException {
     var command = List.of("containerd", "--config", configuration(config).toString());
+    var checksums = StartInputs.HERE.checksums(config.ociRuntime());
+    WholeFile.writeSecret(startFile(config), configuration(config) + "\n" + String.join("\n", checksums) + "\n");
+    Files.deleteIfExists(oldStartFile(config));
     try {
       var builder = new ProcessBuilder(Scopes.around("containerd", command))
           .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
@@ -164,11 +189,9 @@ public final class Containerd implements AutoCloseable {
 
   /** Containers keep running. So does a containerd in a systemd scope, because it writes their logs. */
   @Override
-  public void close() throws IOException {
+  public void close() {
     keeper.interrupt();
-    if (Scopes.areAvailable()) {
-      WholeFile.writeSecret(restartMarker(config), configuration(config).toString());
-    } else {
+    if (!Scopes.areAvailable()) {
       stop(process);
     }
   }
