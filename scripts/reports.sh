@@ -43,7 +43,8 @@ outcomes() {
     /^    <skipped[ >\/]/ {
       outcome = "skipped"
       reason = attribute("message")
-      if (!reason) { reason = $0; sub(/.*Exception: (Assumption failed: )?/, "", reason); sub(/\]\]>.*/, "", reason) }
+      if (!reason) { reason = $0; sub(/.*Exception: /, "", reason); sub(/\]\]>.*/, "", reason) }
+      sub(/^Assumption failed: /, "", reason)
     }
     /^<\/testsuite>/ {
       if (!cases) { outcome = "skipped"; method = "*"; reason = "no test of this class ran" }

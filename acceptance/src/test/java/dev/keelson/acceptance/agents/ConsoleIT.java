@@ -17,18 +17,14 @@ final class ConsoleIT extends OnThreeNodes {
     /** Their images would leave the third node's small disk under pressure in later cases. */
     @BeforeAll
     void cordon() {
-      if (obstacle.isEmpty()) {
-        cluster.succeeds("kubectl cordon node3");
-      }
+      cluster.succeeds("kubectl cordon node3");
     }
 
     /** DaemonSets have run there all the same. */
     @AfterAll
     void uncordon() {
-      if (obstacle.isEmpty()) {
-        cluster.succeeds("kubectl uncordon node3");
-        cluster.removeLargeImagesFromSmallDisk();
-      }
+      cluster.succeeds("kubectl uncordon node3");
+      cluster.removeLargeImagesFromSmallDisk();
     }
 
     @Nested

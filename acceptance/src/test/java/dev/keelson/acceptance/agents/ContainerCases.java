@@ -2,7 +2,7 @@ package dev.keelson.acceptance.agents;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.keelson.acceptance.cluster.Manifests;
 import java.io.IOException;
@@ -45,9 +45,7 @@ abstract class ContainerCases {
   /** The manifests select this node. */
   private Stream<DynamicTest> withContainerd(int major, String node) throws IOException {
     var runtime = nodes.runtimeOf(node);
-    if (!runtime.startsWith("containerd://" + major + ".")) {
-      return Stream.of(DynamicTest.dynamicTest("containerd " + major, () -> abort(node + " runs " + runtime)));
-    }
+    assumeTrue(runtime.startsWith("containerd://" + major + "."), node + " runs " + runtime);
     return new Manifests(Manifests.FILES.resolve("containerd-" + major), nodes::succeeds, nodes::await).tests();
   }
 

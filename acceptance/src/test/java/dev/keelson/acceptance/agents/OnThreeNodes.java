@@ -4,11 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.TestInstance;
@@ -22,9 +19,6 @@ import org.junit.jupiter.api.TestInstance;
 abstract class OnThreeNodes {
   private static final String RUNNING = System.getProperty("keelson.nodes", "");
 
-  final Optional<String> obstacle = ThreeNodes.obstacle();
-  private final boolean startsNodes = RUNNING.isEmpty() && obstacle.isEmpty();
-
   OutsideRegistry outside;
   ThreeNodes cluster;
 
@@ -35,19 +29,14 @@ abstract class OnThreeNodes {
   @BeforeAll
   final void up() throws IOException, GeneralSecurityException {
     outside = new OutsideRegistry();
-    cluster = startsNodes ? newNodes().up(outside) : ThreeNodes.runningIn(RUNNING);
-  }
-
-  /** For each case, because Maven does not report the reason why a whole class is skipped. */
-  @BeforeEach
-  final void assumeNodes() {
-    obstacle.ifPresent(Assumptions::abort);
+    ThreeNodes.assumePossible();
+    cluster = RUNNING.isEmpty() ? newNodes().up(outside) : ThreeNodes.runningIn(RUNNING);
   }
 
   @AfterAll
   final void down() {
     outside.close();
-    if (cluster == null || !startsNodes) {
+    if (cluster == null || !RUNNING.isEmpty()) {
       return;
     }
     cluster.close();

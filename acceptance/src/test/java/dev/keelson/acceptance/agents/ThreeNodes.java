@@ -2,6 +2,7 @@ package dev.keelson.acceptance.agents;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.keelson.acceptance.cluster.Await;
 import dev.keelson.acceptance.cluster.Expectation;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /** What {@code ./dev up} starts, in a run directory, on ports and in a network of its own. */
 final class ThreeNodes implements AutoCloseable {
@@ -81,10 +81,10 @@ final class ThreeNodes implements AutoCloseable {
     }
   }
 
-  /** Why this machine cannot run nodes, if it cannot. */
-  static Optional<String> obstacle() {
+  /** Skips the test on a machine that cannot run nodes. */
+  static void assumePossible() {
     var probe = runningIn("run").run(OBSTACLE);
-    return probe.exit() == 0 ? Optional.empty() : Optional.of(probe.err().strip());
+    assumeTrue(probe.exit() == 0, probe.err().strip());
   }
 
   /** The nodes that a developer has started in this run directory, with the variables of this process. */

@@ -8,12 +8,9 @@ import dev.keelson.acceptance.cluster.Upstream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -40,21 +37,14 @@ final class UpstreamNodeIT {
       "oomparser[.]go.*(/dev/kmsg: broken pipe|exiting analyzeLines)");
 
   private static final ThreeNodes NODES = ThreeNodes.notYetUp("none");
-  private static final Optional<String> OBSTACLE = ThreeNodes.obstacle();
 
   @BeforeAll
   static void up() {
-    if (OBSTACLE.isEmpty()) {
-      NODES.succeeds("KEELSON_OCI_RUNTIME=crun,crun,runc ./dev up --pod-network=none");
-      var reasons = NODES.succeeds("kubectl get nodes -o jsonpath='{..conditions[?(@.type==\"Ready\")].message}'");
-      assertEquals(3, Pattern.compile("NetworkPluginNotReady").matcher(reasons).results().count(), reasons);
-      NODES.succeeds(NetworkCases.STAND_IN + " | kubectl apply -f -");
-    }
-  }
-
-  @BeforeEach
-  void assumeNodes() {
-    OBSTACLE.ifPresent(Assumptions::abort);
+    ThreeNodes.assumePossible();
+    NODES.succeeds("KEELSON_OCI_RUNTIME=crun,crun,runc ./dev up --pod-network=none");
+    var reasons = NODES.succeeds("kubectl get nodes -o jsonpath='{..conditions[?(@.type==\"Ready\")].message}'");
+    assertEquals(3, Pattern.compile("NetworkPluginNotReady").matcher(reasons).results().count(), reasons);
+    NODES.succeeds(NetworkCases.STAND_IN + " | kubectl apply -f -");
   }
 
   @AfterAll
