@@ -24,7 +24,10 @@ need_programs() {
       ((EUID != 0)) || { need_kubernetes && need_containerd_2; }
       ;;
     install) need_as_root /lib/systemd/systemd:systemd ;;
-    tutorials) need_as_root "${lab_packages[@]:?}" buildah:buildah ;;
+    tutorials)
+      need_as_root "${lab_packages[@]:?}" buildah:buildah
+      ((EUID != 0)) || need_prometheus_image || say "the tutorial that enables monitoring will fail"
+      ;;
     console) ((EUID != 0)) || need_addon_images || say "the tests of these add-ons will fail" ;;
     machines)
       need_as_root /lib/systemd/systemd:systemd qemu-system-x86_64:qemu-system-x86 mmdebstrap:mmdebstrap \
