@@ -6,8 +6,7 @@ import java.util.Map;
 
 /** The notes of {@code etcdctl-quick} on what it did before Java took its place; none if it did not run. */
 public record Handover(List<String> notes) {
-  /** Not for the commands that etcdctl runs, which may be etcdctl again. */
-  static final String VARIABLE = "KEELSON_ETCDCTL_HANDOVER";
+  private static final String VARIABLE = "KEELSON_ETCDCTL_HANDOVER";
 
   public Handover {
     notes = List.copyOf(notes);

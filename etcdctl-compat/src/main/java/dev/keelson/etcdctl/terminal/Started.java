@@ -1,12 +1,11 @@
 package dev.keelson.etcdctl.terminal;
 
 import dev.keelson.gotext.Octets;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -29,7 +28,7 @@ public final class Started {
     if (words.stream().allMatch(Started::isWhole)) {
       return words;
     }
-    var all = ownWords("cmdline");
+    var all = words(ownFile("cmdline"));
     return all.size() < words.size() ? words : all.subList(all.size() - words.size(), all.size());
   }
 
@@ -39,7 +38,14 @@ public final class Started {
       return read;
     }
     var variables = new HashMap<>(read);
-    for (var entry : ownWords("environ")) {
+    variables.putAll(variables(ownFile("environ")));
+    return variables;
+  }
+
+  /** Parses an environment in the format of {@code /proc/PID/environ}. */
+  public static Map<String, String> variables(byte[] environ) {
+    var variables = new LinkedHashMap<String, String>();
+    for (var entry : words(environ)) {
       var equals = entry.indexOf('=');
       if (equals > 0) {
         variables.put(entry.substring(0, equals), entry.substring(equals + 1));
@@ -53,21 +59,16 @@ public final class Started {
   }
 
   /** Each ends with a zero. */
-  private static List<String> ownWords(String kind) {
-    var words = new ArrayList<String>();
+  private static List<String> words(byte[] bytes) {
+    var pieces = List.of(Octets.text(bytes).split("\0", -1));
+    return pieces.subList(0, pieces.size() - 1);
+  }
+
+  private static byte[] ownFile(String name) {
     try {
-      var word = new ByteArrayOutputStream();
-      for (var octet : Files.readAllBytes(Path.of("/proc/self", kind))) {
-        if (octet == 0) {
-          words.add(Octets.text(word.toByteArray()));
-          word.reset();
-        } else {
-          word.write(octet);
-        }
-      }
+      return Files.readAllBytes(Path.of("/proc/self", name));
     } catch (IOException elsewhere) {
-      return List.of(); // no Linux: what Java has read must do
+      return new byte[0]; // no Linux: what Java has read must do
     }
-    return words;
   }
 }

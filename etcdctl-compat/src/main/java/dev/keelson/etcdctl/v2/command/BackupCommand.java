@@ -1,12 +1,11 @@
 package dev.keelson.etcdctl.v2.command;
 
+import dev.keelson.etcdctl.process.Program;
 import dev.keelson.etcdctl.terminal.Failure;
-import dev.keelson.etcdctl.terminal.Program;
 import dev.keelson.etcdctl.v2.flag.Flag;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** {@code backup}, which needs no server. etcdutl executes it, because this program does not read data files. */
 final class BackupCommand {
@@ -24,7 +23,7 @@ final class BackupCommand {
 
   private BackupCommand() {}
 
-  private static void run(Session session) throws InterruptedException {
+  private static void run(Session session) {
     var words = new ArrayList<>(List.of(
         Path.of(System.getProperty("keelson.home", "."), "bin", "etcdutl").toString(), "--for-etcdctl", "backup"));
     for (var flag : FLAGS) {
@@ -33,7 +32,7 @@ final class BackupCommand {
       }
     }
     session.terminal().flush();
-    if (Program.run(words, Map.of()).isPresent()) {
+    if (!new Program(words, session.terminal()).run().isSuccess()) {
       throw Failure.silent(1); // etcdutl has said why
     }
   }

@@ -1,7 +1,6 @@
 package dev.keelson.etcdctl.v2.command;
 
-import dev.keelson.etcdctl.terminal.Failure;
-import dev.keelson.etcdctl.terminal.Program;
+import dev.keelson.etcdctl.process.Program;
 import dev.keelson.etcdctl.v2.client.ClientException;
 import dev.keelson.etcdctl.v2.client.KeyEvent;
 import dev.keelson.etcdctl.v2.client.KeysClient;
@@ -74,25 +73,18 @@ final class WatchCommands {
       if (event.node().isDirectory()) {
         session.terminal().complain("Ignored dir " + event.node().key() + " change");
       } else {
-        start(event, command);
+        start(event, new Program(command, session.terminal()));
       }
     }
   }
 
   /** Does not wait for the command to exit. */
-  private static void start(KeyEvent event, List<String> command) {
-    var builder = new ProcessBuilder(command).inheritIO();
-    Program.asCalled(builder.environment());
-    builder.environment().put("ETCD_WATCH_ACTION", event.action());
-    builder.environment().put("ETCD_WATCH_MODIFIED_INDEX", event.node().modifiedIndex());
-    builder.environment().put("ETCD_WATCH_KEY", event.node().key());
-    builder.environment().put("ETCD_WATCH_VALUE", event.node().value());
-    try {
-      builder.start();
-    } catch (IOException failed) {
-      throw new Failure(ExitCode.BAD_ARGUMENTS,
-          "exec: \"" + command.getFirst() + "\": executable file not found in $PATH");
-    }
+  private static void start(KeyEvent event, Program command) {
+    command.variable("ETCD_WATCH_ACTION", event.action())
+        .variable("ETCD_WATCH_MODIFIED_INDEX", event.node().modifiedIndex())
+        .variable("ETCD_WATCH_KEY", event.node().key())
+        .variable("ETCD_WATCH_VALUE", event.node().value())
+        .start();
   }
 
   /** Index 0 asks for the next change, whatever its index. */

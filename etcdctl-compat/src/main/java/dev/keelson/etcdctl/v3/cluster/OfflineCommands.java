@@ -2,14 +2,12 @@ package dev.keelson.etcdctl.v3.cluster;
 
 import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.Flag;
-import dev.keelson.etcdctl.terminal.ExitCode;
+import dev.keelson.etcdctl.process.Program;
 import dev.keelson.etcdctl.terminal.Failure;
-import dev.keelson.etcdctl.terminal.Program;
 import dev.keelson.etcdctl.v3.session.Session;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +48,7 @@ final class OfflineCommands {
     };
   }
 
-  static void run(Session session, String path, List<Flag> flags) throws InterruptedException {
+  static void run(Session session, String path, List<Flag> flags) {
     var words = new ArrayList<>(List.of(
         Path.of(System.getProperty("keelson.home", "."), "bin", "etcdutl").toString(), "--for-etcdctl"));
     words.addAll(List.of(path.split(" ")));
@@ -63,11 +61,10 @@ final class OfflineCommands {
     words.add("--");
     words.addAll(session.words());
     session.terminal().flush();
-    var failure = Program.run(words, Map.of());
-    if (failure.isPresent()) {
-      throw failure.get().startsWith("exit status ")
-          ? Failure.silent(Integer.parseInt(failure.get().substring("exit status ".length())))
-          : new Failure(ExitCode.ERROR, failure.get());
+    var status = new Program(words, session.terminal()).run();
+    if (!status.isSuccess() && !status.isSignaled()) {
+      throw Failure.silent(status.code()); // etcdutl has said why
     }
+    status.requireSuccess();
   }
 }

@@ -68,10 +68,6 @@ final class Candidacy {
     return name.key().concat(Words.bytes(Long.toHexString(lease.id())));
   }
 
-  long createRevision() {
-    return createRevision;
-  }
-
   Optional<RangeResponse> unopposed() {
     return Optional.ofNullable(unopposed);
   }

@@ -1,14 +1,13 @@
 package dev.keelson.etcdctl.v3.recipe;
 
 import dev.keelson.etcdctl.grpc.RpcException;
+import dev.keelson.etcdctl.process.Program;
 import dev.keelson.etcdctl.terminal.Failure;
-import dev.keelson.etcdctl.terminal.Program;
 import dev.keelson.etcdctl.v3.client.ErrorText;
 import dev.keelson.etcdctl.v3.kv.RangeReport;
 import dev.keelson.etcdctl.v3.session.Session;
 import dev.keelson.etcdctl.v3.session.Words;
 import java.util.List;
-import java.util.Map;
 
 /** {@code lock}: holds a lock while a command runs, or until a signal ends it. */
 final class LockCommand {
@@ -34,13 +33,17 @@ final class LockCommand {
       hold(session, candidacy, "", "session expired");
       return;
     }
+    long revision;
     try (var _ = Signals.interrupt(session.terminal())) {
-      var _ = candidacy.acquire("");
+      var own = candidacy.acquire("");
+      revision = candidacy.unopposed().orElse(own).getHeader().getRevision();
     } catch (InterruptedException signal) {
       release(candidacy);
       throw Failure.error(CANCELED);
     }
-    execute(command, candidacy);
+    execute(candidacy, new Program(command, session.terminal()).withoutInput()
+        .defaultVariable("ETCD_LOCK_KEY", Words.text(candidacy.key()))
+        .defaultVariable("ETCD_LOCK_REV", Long.toString(revision)));
   }
 
   /**
@@ -67,13 +70,14 @@ final class LockCommand {
     }
   }
 
-  private static void execute(List<String> command, Candidacy candidacy) throws RpcException, InterruptedException {
-    var failure = Program.runWithoutInput(command, Map.of(
-        "ETCD_LOCK_KEY", Words.text(candidacy.key()), "ETCD_LOCK_REV", Long.toString(candidacy.createRevision())));
+  private static void execute(Candidacy candidacy, Program command) throws RpcException, InterruptedException {
+    try {
+      command.run().requireSuccess();
+    } catch (Failure failed) {
+      release(candidacy);
+      throw failed;
+    }
     candidacy.release();
-    failure.ifPresent(text -> {
-      throw Failure.error(text);
-    });
   }
 
   private static void release(Candidacy candidacy) throws InterruptedException {

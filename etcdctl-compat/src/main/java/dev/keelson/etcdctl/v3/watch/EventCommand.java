@@ -1,13 +1,12 @@
 package dev.keelson.etcdctl.v3.watch;
 
 import dev.keelson.api.proto.mvcc.Event;
+import dev.keelson.etcdctl.process.Program;
 import dev.keelson.etcdctl.terminal.ExitCode;
 import dev.keelson.etcdctl.terminal.Failure;
-import dev.keelson.etcdctl.terminal.Program;
 import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.gotext.GoQuote;
 import java.util.List;
-import java.util.Map;
 
 /** Runs a command for each event, which is passed in environment variables. If the command fails, the watch ends. */
 final class EventCommand {
@@ -19,17 +18,19 @@ final class EventCommand {
     this.terminal = terminal;
   }
 
-  void run(Event event, long revision) throws InterruptedException {
+  void run(Event event, long revision) {
     terminal.flush();
-    var failure = Program.run(words, Map.of(
-        "ETCD_WATCH_REVISION", Long.toString(revision),
-        "ETCD_WATCH_EVENT_TYPE", GoQuote.quote(event.getType().toString()),
-        "ETCD_WATCH_KEY", GoQuote.quote(event.getKv().getKey().toByteArray()),
-        "ETCD_WATCH_VALUE", GoQuote.quote(event.getKv().getValue().toByteArray())));
-    failure.ifPresent(text -> {
+    try {
+      new Program(words, terminal).withoutInput()
+          .variable("ETCD_WATCH_REVISION", Long.toString(revision))
+          .variable("ETCD_WATCH_EVENT_TYPE", GoQuote.quote(event.getType().toString()))
+          .variable("ETCD_WATCH_KEY", GoQuote.quote(event.getKv().getKey().toByteArray()))
+          .variable("ETCD_WATCH_VALUE", GoQuote.quote(event.getKv().getValue().toByteArray()))
+          .run().requireSuccess();
+    } catch (Failure failed) {
       var quoted = words.stream().map(GoQuote::quote).toList();
-      terminal.complain("command [" + String.join(" ", quoted) + "] error (" + text + ")");
+      terminal.complain("command [" + String.join(" ", quoted) + "] error (" + failed.text() + ")");
       throw Failure.silent(ExitCode.ERROR);
-    });
+    }
   }
 }
