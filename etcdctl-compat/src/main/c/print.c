@@ -1,5 +1,6 @@
 #include "quick.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -7,9 +8,17 @@
 /* What a shell reports of a program that the signal for a broken pipe ended. */
 enum { NOBODY_READS = 128 + 13 };
 
+static void fail_output(void) {
+  if (errno == EPIPE) {
+    _exit(NOBODY_READS);
+  }
+  fprintf(stderr, "Error: failed to write the output: %s\n", strerror(errno));
+  _exit(1);
+}
+
 static void write_out(struct bytes text) {
   if (text.length > 0 && fwrite(text.at, 1, text.length, stdout) != text.length) {
-    _exit(NOBODY_READS);
+    fail_output();
   }
 }
 
@@ -20,7 +29,7 @@ void print_line(struct bytes text) {
 
 void flush_output(void) {
   if (fflush(stdout) != 0) {
-    _exit(NOBODY_READS);
+    fail_output();
   }
 }
 

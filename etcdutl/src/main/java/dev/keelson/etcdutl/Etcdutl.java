@@ -36,8 +36,7 @@ public final class Etcdutl {
 
   public static void main(String[] arguments) {
     var terminal = Terminal.ofThisProcess();
-    int code = run(Started.arguments(arguments), terminal);
-    terminal.flush();
+    int code = terminal.run(() -> run(Started.arguments(arguments), terminal));
     System.exit(code);
   }
 

@@ -21,8 +21,8 @@ public final class Output {
   public void write(byte[] bytes) {
     try {
       sink.write(bytes);
-    } catch (IOException closed) {
-      throw nobodyReads();
+    } catch (IOException failed) {
+      throw failure(failed);
     }
   }
 
@@ -37,13 +37,14 @@ public final class Output {
   public void flush() {
     try {
       sink.flush();
-    } catch (IOException closed) {
-      throw nobodyReads();
+    } catch (IOException failed) {
+      throw failure(failed);
     }
   }
 
-  /** What a shell reports of a program that the signal for a broken pipe ended. */
-  private static Failure nobodyReads() {
-    return Failure.silent(128 + 13);
+  /** If nobody reads, the code is what a shell reports of a program that SIGPIPE has ended. */
+  private static Failure failure(IOException cause) {
+    return "Broken pipe".equals(cause.getMessage())
+        ? Failure.silent(128 + 13) : Failure.error("failed to write the output: " + cause.getMessage());
   }
 }

@@ -7,6 +7,7 @@ import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.InputStream;
 import java.util.Map;
+import java.util.function.IntSupplier;
 
 /** The standard streams and environment variables of a command. */
 public record Terminal(InputStream in, Output out, Output err, Map<String, String> environment, Time time) {
@@ -26,6 +27,20 @@ public record Terminal(InputStream in, Output out, Output err, Map<String, Strin
     out.flush();
     err.println(line);
     err.flush();
+  }
+
+  /** Runs a program and writes the rest of its output. Returns its exit code, or that of a failed write. */
+  public int run(IntSupplier program) {
+    try {
+      int code = program.getAsInt();
+      flush();
+      return code;
+    } catch (Failure unwritten) {
+      if (!unwritten.text().isEmpty()) {
+        System.err.println("Error: " + unwritten.text()); // unlike err, it ignores a further failure
+      }
+      return unwritten.exitCode();
+    }
   }
 
   public void flush() {

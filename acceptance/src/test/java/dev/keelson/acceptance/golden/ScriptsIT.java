@@ -15,11 +15,12 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands of lock and watch get the same from our etcdctl as from Debian's. The server is a real etcd. */
+/** Our etcdctl in shell scripts: the commands that it runs, and its exit codes. The server is a real etcd. */
 @Tag("store")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class ChildProcessIT {
+final class ScriptsIT {
   private final Cluster cluster =
       Cluster.start(Program.reference(), 1, "--heartbeat-interval=10", "--election-timeout=100");
   private final String ours = Program.ours().executable().resolveSibling("etcdctl").toString();
@@ -82,6 +83,15 @@ final class ChildProcessIT {
         """;
     assertEquals("0\n", run("etcdctl", script));
     assertEquals("0\n", run(ours, script));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {
+      "$0 put k v", "$0 version", "ETCDCTL_API=2 $0 --version", "${0%ctl}utl version",
+      "printf %99999s | etcdctl put big >/dev/null; $0 get big -w json"})
+  void output_to_a_full_disk_is_an_error(String script) throws Exception {
+    assertEquals("Error: failed to write the output: No space left on device\nexit 1",
+        run(ours, script + " >/dev/full"));
   }
 
   private String run(String etcdctl, String script) throws IOException, InterruptedException {
