@@ -48,6 +48,9 @@ public interface Lookup {
   /** How the other methods name the resource of a kind; empty when none of this kind is stored. */
   Optional<String> plural(String group, String kind);
 
+  /** False also for a resource that is not stored. */
+  boolean isClusterScoped(String group, String plural);
+
   /**
    * Changes the status of a stored object, and tries again after conflicts; quota is charged this way.
    *

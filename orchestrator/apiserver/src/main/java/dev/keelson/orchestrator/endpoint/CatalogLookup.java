@@ -78,6 +78,11 @@ public final class CatalogLookup implements Lookup {
         .map(Resource::plural).findFirst();
   }
 
+  @Override
+  public boolean isClusterScoped(String group, String plural) {
+    return catalog.stored(group, plural).filter(served -> !served.stored().namespaced()).isPresent();
+  }
+
   /** All there are, not older than this call. */
   public List<ObjectNode> all(String group, String plural) {
     var served = served(group, plural);

@@ -1,10 +1,12 @@
 package dev.keelson.orchestrator.server;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.plugin.DeviceAccess;
 import dev.keelson.orchestrator.admission.plugin.DeviceTaintTimes;
 import dev.keelson.orchestrator.admission.plugin.Plugins;
 import dev.keelson.orchestrator.admission.plugin.RoleEscalation;
+import dev.keelson.orchestrator.admission.policy.ParameterAccess;
 import dev.keelson.orchestrator.aggregate.Aggregator;
 import dev.keelson.orchestrator.aggregate.Availability;
 import dev.keelson.orchestrator.allocate.ServiceAllocator;
@@ -242,11 +244,12 @@ final class Wiring {
   private EndpointWiring pipelines(ServiceAllocator allocator) {
     var kinds = new AllKinds(
         new BuiltInKinds(settings.runtime().release()), new CustomKinds(settings.runtime().release()));
-    var admission = Plugins.standard(lookup,
-        (user, verb, group, resource, namespace, name) -> access.authorizer()
-            .decide(Attributes.ofResource(user, verb, group, resource, namespace, name)).isAllowed(),
+    Permission permission = (user, verb, group, resource, namespace, name) -> access.authorizer()
+        .decide(Attributes.ofResource(user, verb, group, resource, namespace, name)).isAllowed();
+    var admission = Plugins.standard(lookup, permission,
         identities, extensions.plugins(schema, kinds), settings.admission(), settings.runtime().release())
         .after(new DeviceTaintTimes(clock), new DeviceAccess(lookup, access.authorizer(), settings.runtime().release()))
+        .with(new ParameterAccess(lookup, permission))
         .with(new RoleEscalation(new Escalation(access.roles(), access.authorizer())));
     var knowledge = new Knowledge(schema, kinds, new FieldAccounts(clock, kinds.release()), admission,
         new ServiceClaims(allocator, kinds.release()), lookup);

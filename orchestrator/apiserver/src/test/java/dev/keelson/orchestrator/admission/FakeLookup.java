@@ -47,6 +47,11 @@ public final class FakeLookup implements Lookup {
   }
 
   @Override
+  public boolean isClusterScoped(String group, String plural) {
+    return !list(group, plural, "").isEmpty();
+  }
+
+  @Override
   public synchronized void change(
       String group, String plural, String namespace, String name, UnaryOperator<ObjectNode> change) {
     var stored = find(group, plural, namespace, name).orElseThrow(() -> Refusals.notFound(group, plural, name));

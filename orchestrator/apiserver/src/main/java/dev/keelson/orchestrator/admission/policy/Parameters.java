@@ -27,9 +27,13 @@ record Parameters(Lookup lookup) {
     return new Found(found.stream().map(Optional::of).toList(), found.isEmpty() && required);
   }
 
-  private List<ObjectNode> find(JsonNode kind, JsonNode reference, String namespace) {
+  static String group(JsonNode kind) {
     var version = kind.path("apiVersion").asText();
-    var group = version.contains("/") ? version.substring(0, version.indexOf('/')) : "";
+    return version.contains("/") ? version.substring(0, version.indexOf('/')) : "";
+  }
+
+  private List<ObjectNode> find(JsonNode kind, JsonNode reference, String namespace) {
+    var group = group(kind);
     var plural = lookup.plural(group, kind.path("kind").asText());
     if (plural.isEmpty()) {
       return List.of();
@@ -39,7 +43,7 @@ record Parameters(Lookup lookup) {
       return lookup.sure(group, plural.get(), namespace, name).stream().toList();
     }
     var selector = LabelSelector.of(reference.path("selector"));
-    return lookup.list(group, plural.get(), namespace).stream()
+    return lookup.list(group, plural.get(), lookup.isClusterScoped(group, plural.get()) ? "" : namespace).stream()
         .filter(object -> selector.matches(object.path("metadata").path("labels"))).toList();
   }
 }
