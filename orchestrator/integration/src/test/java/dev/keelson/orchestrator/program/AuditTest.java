@@ -122,6 +122,22 @@ final class AuditTest {
   }
 
   @Test
+  void rules_for_resources_also_match_other_routes_to_their_objects() throws Exception {
+    var history = "GET /keelson/v1/history/";
+    for (var route : List.of("versions", "object")) {
+      api.send(route, "alice", history + route + "?resource=secrets&namespace=other&name=s&revision=1", "");
+      assertEquals("get", last(route).path("verb").asText());
+      assertEquals(Yaml.node("{resource: secrets, namespace: other, name: s}"), last(route).path("objectRef"));
+    }
+    api.send("changes", "alice", history + "changes?namespace=other", "");
+    assertEquals("Metadata", last("changes").path("level").asText());
+    api.send("workloads", "alice", "GET /keelson/v1/workloads?namespace=default", "");
+    assertEquals("pods", last("workloads").at("/objectRef/resource").asText());
+    api.send("other-history", "alice", history + "versions?resource=configmaps&namespace=other&name=c", "");
+    assertEquals(List.of(), stages("other-history"));
+  }
+
+  @Test
   void requests_that_are_denied_are_recorded() throws Exception {
     assertEquals(401, api.send("unknown", "mistyped", "GET " + MAPS, ""));
     assertEquals(List.of("ResponseStarted 401"), stages("unknown"));

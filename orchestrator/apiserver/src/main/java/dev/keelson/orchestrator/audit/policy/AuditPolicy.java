@@ -33,4 +33,10 @@ public final class AuditPolicy {
     }
     return Recording.NONE;
   }
+
+  /** For a request that can reach objects of any resource: it is recorded if a request for some of them would be. */
+  public Recording ofAnyResource(Attributes request) {
+    return rules.stream().filter(rule -> rule.decidesForAnyResource(request)).map(Rule::recording).findFirst()
+        .orElse(Recording.NONE);
+  }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.audit.policy;
 
+import dev.keelson.orchestrator.audit.AuditLevel;
 import dev.keelson.orchestrator.authz.Attributes;
 import java.util.List;
 
@@ -24,9 +25,25 @@ record Rule(
   }
 
   boolean matches(Attributes request) {
-    return allows(users, request.user().name()) && allows(verbs, request.verb())
-        && (userGroups.isEmpty() || userGroups.stream().anyMatch(request.user()::isIn))
+    return matchesUserAndVerb(request)
         && (request.isResource() ? matchesResource(request) : matchesPath(request.path()));
+  }
+
+  /** Whether it records some objects, or exempts all of them. An empty namespace stands for every namespace. */
+  boolean decidesForAnyResource(Attributes request) {
+    if (!matchesUserAndVerb(request) || !nonResourceUrls.isEmpty()) {
+      return false;
+    }
+    if (recording.level() == AuditLevel.NONE) {
+      return resources.isEmpty()
+          && (request.namespace().isEmpty() ? namespaces.isEmpty() : allows(namespaces, request.namespace()));
+    }
+    return request.namespace().isEmpty() || allows(namespaces, request.namespace());
+  }
+
+  private boolean matchesUserAndVerb(Attributes request) {
+    return allows(users, request.user().name()) && allows(verbs, request.verb())
+        && (userGroups.isEmpty() || userGroups.stream().anyMatch(request.user()::isIn));
   }
 
   private boolean matchesResource(Attributes request) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.audit.AuditLevel;
+import dev.keelson.orchestrator.audit.policy.AuditPolicy;
 import dev.keelson.orchestrator.audit.policy.Recording;
 import dev.keelson.orchestrator.audit.policy.Stage;
 import dev.keelson.orchestrator.authz.Attributes;
@@ -23,6 +24,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,7 @@ final class EventFacts {
   private final Instant received;
   private final Map<String, String> annotations = new TreeMap<>();
   private @Nullable Attributes attributes;
+  private Optional<ImpliedAccess> implied = Optional.empty();
   private @Nullable User impersonated;
   private String constraint = "";
   private String name = "";
@@ -58,11 +61,14 @@ final class EventFacts {
     return info.isLongRunning();
   }
 
-  /** Returns what the policy matches. */
-  synchronized Attributes identify(User user) {
-    attributes = Attributes.of(user, info, Query.of(http).text("fieldSelector"));
-    name = attributes.name();
-    return attributes;
+  /** Returns what the policy says about the request of this user. */
+  synchronized Recording identify(User user, AuditPolicy policy) {
+    var query = Query.of(http);
+    var asked = Attributes.of(user, info, query.text("fieldSelector"));
+    attributes = asked;
+    implied = ImpliedAccess.of(info.path(), query);
+    name = implied.map(ImpliedAccess::name).orElse(asked.name());
+    return implied.flatMap(access -> access.recording(policy, user)).orElseGet(() -> policy.of(asked));
   }
 
   synchronized void impersonate(User user, String verb) {
@@ -123,7 +129,8 @@ final class EventFacts {
     var agent = http.header("user-agent").orElse("");
     put(event, "userAgent",
         agent.length() > USER_AGENT_MAX ? agent.substring(0, USER_AGENT_MAX) + "...TRUNCATED" : agent);
-    info.target().ifPresent(target -> write(event.putObject("objectRef"), target));
+    implied.flatMap(ImpliedAccess::target).or(info::target)
+        .ifPresent(target -> write(event.putObject("objectRef"), target));
     if (!isFirst) {
       writeStatus(event.putObject("responseStatus"));
       writeObjects(event, recording);

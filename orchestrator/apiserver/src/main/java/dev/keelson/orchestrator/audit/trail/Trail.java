@@ -63,7 +63,7 @@ final class Trail extends AuditContext {
       return;
     }
     isAuthenticated = true;
-    recording = policy.of(facts.identify(user));
+    recording = facts.identify(user, policy);
     if (!onlyIfAnswered && !receive()) {
       isDone = true;
       metrics.requestRejected();
@@ -122,7 +122,7 @@ final class Trail extends AuditContext {
     }
     if (!isAuthenticated) {
       // As in Kubernetes, a request that fails authentication has this one event.
-      recording = policy.of(facts.identify(UNKNOWN));
+      recording = facts.identify(UNKNOWN, policy);
       metrics.requestAt(recording.level());
       isDone = true;
       var _ = emit(last == Stage.PANIC ? last : Stage.RESPONSE_STARTED);

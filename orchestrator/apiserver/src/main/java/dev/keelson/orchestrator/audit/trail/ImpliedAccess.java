@@ -1,0 +1,63 @@
+package dev.keelson.orchestrator.audit.trail;
+
+import dev.keelson.orchestrator.audit.AuditLevel;
+import dev.keelson.orchestrator.audit.policy.AuditPolicy;
+import dev.keelson.orchestrator.audit.policy.Recording;
+import dev.keelson.orchestrator.authz.Attributes;
+import dev.keelson.orchestrator.history.read.HistoryPages;
+import dev.keelson.orchestrator.measure.NodeUsagePage;
+import dev.keelson.orchestrator.request.Query;
+import dev.keelson.orchestrator.request.RequestInfo;
+import dev.keelson.orchestrator.resource.GroupVersion;
+import dev.keelson.orchestrator.user.User;
+import dev.keelson.orchestrator.workload.WorkloadsPage;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The objects that a request under {@code /keelson/} reads or changes. Its URL is no resource, so the policy's rules
+ * for those objects would otherwise miss it.
+ *
+ * @param resource empty if the request can reach objects of any resource
+ */
+record ImpliedAccess(List<String> verbs, String group, String resource, String namespace, String name) {
+  private static final String STORE = "/keelson/v1/store/";
+
+  static Optional<ImpliedAccess> of(String path, Query query) {
+    var namespace = query.text("namespace");
+    return switch (path) {
+      case HistoryPages.PATH + "versions", HistoryPages.PATH + "object" -> Optional.of(ofVersions(query));
+      case HistoryPages.PATH + "changes", HistoryPages.PATH + "state" -> anyResource(namespace, "list");
+      case WorkloadsPage.PATH -> Optional.of(new ImpliedAccess(List.of("list"), "", "pods", namespace, ""));
+      case NodeUsagePage.PATH ->
+          Optional.of(new ImpliedAccess(List.of("get"), "metrics.k8s.io", "nodes", "", query.text("node")));
+      case STORE + "read/range", STORE + "read/keys", STORE + "read/watch" -> anyResource("", "get", "list", "watch");
+      case STORE + "write/txn", STORE + "write/revoke" -> anyResource("", "create", "update", "delete", "get", "list");
+      default -> Optional.empty();
+    };
+  }
+
+  /** As in a direct request, a Namespace counts as inside itself. */
+  private static ImpliedAccess ofVersions(Query query) {
+    boolean isNamespace = query.text("group").isEmpty() && query.text("resource").equals("namespaces");
+    return new ImpliedAccess(List.of("get"), query.text("group"), query.text("resource"),
+        query.text(isNamespace ? "name" : "namespace"), query.text("name"));
+  }
+
+  private static Optional<ImpliedAccess> anyResource(String namespace, String... verbs) {
+    return Optional.of(new ImpliedAccess(List.of(verbs), "", "", namespace, ""));
+  }
+
+  /** Empty if the policy would not record the same access through the Kubernetes API. */
+  Optional<Recording> recording(AuditPolicy policy, User user) {
+    return verbs.stream().map(verb -> Attributes.ofResource(user, verb, group, resource, namespace, name))
+        .map(access -> resource.isEmpty() ? policy.ofAnyResource(access) : policy.of(access))
+        .filter(recording -> recording.level() != AuditLevel.NONE).findFirst();
+  }
+
+  /** For the event's {@code objectRef}. */
+  Optional<RequestInfo.Target> target() {
+    return resource.isEmpty() ? Optional.empty()
+        : Optional.of(new RequestInfo.Target(new GroupVersion(group, ""), namespace, resource, name, "", ""));
+  }
+}
