@@ -106,6 +106,13 @@ final class StorePagesTest {
         event.path("annotations").path("keelson.dev/store-request").asText());
   }
 
+  @Test
+  void the_audit_event_of_a_read_has_its_keys() throws Exception {
+    assertEquals(200, api.send("read-keys", "alice", STORE + "read/range", "{key: YQ==}"));
+    assertEquals("{\"key\":\"YQ==\"}",
+        api.awaitComplete("read-keys").path("annotations").path("keelson.dev/store-request").asText());
+  }
+
   /** The last audit event shows that the request has left its timeout and its seat. */
   @Test
   void a_watch_continues_after_its_request_has_completed() throws Exception {

@@ -29,8 +29,9 @@ public final class StorePages {
 
   private static void answer(ApiCall call, StoreRoutes store) {
     var audit = AuditContext.current();
-    if (call.info().path().startsWith(StoreRoutes.WRITES) && audit.records(AuditLevel.METADATA)) {
-      WriteTargets.of(call.http().body()).ifPresent(targets -> audit.annotate(WriteTargets.ANNOTATION, targets));
+    if (audit.records(AuditLevel.METADATA)) {
+      RequestTargets.of(call.http().body()).filter(targets -> !targets.equals("{}"))
+          .ifPresent(targets -> audit.annotate(RequestTargets.ANNOTATION, targets));
     }
     var response = new PendingResponse(call);
     store.answer(call.http(), new Visitor(call.user().name(), ETCD_USER, List.of()), response);

@@ -7,8 +7,8 @@ import java.io.StringWriter;
 import java.util.Optional;
 import java.util.Set;
 
-/** Names the keys or the lease of a write for its audit event, whose URL does not. Values are left out. */
-final class WriteTargets {
+/** Names the keys or the lease of a request for its audit event, whose URL does not. Values are left out. */
+final class RequestTargets {
   static final String ANNOTATION = "keelson.dev/store-request";
 
   private static final JsonFactory JSON = new JsonFactory();
@@ -17,9 +17,10 @@ final class WriteTargets {
   /** The gateway accepts both spellings of a field. */
   private static final Set<String> KEPT = Set.of(
       "success", "failure", "request_put", "requestPut", "request_delete_range", "requestDeleteRange", "request_txn",
-      "requestTxn", "key", "range_end", "rangeEnd", "ID");
+      "requestTxn", "request_range", "requestRange", "create_request", "createRequest",
+      "key", "range_end", "rangeEnd", "ID");
 
-  private WriteTargets() {}
+  private RequestTargets() {}
 
   /** Empty if the body is not a JSON object, as for the v2 API, whose URLs have the key. */
   static Optional<String> of(byte[] body) {
