@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.value.Quantity;
 import dev.keelson.orchestrator.volume.AttributesClasses;
+import java.math.RoundingMode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Set;
@@ -16,8 +17,9 @@ final class ClaimMeter implements Meter {
   private static final String OLD_FIELD = "volume.beta.kubernetes.io/storage-class";
 
   @Override
-  public boolean growsWithUpdates() {
-    return true;
+  public boolean chargesUpdate(String subresource, JsonNode old, JsonNode claim) {
+    return subresource.isEmpty() || !usage(old).equals(usage(claim))
+        || !AttributesClasses.referenced(old).containsAll(AttributesClasses.referenced(claim));
   }
 
   @Override
@@ -31,7 +33,7 @@ final class ClaimMeter implements Meter {
     }
     var requests = Amounts.of(claim.path("spec").path("resources").path("requests"))
         .max(Amounts.of(claim.path("status").path("allocatedResources")));
-    requests.find("storage").ifPresent(storage -> {
+    requests.find("storage").map(ClaimMeter::wholeBytes).ifPresent(storage -> {
       amounts.put(STORAGE, storage);
       if (!storageClass.isEmpty()) {
         amounts.put(storageClass + OF_CLASS + STORAGE, storage);
@@ -53,6 +55,12 @@ final class ClaimMeter implements Meter {
     var classes = AttributesClasses.referenced(claim);
     return scope.name().equals("VolumeAttributesClass")
         && (classes.isEmpty() ? scope.admits("") : classes.stream().anyMatch(scope::admits));
+  }
+
+  /** The status of a quota is invalid with a fraction for a storage class, and 1.1Gi has one. */
+  private static Quantity wholeBytes(Quantity storage) {
+    var whole = storage.amount().setScale(0, RoundingMode.UP);
+    return whole.compareTo(storage.amount()) == 0 ? storage : Quantity.parse(whole.toPlainString());
   }
 
   private static boolean isOwn(String name) {

@@ -24,8 +24,8 @@ public interface Meter {
     };
   }
 
-  /** Whether an object can use more after an update than before. */
-  default boolean growsWithUpdates() {
+  /** Whether the update can make the object use more, or move it into the scope of another quota. */
+  default boolean chargesUpdate(String subresource, JsonNode old, JsonNode object) {
     return false;
   }
 

@@ -42,6 +42,12 @@ final class PodMeter implements Meter {
   }
 
   @Override
+  public boolean chargesUpdate(String subresource, JsonNode old, JsonNode pod) {
+    return subresource.equals("resize")
+        || PodScopes.isTerminating(old.path("spec")) != PodScopes.isTerminating(pod.path("spec"));
+  }
+
+  @Override
   public Amounts usage(JsonNode pod) {
     var counted = new Amounts(Map.of(COUNT, ObjectMeter.ONE));
     boolean isOverdue = end(pod).filter(end -> !end.isAfter(now)).isPresent();

@@ -21,7 +21,7 @@ final class PodScopes {
   }
 
   /** It will end by itself. */
-  private static boolean isTerminating(JsonNode spec) {
+  static boolean isTerminating(JsonNode spec) {
     return spec.path("activeDeadlineSeconds").asLong(-1) >= 0;
   }
 

@@ -14,8 +14,8 @@ final class ServiceMeter implements Meter {
   private static final Set<String> NAMES = Set.of("services", "count/services", NODE_PORTS, BALANCERS);
 
   @Override
-  public boolean growsWithUpdates() {
-    return true;
+  public boolean chargesUpdate(String subresource, JsonNode old, JsonNode service) {
+    return subresource.isEmpty();
   }
 
   @Override

@@ -39,21 +39,21 @@ public final class ResourceQuotas implements Checker {
   }
 
   private Optional<Meter> meter(Review review) {
-    var subject = review.subject();
-    var resource = subject.resource();
+    var resource = review.subject().resource();
     var qualified = resource.qualified();
-    boolean resized = subject.is("", "pods", "resize");
     boolean counted = resource.namespaced() && resource.isStored() && !FREE.contains(qualified);
-    if (!counted || !(subject.subresource().isEmpty() || resized)) {
+    if (!counted) {
       return Optional.empty();
     }
     return Optional.of(Meter.of(qualified, Instant.MIN));
   }
 
   private static boolean canUseMore(Review review, Meter meter) {
+    var subresource = review.subject().subresource();
     return switch (review.operation()) {
-      case CREATE -> true;
-      case UPDATE -> meter.growsWithUpdates() || review.subject().subresource().equals("resize");
+      case CREATE -> subresource.isEmpty();
+      case UPDATE -> review.old()
+          .flatMap(old -> review.object().filter(object -> meter.chargesUpdate(subresource, old, object))).isPresent();
       case DELETE, CONNECT -> false;
     };
   }

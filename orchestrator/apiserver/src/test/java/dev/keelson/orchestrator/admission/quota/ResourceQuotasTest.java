@@ -4,6 +4,7 @@ import static dev.keelson.orchestrator.admission.Trees.text;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.admission.FakeLookup;
 import dev.keelson.orchestrator.admission.Review;
@@ -194,5 +195,25 @@ class ResourceQuotasTest {
     assertDoesNotThrow(() -> plugin.check(Reviews.of("v1", "events").create(object("e", ""))));
     assertDoesNotThrow(() -> plugin.check(Reviews.of("v1", "nodes").create("{'metadata':{'name':'w'}}")));
     assertDoesNotThrow(() -> plugin.check(Reviews.of("v1", "pods/eviction").create(object("p", ""))));
+  }
+
+  @Test
+  void an_update_that_moves_a_pod_into_a_scope_is_charged_there() {
+    quota("all", "", "'pods':'1'", "'pods':'1'");
+    quota("q", "'scopes':['Terminating']", "'pods':'1'", "'pods':'0'");
+    var terminating = pod(",'activeDeadlineSeconds':5");
+    plugin.check(pods.update(pod(""), terminating));
+    assertEquals("{'pods':'1'}", used("q"));
+    assertTrue(refused(pods.update(pod(""), terminating)).contains("exceeded quota: q"));
+    plugin.check(pods.update(terminating, pod(",'activeDeadlineSeconds':4")));
+  }
+
+  @Test
+  void storage_in_the_status_of_a_claim_is_charged_in_whole_bytes() {
+    quota("q", "", "'requests.storage':'9'", "'requests.storage':'1'");
+    var spec = ",'spec':{'resources':{'requests':{'storage':'1'}}}";
+    plugin.check(Reviews.of("v1", "persistentvolumeclaims/status")
+        .update(object("c", spec), object("c", spec + ",'status':{'allocatedResources':{'storage':'2500m'}}")));
+    assertEquals("{'requests.storage':'3'}", used("q"));
   }
 }

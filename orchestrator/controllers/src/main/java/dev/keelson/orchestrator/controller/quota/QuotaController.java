@@ -16,6 +16,7 @@ import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.pod.Resizing;
 import dev.keelson.orchestrator.quota.QuotaCount;
+import dev.keelson.orchestrator.volume.AttributesClasses;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -102,6 +103,8 @@ public final class QuotaController implements Controller {
     return PodPhase.isEnded(before.get()) != PodPhase.isEnded(after.get())
         || Metadata.isDeleting(before.get()) != Metadata.isDeleting(after.get())
         || !before.get().path("spec").equals(after.get().path("spec"))
+        || !before.get().at("/status/allocatedResources").equals(after.get().at("/status/allocatedResources"))
+        || !AttributesClasses.referenced(before.get()).equals(AttributesClasses.referenced(after.get()))
         || !Resizing.effectiveSpec(before.get()).equals(Resizing.effectiveSpec(after.get()));
   }
 
