@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.quota;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.value.Quantity;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
@@ -17,6 +18,14 @@ final class DeviceMeter implements Meter {
   /** A request for all devices may fill a whole allocation. */
   private static final long ALL = 32;
 
+  private final DeviceLookup lookup;
+  private final PodMeter pods;
+
+  DeviceMeter(DeviceLookup lookup, PodMeter pods) {
+    this.lookup = lookup;
+    this.pods = pods;
+  }
+
   @Override
   public Amounts usage(JsonNode claim) {
     var amounts = new HashMap<String, Quantity>();
@@ -25,16 +34,27 @@ final class DeviceMeter implements Meter {
       // Only one of a request's alternatives is allocated.
       var most = new HashMap<String, Long>();
       for (var each : request.has("exactly") ? List.of(request.path("exactly")) : request.path("firstAvailable")) {
-        most.merge(each.path("deviceClassName").asText() + OF_CLASS,
-            each.path("allocationMode").asText().equals("All") ? ALL : each.path("count").asLong(), Math::max);
+        long devices = each.path("allocationMode").asText().equals("All") ? ALL : each.path("count").asLong();
+        names(each.path("deviceClassName").asText()).forEach(name -> most.merge(name, devices, Math::max));
       }
       most.forEach((name, count) -> amounts.merge(name, Quantity.parse(count.toString()), Quantity::plus));
     }
-    return new Amounts(amounts);
+    return new Amounts(amounts).excess(lookup.servedPod().apply(claim).map(pods::usage).orElse(Amounts.NONE));
+  }
+
+  /** All names under which a quota can limit the devices of a class. */
+  private List<String> names(String deviceClass) {
+    var names = new ArrayList<String>();
+    names.add(deviceClass + OF_CLASS);
+    names.add(PodMeter.REQUESTS + PodMeter.DEVICE_CLASS + deviceClass);
+    lookup.deviceClass().apply(deviceClass).map(found -> found.at("/spec/extendedResourceName").asText(""))
+        .filter(name -> !name.isEmpty()).ifPresent(name -> names.add(PodMeter.REQUESTS + name));
+    return names;
   }
 
   @Override
   public Set<String> covered(Set<String> hard) {
-    return hard.stream().filter(name -> name.equals(COUNT) || name.endsWith(OF_CLASS)).collect(Collectors.toSet());
+    return hard.stream().filter(name -> name.equals(COUNT) || name.endsWith(OF_CLASS) || PodMeter.limitsExtended(name))
+        .collect(Collectors.toSet());
   }
 }

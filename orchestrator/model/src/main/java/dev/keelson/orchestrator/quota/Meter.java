@@ -14,12 +14,12 @@ public interface Meter {
    * @param resource such as {@code deployments.apps}
    * @param now pods whose grace period is over use nothing, even if their node has not confirmed that
    */
-  static Meter of(String resource, Instant now) {
+  static Meter of(String resource, Instant now, DeviceLookup devices) {
     return switch (resource) {
       case "pods" -> new PodMeter(now);
       case "services" -> new ServiceMeter();
       case "persistentvolumeclaims" -> new ClaimMeter();
-      case DeviceMeter.RESOURCE -> new DeviceMeter();
+      case DeviceMeter.RESOURCE -> new DeviceMeter(devices, new PodMeter(now));
       default -> new ObjectMeter(resource);
     };
   }

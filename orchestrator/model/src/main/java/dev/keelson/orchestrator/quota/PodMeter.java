@@ -22,8 +22,11 @@ import java.util.stream.Collectors;
 
 /** Counts pods, and sums up the requests and limits of their containers. */
 final class PodMeter implements Meter {
+  static final String REQUESTS = "requests.";
+  /** With the name of a DeviceClass, the extended resource that every class provides. */
+  static final String DEVICE_CLASS = "deviceclass.resource.kubernetes.io/";
+
   private static final String COUNT = "count/pods";
-  private static final String REQUESTS = "requests.";
   private static final String HUGE_PAGES = "hugepages-";
   private static final List<String> COMPUTE = List.of("cpu", "memory", "ephemeral-storage");
 
@@ -114,7 +117,7 @@ final class PodMeter implements Meter {
       if (name.startsWith(HUGE_PAGES)) {
         amounts.put(name, amount);
         amounts.put(REQUESTS + name, amount);
-      } else if (isExtended(name)) {
+      } else if (limitsExtended(REQUESTS + name)) {
         amounts.put(REQUESTS + name, amount);
       }
     });
@@ -125,13 +128,16 @@ final class PodMeter implements Meter {
     boolean compute = COMPUTE.stream().anyMatch(each ->
         name.equals(each) || name.equals(REQUESTS + each) || name.equals("limits." + each));
     boolean huge = name.startsWith(HUGE_PAGES) || name.startsWith(REQUESTS + HUGE_PAGES);
-    boolean extended = name.startsWith(REQUESTS) && isExtended(name);
-    return compute || huge || extended || name.equals("pods") || name.equals(COUNT);
+    return compute || huge || limitsExtended(name) || name.equals("pods") || name.equals(COUNT);
+  }
+
+  /** Whether a name in a quota is that of an extended resource. */
+  static boolean limitsExtended(String name) {
+    return name.startsWith(REQUESTS + DEVICE_CLASS) || (name.startsWith(REQUESTS) && isExtended(name));
   }
 
   /** Not one of Kubernetes itself: {@code nvidia.com/gpu}. */
   private static boolean isExtended(String name) {
-    return name.contains("/") && !name.contains("kubernetes.io/") && !name.contains(".storageclass.storage.k8s.io/")
-        && !name.startsWith("count/");
+    return name.contains("/") && !name.contains("kubernetes.io/") && !name.contains(".storageclass.storage.k8s.io/");
   }
 }

@@ -26,12 +26,13 @@ public final class QuotaCount {
    *
    * @param objects those of the quota's namespace, by resource, such as {@code deployments.apps}
    */
-  public static Amounts of(ObjectNode quota, Function<String, List<ObjectNode>> objects, Instant now) {
+  public static Amounts of(
+      ObjectNode quota, Function<String, List<ObjectNode>> objects, DeviceLookup devices, Instant now) {
     var hard = Amounts.of(quota.path("spec").path("hard")).names();
     var used = new HashMap<String, Quantity>();
-    meters(hard, now).forEach((resource, meter) -> {
+    meters(hard, now, devices).forEach((resource, meter) -> {
       var covered = meter.covered(hard);
-      covered.forEach(name -> used.put(name, Quantity.ZERO));
+      covered.forEach(name -> used.putIfAbsent(name, Quantity.ZERO));
       if (!covered.isEmpty()) {
         objects.apply(resource).stream().filter(object -> isWithin(quota, meter, object))
             .map(object -> meter.usage(object).only(covered).byName())
@@ -51,13 +52,13 @@ public final class QuotaCount {
     return Scope.of(quota).stream().allMatch(scope -> meter.isWithin(scope, object));
   }
 
-  private static Map<String, Meter> meters(Set<String> hard, Instant now) {
+  private static Map<String, Meter> meters(Set<String> hard, Instant now, DeviceLookup devices) {
     var resources = new LinkedHashSet<>(List.of("pods", "services", "persistentvolumeclaims", DeviceMeter.RESOURCE));
     resources.addAll(ObjectMeter.SHORT);
     hard.stream().filter(name -> name.startsWith(COUNT)).map(name -> name.substring(COUNT.length()))
         .forEach(resources::add);
     var meters = new LinkedHashMap<String, Meter>();
-    resources.forEach(resource -> meters.put(resource, Meter.of(resource, now)));
+    resources.forEach(resource -> meters.put(resource, Meter.of(resource, now, devices)));
     return meters;
   }
 }

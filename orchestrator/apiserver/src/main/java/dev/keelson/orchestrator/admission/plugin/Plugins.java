@@ -82,6 +82,6 @@ public final class Plugins {
         Plugin.mutating("MutatingAdmissionWebhook", extensions.mutatingWebhooks()),
         Plugin.checking("ValidatingAdmissionPolicy", extensions.policies()),
         Plugin.checking("ValidatingAdmissionWebhook", extensions.validatingWebhooks()),
-        Plugin.checking("ResourceQuota", new ResourceQuotas(lookup)));
+        Plugin.checking("ResourceQuota", new ResourceQuotas(lookup, permission)));
   }
 }

@@ -5,8 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Operation;
+import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.Amounts;
+import dev.keelson.orchestrator.quota.DeviceLookup;
 import dev.keelson.orchestrator.quota.Meter;
 import dev.keelson.orchestrator.quota.Scope;
 import dev.keelson.orchestrator.status.Reason;
@@ -27,9 +30,11 @@ public final class ResourceQuotas implements Checker {
   private static final Set<String> FREE = Set.of("events", "events.events.k8s.io");
 
   private final Lookup lookup;
+  private final Permission permission;
 
-  public ResourceQuotas(Lookup lookup) {
+  public ResourceQuotas(Lookup lookup, Permission permission) {
     this.lookup = lookup;
+    this.permission = permission;
   }
 
   @Override
@@ -45,7 +50,20 @@ public final class ResourceQuotas implements Checker {
     if (!counted) {
       return Optional.empty();
     }
-    return Optional.of(Meter.of(qualified, Instant.MIN));
+    var devices = new DeviceLookup(this::deviceClass, claim -> servedPod(review, claim));
+    return Optional.of(Meter.of(qualified, Instant.MIN, devices));
+  }
+
+  private Optional<ObjectNode> deviceClass(String name) {
+    return lookup.plural("resource.k8s.io", "DeviceClass")
+        .flatMap(_ -> lookup.view("resource.k8s.io", "deviceclasses", "", name));
+  }
+
+  /** The pod's status does not name a new claim yet, so only a user who may record it there is believed. */
+  private Optional<ObjectNode> servedPod(Review review, JsonNode claim) {
+    var namespace = review.subject().namespace();
+    return DeviceLookup.owner(claim, name -> lookup.sureView("", "pods", namespace, name))
+        .filter(pod -> permission.allows(review.user(), "patch", "", "pods/status", namespace, Metadata.name(pod)));
   }
 
   private static boolean canUseMore(Review review, Meter meter) {

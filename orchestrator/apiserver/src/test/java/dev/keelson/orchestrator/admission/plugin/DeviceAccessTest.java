@@ -127,9 +127,10 @@ final class DeviceAccessTest {
         + "':'40'},'used':{'" + name + "':'0'}}}");
     var claim = claim("'spec':{'devices':{'requests':[{'exactly':{'deviceClassName':'gpu','allocationMode':'All'}},"
         + "{'firstAvailable':[{'deviceClassName':'gpu','count':3},{'deviceClassName':'gpu','count':2}]}]}}");
-    new ResourceQuotas(lookup).check(claims.create(claim));
+    var quotas = new ResourceQuotas(lookup, (_, _, _, _, _, _) -> false);
+    quotas.check(claims.create(claim));
     assertEquals("35",
         lookup.find("", "resourcequotas", "n", "q").orElseThrow().at("/status/used").path(name).asText());
-    assertThrows(Refusal.class, () -> new ResourceQuotas(lookup).check(claims.create(claim)));
+    assertThrows(Refusal.class, () -> quotas.check(claims.create(claim)));
   }
 }

@@ -24,7 +24,7 @@ class QuotaPropertiesTest {
     var lookup = new FakeLookup().with("", "resourcequotas",
         "{'metadata':{'namespace':'n','name':'q'},'status':{'hard':{'pods':'" + hard + "','requests.cpu':'" + millisHard
             + "m'},'used':{'pods':'0','requests.cpu':'0'}}}");
-    var plugin = new ResourceQuotas(lookup);
+    var plugin = new ResourceQuotas(lookup, (_, _, _, _, _, _) -> false);
     var pods = new AtomicInteger();
     var millis = new AtomicInteger();
     var threads = new ArrayList<Thread>();

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ResourceQuotasTest {
   private final FakeLookup lookup = new FakeLookup();
-  private final ResourceQuotas plugin = new ResourceQuotas(lookup);
+  private final ResourceQuotas plugin = new ResourceQuotas(lookup, (_, _, _, _, _, _) -> false);
   private final Reviews pods = Reviews.of("v1", "pods");
 
   private void quota(String name, String spec, String hard, String used) {
@@ -215,5 +215,27 @@ class ResourceQuotasTest {
     plugin.check(Reviews.of("v1", "persistentvolumeclaims/status")
         .update(object("c", spec), object("c", spec + ",'status':{'allocatedResources':{'storage':'2500m'}}")));
     assertEquals("{'requests.storage':'3'}", used("q"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"example.com/gpu", "deviceclass.resource.kubernetes.io/gpu"})
+  void pods_and_claims_share_the_quota_of_a_device_class(String resource) {
+    var limited = "'requests." + resource + "':";
+    quota("q", "", limited + "'4'", limited + "'0'");
+    var pod = "{'metadata':{'namespace':'n','name':'p','uid':'u'},'spec':{'containers':[{'name':'c','resources':{"
+        + "'requests':{'" + resource + "':'2'}}}]}}";
+    lookup.with("", "pods", pod).with("resource.k8s.io", "deviceclasses",
+        "{'metadata':{'name':'gpu'},'spec':{'extendedResourceName':'example.com/gpu'}}");
+    var claim = Reviews.of("resource.k8s.io/v1", "resourceclaims").create("{'metadata':{'namespace':'n','name':'c',"
+        + "'annotations':{'resource.kubernetes.io/extended-resource-claim':'true'},"
+        + "'ownerReferences':[{'kind':'Pod','name':'p','uid':'u'}]},"
+        + "'spec':{'devices':{'requests':[{'exactly':{'deviceClassName':'gpu','count':2}}]}}}");
+
+    plugin.check(pods.create(pod));
+    plugin.check(claim);
+    assertTrue(refused(claim).contains("exceeded quota"));
+    // From a scheduler, the same claim is for the devices that the pod was charged for.
+    new ResourceQuotas(lookup, (_, _, _, _, _, _) -> true).check(claim);
+    assertEquals("{" + limited + "'4'}", used("q"));
   }
 }

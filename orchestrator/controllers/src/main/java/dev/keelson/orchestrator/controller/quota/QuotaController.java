@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.pod.Resizing;
+import dev.keelson.orchestrator.quota.DeviceLookup;
 import dev.keelson.orchestrator.quota.QuotaCount;
 import dev.keelson.orchestrator.volume.AttributesClasses;
 import java.time.Duration;
@@ -38,6 +39,8 @@ public final class QuotaController implements Controller {
 
   /** Changes come in bursts, and recently added usage may not be in the cache yet. */
   private static final Duration GATHERING = Duration.ofMillis(500);
+
+  private static final String EXTENDED_CLAIM = "/status/extendedResourceClaimStatus/resourceClaimName";
 
   /** What a quota's status said after a count. */
   private record Account(Amounts used, Instant at) {}
@@ -80,6 +83,8 @@ public final class QuotaController implements Controller {
       var _ = informers.synced().thenRun(
           () -> quotas.all().stream().map(ObjectKey::of).forEach(quota -> sources.wakeAfter(quota, GATHERING)));
     });
+    sources.on(ResourceTypes.DEVICE_CLASSES,
+        (_, _) -> quotas.all().forEach(quota -> sources.wakeAfter(ObjectKey.of(quota), GATHERING)));
     sources.every(RECOUNT, () -> quotas.all().stream().map(ObjectKey::of));
   }
 
@@ -105,6 +110,7 @@ public final class QuotaController implements Controller {
         || !before.get().path("spec").equals(after.get().path("spec"))
         || !before.get().at("/status/allocatedResources").equals(after.get().at("/status/allocatedResources"))
         || !AttributesClasses.referenced(before.get()).equals(AttributesClasses.referenced(after.get()))
+        || !before.get().at(EXTENDED_CLAIM).equals(after.get().at(EXTENDED_CLAIM))
         || !Resizing.effectiveSpec(before.get()).equals(Resizing.effectiveSpec(after.get()));
   }
 
@@ -123,7 +129,7 @@ public final class QuotaController implements Controller {
     var earlier = accounts.getOrDefault(key, NEVER);
     boolean isRecent = now.isBefore(earlier.at().plus(GATHERING));
     var cachedUse = isRecent ? Amounts.NONE : earlier.used();
-    var counted = QuotaCount.of(quota, qualified -> countables.in(key.namespace(), qualified), now);
+    var counted = QuotaCount.of(quota, qualified -> countables.in(key.namespace(), qualified), devices(), now);
     var charged = Amounts.of(quota.path("status").path("used")).only(counted.names());
     var missing = charged.excess(cachedUse).min(charged.excess(counted))
         .filter(entry -> entry.getValue().amount().signum() > 0);
@@ -136,6 +142,12 @@ public final class QuotaController implements Controller {
         ? QuotaCount.nextEnd(pods.inNamespace(key.namespace()), now)
             .map(end -> Outcome.checkAgainAfter(Duration.between(now, end))).orElse(Outcome.SETTLED)
         : Outcome.checkAgainAfter(GATHERING);
+  }
+
+  private DeviceLookup devices() {
+    return new DeviceLookup(name -> informers.of(ResourceTypes.DEVICE_CLASSES).get(ObjectKey.of(name)),
+        claim -> DeviceLookup.owner(claim, name -> pods.get(new ObjectKey(Metadata.namespace(claim), name)))
+            .filter(pod -> pod.at(EXTENDED_CLAIM).asText().equals(Metadata.name(claim))));
   }
 
   private void write(ObjectNode quota, Amounts used) {
