@@ -58,7 +58,7 @@ public final class Plugins {
         // Not a default of kube-apiserver, but every installer enables it.
         Plugin.mutating("NodeRestriction", new NodeRestriction(lookup, permission, release)),
         Plugin.mutating("TaintNodesByCondition", new TaintNodesByCondition()),
-        Plugin.mutating("AlwaysPullImages", new AlwaysPullImages()).optional(),
+        Plugin.both("AlwaysPullImages", new AlwaysPullImages()).optional(),
         Plugin.checking("PodSecurity", new PodSecurity(lookup, release)),
         Plugin.both("Priority", new Priority(lookup, release)),
         Plugin.mutating("DefaultTolerationSeconds", new DefaultTolerationSeconds()),

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.admission.plugin;
 import static dev.keelson.orchestrator.admission.Trees.text;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -350,6 +351,23 @@ class PluginsTest {
     var review = pods.create(pod(""));
     plugins("AlwaysPullImages").mutate(review);
     assertTrue(spec(review).contains("'imagePullPolicy':'Always'"));
+  }
+
+  @Test
+  void image_volumes_are_always_pulled_whatever_a_webhook_sets() {
+    var pod = pod("'volumes':[{'name':'v','image':{'pullPolicy':'Never'}}]");
+    var admission = plugins("AlwaysPullImages");
+    var review = pods.create(pod);
+    admission.mutate(review);
+    admission.check(review);
+    assertTrue(spec(review).contains("'pullPolicy':'Always'"));
+    review.object().orElseThrow().withObject("/spec/volumes/0/image").put("pullPolicy", "Never");
+    assertTrue(assertThrows(Refusal.class, () -> admission.check(review)).text().endsWith("for volume v"));
+
+    var older = pods.update(pod, pod);
+    admission.mutate(older);
+    admission.check(older);
+    assertFalse(spec(older).contains("Always"));
   }
 
   @Test
