@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.admission.plugin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Lookup;
@@ -13,6 +14,7 @@ import dev.keelson.orchestrator.value.Names;
 /** Adds the overhead and scheduling constraints of a pod's runtime class. */
 final class RuntimeClasses implements Mutator, Checker {
   private static final String OVERHEAD = "overhead";
+  private static final String MISMATCH = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
 
   private final Lookup lookup;
 
@@ -33,8 +35,7 @@ final class RuntimeClasses implements Mutator, Checker {
         if (!problems.isEmpty()) {
           throw Refusals.badRequest("invalid resource name \"" + name + "\": " + problems);
         }
-        var runtime = lookup.sure("node.k8s.io", "runtimeclasses", "", name)
-            .orElseThrow(() -> review.forbidden("pod rejected: RuntimeClass \"" + name + "\" not found"));
+        var runtime = runtimeClass(review, name);
         takeOverhead(review, spec, runtime.path(OVERHEAD).path("podFixed"));
         takePlace(review, spec, runtime.path("scheduling"));
       }
@@ -47,10 +48,20 @@ final class RuntimeClasses implements Mutator, Checker {
       return;
     }
     review.object().map(pod -> pod.path("spec")).ifPresent(spec -> {
-      if (spec.path("runtimeClassName").asText("").isEmpty() && !spec.path(OVERHEAD).isEmpty()) {
+      var name = spec.path("runtimeClassName").asText("");
+      JsonNode fixed = name.isEmpty() ? MissingNode.getInstance() : runtimeClass(review, name).at("/overhead/podFixed");
+      if (!fixed.isEmpty() && !fixed.equals(spec.path(OVERHEAD))) {
+        throw review.forbidden(MISMATCH);
+      }
+      if (fixed.isEmpty() && !spec.path(OVERHEAD).isEmpty()) {
         throw review.forbidden("pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead");
       }
     });
+  }
+
+  private ObjectNode runtimeClass(Review review, String name) {
+    return lookup.sure("node.k8s.io", "runtimeclasses", "", name)
+        .orElseThrow(() -> review.forbidden("pod rejected: RuntimeClass \"" + name + "\" not found"));
   }
 
   private static boolean isNewPod(Review review) {
@@ -60,7 +71,7 @@ final class RuntimeClasses implements Mutator, Checker {
   private static void takeOverhead(Review review, ObjectNode spec, JsonNode overhead) {
     boolean given = !spec.path(OVERHEAD).isEmpty();
     if (given && !spec.path(OVERHEAD).equals(overhead)) {
-      throw review.forbidden("pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead");
+      throw review.forbidden(MISMATCH);
     }
     if (!given && !overhead.isEmpty()) {
       spec.set(OVERHEAD, overhead.deepCopy());

@@ -7,9 +7,11 @@ import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.pod.PodReferences;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Names;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Checks that the service account of a pod exists, and mounts its token. */
 final class ServiceAccounts implements Mutator, Checker {
@@ -47,15 +49,18 @@ final class ServiceAccounts implements Mutator, Checker {
       return;
     }
     var spec = review.object().map(pod -> pod.path("spec")).orElseThrow();
+    if (begins && review.object().orElseThrow().at("/metadata/annotations").has(MIRROR)) {
+      checkMirror(review, spec);
+    }
     var name = spec.path("serviceAccountName").asText("");
     if (name.isEmpty()) {
       return;
     }
-    var account = lookup.sureView("", "serviceaccounts", review.subject().namespace(), name);
+    var account = account(review, name);
     if (begins) {
-      account.ifPresent(there -> MountableSecrets.check(review, there, spec));
+      MountableSecrets.check(review, account, spec);
     } else {
-      account.ifPresent(there -> MountableSecrets.checkEphemeral(review, there, spec));
+      MountableSecrets.checkEphemeral(review, account, spec);
     }
   }
 
@@ -82,10 +87,10 @@ final class ServiceAccounts implements Mutator, Checker {
     if (!spec.path("serviceAccountName").asText("").isEmpty()) {
       throw review.forbidden("a mirror pod may not reference service accounts");
     }
+    if (PodReferences.first(spec).equals(Optional.of("secrets"))) {
+      throw review.forbidden("a mirror pod may not reference secrets");
+    }
     for (var volume : spec.path("volumes")) {
-      if (volume.has("secret")) {
-        throw review.forbidden("a mirror pod may not reference secrets");
-      }
       for (var source : volume.path("projected").path("sources")) {
         if (source.has("serviceAccountToken")) {
           throw review.forbidden("a mirror pod may not use ServiceAccountToken volume projections");

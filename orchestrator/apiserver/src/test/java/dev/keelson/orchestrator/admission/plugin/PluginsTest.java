@@ -179,6 +179,8 @@ class PluginsTest {
   @ParameterizedTest
   @ValueSource(strings = {
     "'serviceAccountName':'default'|a mirror pod may not reference service accounts",
+    "'imagePullSecrets':[{'name':'s'}]|a mirror pod may not reference secrets",
+    "'initContainers':[{'envFrom':[{'secretRef':{'name':'s'}}]}]|a mirror pod may not reference secrets",
     "'volumes':[{'name':'v','secret':{'secretName':'s'}}]|a mirror pod may not reference secrets",
     "'volumes':[{'name':'v','projected':{'sources':[{'serviceAccountToken':{}}]}}]|a mirror pod may not use"
         + " ServiceAccountToken volume projections"})
@@ -310,6 +312,20 @@ class PluginsTest {
     assertEquals("pods \"p\" is forbidden: conflict: runtimeClass.scheduling.nodeSelector[vm] = yes;"
         + " pod.spec.nodeSelector[vm] = no",
         refused(pods.create(pod("'runtimeClassName':'kata','nodeSelector':{'vm':'no'}"))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {
+    "'runtimeClassName':'kata'|Overhead doesn't match",
+    "'runtimeClassName':'gone'|RuntimeClass \"gone\" not found",
+    "'serviceAccountName':'gone'|serviceaccount \"gone\" not found"})
+  void the_result_of_the_last_webhook_is_checked(String row) {
+    var columns = row.split("\\|", 2);
+    lookup.with("node.k8s.io", "runtimeclasses", "{'metadata':{'name':'kata'},'overhead':{'podFixed':{'cpu':'1'}}}");
+    var admission = plugins();
+    var review = pods.create(pod(columns[0]));
+    var message = assertThrows(Refusal.class, () -> admission.check(review)).text();
+    assertTrue(message.contains(columns[1]), message);
   }
 
   @Test
