@@ -5,9 +5,12 @@ import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.pki.Signer;
+import dev.keelson.orchestrator.pki.SigningRequest;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.user.User;
+import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -53,6 +56,7 @@ public final class NodeRestriction implements Mutator {
       case "leases.coordination.k8s.io" -> checkLease(review, node);
       case "csinodes.storage.k8s.io" -> checkStorage(review, node);
       case "resourceslices.resource.k8s.io" -> checkSlice(review, node);
+      case "certificatesigningrequests.certificates.k8s.io" -> checkSigningRequest(review);
       default -> { }
     }
   }
@@ -95,6 +99,25 @@ public final class NodeRestriction implements Mutator {
   private static void checkStorage(Review review, String node) {
     if (!review.subject().name().equals(node)) {
       throw review.forbidden("can only access CSINode with the same name as the requesting node");
+    }
+  }
+
+  /** An approver that trusts the requests of nodes would otherwise give one the identity of another. */
+  private static void checkSigningRequest(Review review) {
+    if (review.operation() != Operation.CREATE) {
+      return;
+    }
+    var spec = review.object().orElseThrow().path("spec");
+    if (Signer.of(spec.path("signerName").asText()).filter(each -> each != Signer.KUBE_APISERVER_CLIENT).isEmpty()) {
+      return;
+    }
+    try {
+      var request = SigningRequest.parse(Base64.getDecoder().decode(spec.path("request").asText("")));
+      if (!request.commonName().equals(review.user().name())) {
+        throw review.forbidden("can only create a node CSR with CN=" + review.user().name());
+      }
+    } catch (IllegalArgumentException malformed) {
+      throw review.forbidden("unable to parse csr: " + malformed.getMessage());
     }
   }
 }

@@ -9,9 +9,12 @@ import dev.keelson.orchestrator.admission.FakeLookup;
 import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.admission.Reviews;
+import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.user.User;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -321,5 +324,19 @@ class NodeRestrictionTest {
             .update(claim, claim.replace("'capacity'", "'phase':'Lost','capacity'"))));
     assertEquals("persistentvolumeclaims \"c\" is forbidden: may only update PVC status",
         refused(node("v1", "persistentvolumeclaims").delete(claim)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kubernetes.io/kubelet-serving", "kubernetes.io/kube-apiserver-client-kubelet"})
+  void a_node_requests_certificates_only_in_its_own_name(String signer) {
+    plugin.mutate(signingRequest(signer, "w1"));
+    assertTrue(refused(signingRequest(signer, "w2")).endsWith("CN=system:node:w1"));
+    plugin.mutate(signingRequest("example.com/other", "w2"));
+  }
+
+  private static Review signingRequest(String signer, String name) {
+    var pem = NodeCredentials.apply(name).pem().getBytes(StandardCharsets.US_ASCII);
+    return node("certificates.k8s.io/v1", "certificatesigningrequests")
+        .create("{'spec':{'signerName':'" + signer + "','request':'" + Base64.getEncoder().encodeToString(pem) + "'}}");
   }
 }
