@@ -110,6 +110,28 @@ final class DeviceAccessTest {
     assertThrows(Refusal.class, () -> plugin.mutate(north.delete("{'spec':{'nodeName':'south'}}")));
   }
 
+  private static String slice(String node, String pool) {
+    return "{'metadata':{'name':'%s'},'spec':{'driver':'d','nodeName':'%s','pool':{'name':'%s'}}}"
+        .formatted(pool, node, pool);
+  }
+
+  @Test
+  void a_node_publishes_nothing_in_the_pools_of_others() {
+    var north = slices.by(new User("system:node:north", "", List.of("system:nodes"), Map.of()));
+    var plugin = new NodeRestriction(lookup, (_, _, _, _, _, _) -> false, Release.LATEST);
+    lookup.with("", "nodes", "{'metadata':{'name':'south'}}");
+    List.of(slice("south", "rack"), slice("", "fabric"), slice("north", "own"), slice("south", "north"))
+        .forEach(each -> lookup.with("resource.k8s.io", "resourceslices", each));
+    for (var pool : List.of("south", "south/gpus", "rack", "fabric")) {
+      var foreign = slice("north", pool);
+      for (var review : List.of(north.create(foreign), north.update(foreign, foreign))) {
+        assertTrue(assertThrows(Refusal.class, () -> plugin.mutate(review)).text().contains("belongs to other nodes"));
+      }
+      plugin.mutate(north.delete(foreign));
+    }
+    List.of("north", "own", "unused").forEach(pool -> plugin.mutate(north.create(slice("north", pool))));
+  }
+
   @Test
   void a_taint_keeps_the_time_at_which_it_was_added() {
     var slice = "{'spec':{'devices':[{'name':'x','taints':[%s]}]}}";

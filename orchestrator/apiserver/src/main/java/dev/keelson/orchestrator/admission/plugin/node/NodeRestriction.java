@@ -11,7 +11,6 @@ import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.user.User;
 import java.util.Base64;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Restricts nodes to writes about themselves and their own pods. */
@@ -55,7 +54,7 @@ public final class NodeRestriction implements Mutator {
       case "serviceaccounts" -> tokens.check(review, node);
       case "leases.coordination.k8s.io" -> checkLease(review, node);
       case "csinodes.storage.k8s.io" -> checkStorage(review, node);
-      case "resourceslices.resource.k8s.io" -> checkSlice(review, node);
+      case "resourceslices.resource.k8s.io" -> NodeSlices.check(review, node, lookup);
       case "certificatesigningrequests.certificates.k8s.io" -> checkSigningRequest(review);
       default -> { }
     }
@@ -85,14 +84,6 @@ public final class NodeRestriction implements Mutator {
     }
     if (!review.subject().name().equals(node)) {
       throw review.forbidden("can only access node lease with the same name as the requesting node");
-    }
-  }
-
-  /** The node name of a slice is immutable, so the stored one decides where there is one. */
-  private static void checkSlice(Review review, String node) {
-    if (review.old().or(review::object).filter(slice -> slice.at("/spec/nodeName").asText().equals(node)).isEmpty()) {
-      throw review.forbidden("can only " + review.operation().name().toLowerCase(Locale.ROOT)
-          + " ResourceSlice with the same NodeName as the requesting node");
     }
   }
 
