@@ -147,10 +147,10 @@ public final class Informer implements AutoCloseable {
 
   private void relist(Refusal refused) {
     version = "";
-    // Custom resources disappear with their definition, and may come back. The core group always exists: if it is not
-    // found, something else has responded, such as a proxy without servers. A node would otherwise stop all of its
-    // pods.
-    if (refused.reason() == Reason.NOT_FOUND && !type.group().isEmpty()) {
+    // Only custom resources disappear, with their CRD. The objects of a built-in resource still exist when an older
+    // server or a proxy does not find it; a node would otherwise stop its pods or drop its network policies.
+    boolean staysKnown = type.group().isEmpty() || (ResourceTypes.ALL.contains(type) && !objects.keys().isEmpty());
+    if (refused.reason() == Reason.NOT_FOUND && !staysKnown) {
       LOG.debug("{} is not served", type);
       objects.keys().forEach(this::remove);
       if (ResourceTypes.isNewer(type)) {

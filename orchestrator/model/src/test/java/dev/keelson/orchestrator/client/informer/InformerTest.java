@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ChangeEvent;
 import dev.keelson.orchestrator.client.ChangeStream;
 import dev.keelson.orchestrator.client.ObjectPage;
+import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -136,6 +137,29 @@ final class InformerTest {
         all.add(String.valueOf(received.poll(1, TimeUnit.MINUTES)));
         assertFalse(all.contains("null") || all.contains("a -"), () -> "heard: " + all);
       }
+    }
+  }
+
+  @Test
+  void only_custom_resources_are_gone_when_a_server_does_not_have_them() throws InterruptedException {
+    assertEquals(1, objectsAfterNotFound(ResourceTypes.RESOURCE_CLAIMS));
+    assertEquals(0, objectsAfterNotFound(new ResourceType("example.com", "v1", "things", "Thing")));
+  }
+
+  private static int objectsAfterNotFound(ResourceType type) throws InterruptedException {
+    var pages = new ConcurrentLinkedQueue<>(List.of(page("a", "1")));
+    var refusals = new CountDownLatch(2);
+    var server = (ApiClient) Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {ApiClient.class},
+        (_, _, _) -> {
+          if (!pages.isEmpty()) {
+            return pages.remove();
+          }
+          refusals.countDown();
+          throw Refusals.noSuchResource();
+        });
+    try (var informer = Informer.start(server, type, Selection.ALL, new SplittableRandom(1))) {
+      assertTrue(refusals.await(1, TimeUnit.MINUTES));
+      return informer.indexer().all().size();
     }
   }
 
