@@ -3,6 +3,8 @@ package dev.keelson.orchestrator.patch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,18 +19,26 @@ public final class JsonPatch {
 
   /** All operations or none. */
   public static ObjectNode apply(ObjectNode original, JsonNode patch) {
-    return applyIfTestsHold(original, patch).orElseThrow(PatchRefusals::inapplicable);
+    return run(original, patch, false).orElseThrow(PatchRefusals::inapplicable);
   }
 
-  /** The same, but empty if a {@code test} operation fails. */
+  /** The same, but empty if a {@code test} operation fails. A refusal names the operation that cannot be applied. */
   public static Optional<ObjectNode> applyIfTestsHold(ObjectNode original, JsonNode patch) {
-    var operations = read(patch);
+    return run(original, patch, true);
+  }
+
+  private static Optional<ObjectNode> run(ObjectNode original, JsonNode patch, boolean explains) {
+    var operations = read(patch, explains);
     var document = new Document(original.deepCopy());
-    for (var operation : operations) {
-      if (operation instanceof Operation.Test(var path, var value) && !document.has(path, value)) {
-        return Optional.empty();
+    for (int i = 0; i < operations.size(); i++) {
+      try {
+        if (operations.get(i) instanceof Operation.Test(var path, var value) && !document.has(path, value)) {
+          return Optional.empty();
+        }
+        operations.get(i).apply(document);
+      } catch (Refusal refused) {
+        throw explains ? explained(refused, patch.path(i), "does not apply: the object has no such path") : refused;
       }
-      operation.apply(document);
     }
     if (document.root() instanceof ObjectNode patched) {
       return Optional.of(patched);
@@ -36,7 +46,7 @@ public final class JsonPatch {
     throw PatchRefusals.inapplicable();
   }
 
-  private static List<Operation> read(JsonNode patch) {
+  private static List<Operation> read(JsonNode patch, boolean explains) {
     if (!(patch instanceof ArrayNode list)) {
       throw PatchRefusals.notDecoded(patch, "value of type []handlers.jsonPatchOp");
     }
@@ -46,7 +56,19 @@ public final class JsonPatch {
     }
     PatchRefusals.requireShallow(patch);
     var operations = new ArrayList<Operation>(list.size());
-    list.forEach(item -> operations.add(Operation.read(item)));
+    for (var item : list) {
+      try {
+        operations.add(Operation.read(item));
+      } catch (Refusal refused) {
+        throw explains ? explained(refused, item, "is invalid") : refused;
+      }
+    }
     return operations;
+  }
+
+  private static Refusal explained(Refusal refused, JsonNode operation, String problem) {
+    var from = operation.hasNonNull("from") ? " from " + operation.path("from") : "";
+    return refused.reason() != Reason.INVALID ? refused : new Refusal(Reason.INVALID,
+        "operation " + operation.path("op") + from + " at " + operation.path("path") + " " + problem);
   }
 }

@@ -13,7 +13,6 @@ import dev.keelson.orchestrator.cel.Expression;
 import dev.keelson.orchestrator.cel.Patches;
 import dev.keelson.orchestrator.patch.JsonPatch;
 import dev.keelson.orchestrator.schema.Shape;
-import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,8 +42,7 @@ record Mutation(Expression expression, boolean isJsonPatch) {
     try {
       return JsonPatch.applyIfTestsHold(object, operations).orElse(object);
     } catch (Refusal refused) {
-      throw new BadExpression("JSON Patch: " + (refused.reason() == Reason.INVALID
-          ? "an operation is invalid, or its path does not exist in the object" : refused.text()));
+      throw new BadExpression("JSON Patch: " + refused.text());
     }
   }
 

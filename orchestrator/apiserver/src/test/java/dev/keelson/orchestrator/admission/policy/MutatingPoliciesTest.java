@@ -93,7 +93,8 @@ final class MutatingPoliciesTest {
       Object{spec: Object.status{}}                              | unexpected type name "Object.status"
       Object{spec: Object.spec{nothing: 1}}                      | field not declared in schema
       Object{spec: object.nothing}                               | resulted in error
-      [JSONPatch{op: 'remove', path: '/spec/nothing'}]           | JSON Patch:
+      [JSONPatch{op: 'remove', path: '/spec/nothing'}]           | JSON Patch: operation "remove" at "/spec/nothing"
+      [JSONPatch{op: 'drop', path: '/spec'}]                     | operation "drop" at "/spec" is invalid
       [JSONPatch{op: 'add', path: '/spec/nothing', value: 1}]    | unknown field "spec.nothing"
       [JSONPatch{op: 'add', path: '/spec/priority', value: 'x'}] | cannot unmarshal
       [JSONPatch{op: 'add', path: '/kind', value: 'Node'}]       | may not change apiVersion or kind
