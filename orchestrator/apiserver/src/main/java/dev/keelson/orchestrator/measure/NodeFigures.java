@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.measure;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.gotext.Causes;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,7 +28,14 @@ public final class NodeFigures {
   /** Waiting for a node that does not respond takes seconds, so it is skipped for a while after that. */
   private static final Duration SLOW = Duration.ofSeconds(1);
 
+  /** After a single timeout, the node is more likely busy than down. */
+  private static final Duration FIRST_SILENCE = Duration.ofSeconds(2);
+
   private static final Duration SILENCE = Duration.ofSeconds(30);
+
+  /** For so long, the last metrics stand in for those of a node that times out. */
+  private static final Duration KEPT = Duration.ofMinutes(1);
+
   private static final int AT_ONCE_MAX = 32;
 
   private final Agents agents;
@@ -57,8 +65,8 @@ public final class NodeFigures {
 
   /** By the nodes' names. */
   Map<String, Figures> of(Collection<String> nodes) {
-    known.values().removeIf(figures -> !isFresh(figures));
-    silentUntil.values().removeIf(end -> !end.isAfter(clock.instant()));
+    known.values().removeIf(figures -> !figures.read().plus(KEPT).isAfter(clock.instant()));
+    silentUntil.values().removeIf(end -> !end.plus(KEPT).isAfter(clock.instant()));
     var asked = new HashMap<String, FutureTask<Figures>>();
     for (var node : nodes) {
       asked.computeIfAbsent(node, _ -> {
@@ -73,6 +81,10 @@ public final class NodeFigures {
         all.put(node, task.get());
       } catch (ExecutionException silent) {
         LOG.debug("Failed to fetch the metrics of node {}", node, silent);
+        var last = known.get(node);
+        if (last != null && silentUntil.containsKey(node)) {
+          all.put(node, last);
+        }
       } catch (InterruptedException ending) {
         Thread.currentThread().interrupt();
       }
@@ -92,16 +104,21 @@ public final class NodeFigures {
     places.acquire();
     var begun = clock.instant();
     try {
-      if (silentUntil.containsKey(node)) {
+      if (silentUntil.getOrDefault(node, Instant.MIN).isAfter(begun)) {
         throw new IOException("skipped because a recent request to the node failed");
       }
       var figures = read(JSON.readTree(agents.summary(node)));
       known.put(node, figures);
+      silentUntil.remove(node);
       return figures;
     } catch (IOException silent) {
       var now = clock.instant();
       if (now.isAfter(begun.plus(SLOW))) {
-        silentUntil.put(node, now.plus(SILENCE));
+        boolean isFirst = !silentUntil.containsKey(node);
+        silentUntil.put(node, now.plus(isFirst ? FIRST_SILENCE : SILENCE));
+        if (isFirst) {
+          LOG.warn("Failed to fetch the metrics of node {}: {}", node, Causes.ofConnection(silent));
+        }
       }
       throw silent;
     } catch (Refusal refused) {

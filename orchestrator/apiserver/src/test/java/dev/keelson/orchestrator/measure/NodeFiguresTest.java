@@ -1,8 +1,10 @@
 package dev.keelson.orchestrator.measure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -26,5 +28,23 @@ final class NodeFiguresTest {
     now.updateAndGet(time -> time.plusSeconds(30));
     assertEquals(Map.of(), figures.of(List.of("off")));
     assertEquals(2, asked.get());
+  }
+
+  @Test
+  void one_timeout_does_not_hide_a_node() {
+    var now = new AtomicReference<>(Instant.EPOCH);
+    var asked = new AtomicInteger();
+    var figures = new NodeFigures(_ -> {
+      if (asked.incrementAndGet() == 2) {
+        now.updateAndGet(time -> time.plusSeconds(5));
+        throw new IOException("i/o timeout");
+      }
+      return "{}".getBytes(StandardCharsets.UTF_8);
+    }, now::get);
+    for (int request = 1; request <= 3; request++) {
+      assertTrue(figures.of(List.of("busy")).containsKey("busy"));
+      assertEquals(request, asked.get());
+      now.updateAndGet(time -> time.plusSeconds(11));
+    }
   }
 }
