@@ -5,9 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.ImageName;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.spec.ContainerSpec;
+import dev.keelson.agent.runtime.config.Labels;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.agent.runtime.cri.proto.Container;
 import dev.keelson.agent.runtime.cri.proto.Image;
+import dev.keelson.orchestrator.object.Metadata;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -57,7 +60,8 @@ public final class ImageWork {
     for (var source : volumes(pod, container)) {
       var image = source.path("reference").asText();
       try {
-        var pull = ensure(pod, image, source.path("pullPolicy").asText("IfNotPresent"), _ -> !ranFrom.isEmpty(),
+        var pull = ensure(pod, image, source.path("pullPolicy").asText("IfNotPresent"),
+            present -> !ranFrom.isEmpty() && wasMounted(pod, present),
             () -> events.accept("Pulling", "Pulling image \"" + image + "\""));
         events.accept("Pulled", Signal.Pull.describe(image, pull));
       } catch (PullFailure failed) {
@@ -80,6 +84,20 @@ public final class ImageWork {
         .flatMap(list -> pod.path("status").path(list).valueStream())
         .filter(status -> status.path("name").asText().equals(container.name()))
         .map(status -> status.path("imageID").asText("")).findFirst().orElse("");
+  }
+
+  /** By its id, because the pull of another pod may have moved the volume's tag to a private image. */
+  private boolean wasMounted(ObjectNode pod, Image image) {
+    try {
+      return mountedImages(Metadata.uid(pod), cri.containers().list()).contains(image.getId());
+    } catch (CriFailure _) {
+      return false; // then the pod's credentials decide
+    }
+  }
+
+  static List<String> mountedImages(String podUid, List<Container> containers) {
+    return containers.stream().filter(each -> each.getLabelsOrDefault(Labels.POD_UID, "").equals(podUid))
+        .flatMap(each -> Stream.of(each.getAnnotationsOrDefault(Labels.VOLUME_IMAGES, "").split(",", -1))).toList();
   }
 
   /** The sources of the image volumes that the container mounts. */
