@@ -98,13 +98,11 @@ final class PluginArguments {
     var rules = new ArrayList<SpreadRule>();
     for (var rule : arguments.path("defaultConstraints")) {
       rules.add(new SpreadRule(rule.path("topologyKey").asText(""), rule.path("maxSkew").asInt(1),
-          rule.path("whenUnsatisfiable").asText("").equals("DoNotSchedule"), Optional.empty(), 1, true, false));
+          rule.path("whenUnsatisfiable").asText("").equals("DoNotSchedule"), Optional.empty(),
+          rule.path("minDomains").asInt(1), !rule.path("nodeAffinityPolicy").asText().equals("Ignore"),
+          rule.path("nodeTaintsPolicy").asText().equals("Honor")));
     }
     return new PodTopologySpread(rules, false);
-  }
-
-  boolean scoresStorageCapacity() {
-    return !of("VolumeBinding").path("shape").isEmpty();
   }
 
   VolumeBinding volumeBinding() {

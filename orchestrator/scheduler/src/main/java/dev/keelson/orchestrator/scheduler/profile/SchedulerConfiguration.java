@@ -6,11 +6,8 @@ import dev.keelson.orchestrator.scheduler.plugin.Profile;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A {@code KubeSchedulerConfiguration} of kubescheduler.config.k8s.io/v1.
@@ -24,9 +21,6 @@ public record SchedulerConfiguration(SequencedMap<String, Profile> profiles, Dur
 
   private static final String GROUP = "kubescheduler.config.k8s.io/";
   private static final String KIND = "KubeSchedulerConfiguration";
-  private static final Set<String> FIELDS = Set.of("apiVersion", "kind", "parallelism", "leaderElection",
-      "clientConnection", "enableProfiling", "enableContentionProfiling", "percentageOfNodesToScore",
-      "podInitialBackoffSeconds", "podMaxBackoffSeconds", "profiles", "extenders", "delayCacheUntilActive");
   private static final int BACKOFF_MIN_SECONDS = 1;
   private static final int BACKOFF_MAX_SECONDS = 10;
 
@@ -41,12 +35,7 @@ public record SchedulerConfiguration(SequencedMap<String, Profile> profiles, Dur
 
   /** What a file asks for in vain. Earlier releases accepted these fields, so they are no errors. */
   public static List<String> warnings(JsonNode file) {
-    var unknown = file.propertyStream().map(Map.Entry::getKey).filter(name -> !FIELDS.contains(name))
-        .map(name -> "the unknown field \"" + name + "\" is ignored");
-    var shape = file.path("profiles").valueStream()
-        .filter(profile -> PluginArguments.of(profile.path("pluginConfig")).scoresStorageCapacity()).limit(1)
-        .map(_ -> "the argument \"shape\" of VolumeBinding is ignored: nodes are not scored by storage capacity");
-    return Stream.concat(unknown, shape).toList();
+    return IgnoredSettings.of(file);
   }
 
   /** Throws {@link BadConfiguration}. */

@@ -115,6 +115,26 @@ final class SchedulerConfigurationTest {
         SchedulerConfiguration.warnings(Yaml.node(HEAD + shape)));
   }
 
+  @Test
+  void every_setting_without_an_effect_has_a_warning() {
+    var warnings = SchedulerConfiguration.warnings(Yaml.node(HEAD + """
+        extenders: [{filterVerb: filter}]
+        leaderElection: {leaderElect: true, resourceName: second}
+        clientConnection: {kubeconfig: k, qps: 5}
+        profiles:
+        - plugins: {bind: {}, permit: {enabled: [{name: Gang}]}, multiPoint: {disabled: [{name: SchedulingGates}]}}
+          pluginConfig:
+          - {name: VolumeBinding, args: {kind: VolumeBindingArgs, bindTimeoutSeconds: 5}}
+          - {name: DefaultPreemption, args: {minCandidateNodesAbsolute: 5}}
+          - {name: PodTopologySpread, args: {defaultConstraints: [{maxSkew: 1}]}}
+        """));
+    assertEquals(List.of("the field \"extenders\"", "the field \"leaderElection.resourceName\"",
+        "the field \"clientConnection.qps\"", "the field \"plugins.permit\"", "disabling SchedulingGates",
+        "the argument \"minCandidateNodesAbsolute\" of DefaultPreemption",
+        "the argument \"defaultConstraints\" of PodTopologySpread"),
+        warnings.stream().map(warning -> warning.substring(0, warning.indexOf(" is ignored"))).toList());
+  }
+
   private static void assertRefused(String expected, String yaml) {
     var refused = assertThrows(BadConfiguration.class, () -> read(yaml));
     assertEquals(expected, refused.getMessage());
