@@ -14,7 +14,6 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.controller.device.ClaimReleaseController;
 import dev.keelson.orchestrator.controller.device.ResourceClaimController;
 import dev.keelson.orchestrator.controller.node.DeviceTaintEvictionController;
-import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.PodClaims;
@@ -143,6 +142,11 @@ final class DeviceStormTest {
           spec: {driver: d, nodeName: n1, pool: {name: p, resourceSliceCount: 1}, devices: [
             {name: x, taints: [{key: broken, effect: NoExecute}]},
             {name: other, taints: [{key: gone, effect: NoExecute}]}]}
+          """));
+      client.create(ResourceTypes.RESOURCE_SLICES, "", Yaml.object("""
+          metadata: {name: of-another-node}
+          spec: {driver: d, nodeName: n2, pool: {name: p, generation: 9, resourceSliceCount: 1}, devices: [
+            {name: x, taints: [{key: gone, effect: NoExecute}]}]}
           """));
       until(storm, "an eviction", () -> Metadata.isDeleting(pod("p")));
       assertFalse(storm.now().isBefore(end));

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.controller.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.informer.Indexer;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -66,25 +68,30 @@ public final class DeviceTaintEvictionController implements Controller {
   @Override
   public Outcome reconcile(ObjectKey key) {
     var claim = claims.get(key);
-    var end = claim.stream().flatMap(DeviceTaintEvictionController::results).flatMap(this::ends)
+    var consumers = claim.stream().flatMap(this::consumers).toList();
+    var nodes = consumers.stream().map(Pods::nodeName).toList();
+    var end = claim.stream().flatMap(DeviceTaintEvictionController::results).flatMap(result -> ends(result, nodes))
         .min(Comparator.naturalOrder());
     var now = clock.instant();
     if (end.isPresent() && end.get().isAfter(now)) {
       return Outcome.checkAgainAfter(Duration.between(now, end.get()));
     }
     if (end.isPresent()) {
-      claim.orElseThrow().path("status").path("reservedFor").valueStream()
-          .flatMap(consumer -> pods.get(new ObjectKey(key.namespace(), consumer.path("name").asText())).stream())
-          .filter(pod -> PodClaims.isReserved(claim.get(), pod) && Pods.isActive(pod) && !Pods.nodeName(pod).isEmpty())
-          .forEach(deletion::delete);
+      consumers.forEach(deletion::delete);
     }
     return Outcome.SETTLED;
   }
 
+  private Stream<ObjectNode> consumers(ObjectNode claim) {
+    return claim.path("status").path("reservedFor").valueStream()
+        .flatMap(each -> pods.get(new ObjectKey(Metadata.namespace(claim), each.path("name").asText())).stream())
+        .filter(pod -> PodClaims.isReserved(claim, pod) && Pods.isActive(pod) && !Pods.nodeName(pod).isEmpty());
+  }
+
   /** For each taint of an allocated device, when the claim stops tolerating it. */
-  private Stream<Instant> ends(JsonNode result) {
+  private Stream<Instant> ends(JsonNode result, List<String> nodes) {
     return tainted.stream().flatMap(key -> slices.get(key).stream())
-        .filter(slice -> isOfPool(result, slice) && isCurrent(slice, result))
+        .filter(slice -> isOfPool(result, slice) && isForNodes(slice, nodes) && isCurrent(slice, result, nodes))
         .flatMap(DeviceTaintEvictionController::devices)
         .filter(device -> device.path("name").equals(result.path("device")))
         .flatMap(DeviceTaintEvictionController::taints)
@@ -94,10 +101,16 @@ public final class DeviceTaintEvictionController implements Controller {
   }
 
   /** Only the slices with the highest generation describe a pool. */
-  private boolean isCurrent(JsonNode slice, JsonNode result) {
+  private boolean isCurrent(JsonNode slice, JsonNode result, List<String> nodes) {
     long generation = slice.at("/spec/pool/generation").asLong();
-    return slices.all().stream()
+    return slices.all().stream().filter(other -> isForNodes(other, nodes))
         .noneMatch(other -> isOfPool(result, other) && other.at("/spec/pool/generation").asLong() > generation);
+  }
+
+  /** What another node publishes under the same pool name says nothing about the devices of these nodes. */
+  private static boolean isForNodes(JsonNode slice, List<String> nodes) {
+    var node = slice.at("/spec/nodeName").asText("");
+    return node.isEmpty() || nodes.contains(node);
   }
 
   private static boolean isOfPool(JsonNode result, JsonNode slice) {

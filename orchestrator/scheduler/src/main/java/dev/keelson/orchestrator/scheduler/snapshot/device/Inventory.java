@@ -32,10 +32,35 @@ public final class Inventory {
     slices.stream().sorted(Comparator.comparing(Metadata::name)).map(slice -> slice.path("spec")).forEach(spec ->
         pools.computeIfAbsent(spec.path("driver").asText() + "/" + spec.path("pool").path("name").asText(),
             _ -> new ArrayList<>()).add(spec));
-    pools.forEach((name, specs) -> {
-      long newest = specs.stream().mapToLong(Inventory::generation).max().orElseThrow();
-      add(name, specs.stream().filter(spec -> generation(spec) == newest).toList());
-    });
+    pools.forEach(this::addByNode);
+  }
+
+  /** A node's slices that form a whole pool stand alone, so that no other node can hide them by using the same name. */
+  private void addByNode(String pool, List<JsonNode> specs) {
+    var ofNodes = new TreeMap<String, List<JsonNode>>();
+    specs.forEach(spec -> ofNodes.computeIfAbsent(nodeName(spec), _ -> new ArrayList<>()).add(spec));
+    if (ofNodes.containsKey(SEVERAL)) {
+      ofNodes.clear(); // a device could otherwise be offered twice on a node
+    }
+    ofNodes.values().removeIf(own -> !isComplete(newest(own)));
+    ofNodes.values().forEach(own -> add(pool, newest(own)));
+    var rest = specs.stream().filter(spec -> !ofNodes.containsKey(nodeName(spec))).toList();
+    if (!rest.isEmpty()) {
+      add(pool, newest(rest));
+    }
+  }
+
+  private static String nodeName(JsonNode spec) {
+    return spec.path("nodeName").asText(SEVERAL);
+  }
+
+  private static List<JsonNode> newest(List<JsonNode> specs) {
+    long newest = specs.stream().mapToLong(Inventory::generation).max().orElseThrow();
+    return specs.stream().filter(spec -> generation(spec) == newest).toList();
+  }
+
+  private static boolean isComplete(List<JsonNode> specs) {
+    return specs.size() == specs.getFirst().path("pool").path("resourceSliceCount").asLong();
   }
 
   private static long generation(JsonNode spec) {
@@ -56,7 +81,7 @@ public final class Inventory {
     }
     valid &= members.stream().map(Device::id).distinct().count() == members.size()
         && members.stream().allMatch(device -> shared.keySet().containsAll(device.counters().keySet()));
-    boolean complete = specs.size() == specs.getFirst().path("pool").path("resourceSliceCount").asLong();
+    boolean complete = isComplete(specs);
     if (complete && valid) {
       counters.putAll(shared);
       for (var device : members) {

@@ -193,6 +193,13 @@ final class DynamicResourcesTest {
   }
 
   @Test
+  void a_slice_of_another_node_does_not_hide_the_devices_of_a_pool() {
+    slice("p", 1, 1, "nodeName: n1, devices: [{name: a}]");
+    slice("p", 9, 2, "nodeName: n2, devices: [{name: a}]");
+    assertEquals("n1 a", one("count: 1"));
+  }
+
+  @Test
   void an_allocation_is_available_where_all_its_devices_are() {
     var rack = "{nodeSelectorTerms: [{matchExpressions: [{key: rack, operator: In, values: [b]}]}]}";
     slice("p", 1, 1, "perDeviceNodeSelection: true, devices: [{name: a, allNodes: true}, {name: b, nodeSelector: "
