@@ -32,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class StoreRoutes {
   public static final String PREFIX = "/keelson/v1/store/";
-  public static final String WRITES = PREFIX + "write/";
 
   private static final String JSON = "application/json";
   private static final int WATCHERS_MAX = 1_000;
