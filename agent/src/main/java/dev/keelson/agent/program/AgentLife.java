@@ -53,6 +53,7 @@ final class AgentLife {
   static int run(LifeFlags flags, Start start) throws Exception {
     return ClientProgram.run(atExit -> {
       var _ = flags.gracePeriods();
+      CarrierThreads.growOnDemand();
       var life = new AgentLife(flags);
       atExit.add(life::stop);
       CompletableFuture.delayedExecutor(START_MAX.toMillis(), TimeUnit.MILLISECONDS).execute(life::started);

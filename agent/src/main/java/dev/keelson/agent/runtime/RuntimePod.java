@@ -15,11 +15,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 
 /** A pod in the container runtime: its sandbox and its containers. Owned by the loop. */
 final class RuntimePod extends TrackedPod {
   final PodTasks tasks;
   final TaskState taskState = new TaskState();
+  /** Limits the pod's concurrent pulls: it may have thousands of containers, and each pull parses its secrets. */
+  final Semaphore pulls = new Semaphore(4, true);
 
   /** Measures the pod's first start; empty once it runs, and for a pod that an earlier agent started. */
   Optional<Timer.Span> firstStart = Optional.empty();
