@@ -1,9 +1,12 @@
 package dev.keelson.agent.pod.environment;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Parses the file of a {@code fileKeyRef}: lines of {@code NAME='value'}, a subset of the shell's syntax. Errors never
@@ -13,9 +16,10 @@ public final class EnvFile {
   /** A container writes the file, and the agent's heap has to hold it. */
   public static final int BYTES_MAX = 1 << 20;
 
+  private static final Pattern LINE_END = Pattern.compile("\r?\n");
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-  private final List<String> lines;
+  private final Iterator<String> lines;
   /** The number of lines that have been read. */
   private int line;
 
@@ -28,40 +32,21 @@ public final class EnvFile {
 
   private EnvFile(byte[] content) {
     var text = new String(content, StandardCharsets.UTF_8);
-    this.lines = List.of(text.substring(text.startsWith(BYTE_ORDER_MARK) ? 1 : 0).split("\r?\n", -1));
+    this.lines = LINE_END.splitAsStream(text.substring(text.startsWith(BYTE_ORDER_MARK) ? 1 : 0)).iterator();
   }
 
-  /** The value that a {@code fileKeyRef} selects; empty if it is optional and missing. */
-  static Optional<String> value(JsonNode reference, Reader reader) throws ConfigFailure, InterruptedException {
-    var volume = reference.path("volumeName").asText();
-    var path = reference.path("path").asText();
-    var key = reference.path("key").asText();
-    var file = "file \"" + path + "\" of volume \"" + volume + "\"";
-    var content = reader.read(volume, path);
-    Optional<String> value;
-    try {
-      value = content.isEmpty() ? Optional.empty() : find(content.get(), key);
-    } catch (ConfigFailure invalid) {
-      throw new ConfigFailure("couldn't parse env " + file + ": " + invalid.text());
-    }
-    if (value.isEmpty() && !reference.path("optional").asBoolean(false)) {
-      throw new ConfigFailure("environment variable key \"" + key + "\" not found in " + file
-          + (content.isEmpty() ? ": the file does not exist" : ""));
-    }
-    return value;
-  }
-
-  /** As in kubelet, the first assignment counts, and what follows it is not checked. */
-  private static Optional<String> find(byte[] content, String key) throws ConfigFailure {
+  /** The values of these keys. As in kubelet, the first assignment counts, and what follows the last is not checked. */
+  static Map<String, String> find(byte[] content, Set<String> keys) throws ConfigFailure {
     if (content.length > BYTES_MAX) {
       throw new ConfigFailure("it is larger than " + (BYTES_MAX >> 20) + " MiB");
     }
-    return new EnvFile(content).find(key);
+    return new EnvFile(content).find(keys);
   }
 
-  private Optional<String> find(String key) throws ConfigFailure {
-    while (line < lines.size()) {
-      var text = lines.get(line++).stripLeading();
+  private Map<String, String> find(Set<String> keys) throws ConfigFailure {
+    var values = new HashMap<String, String>();
+    while (values.size() < keys.size() && lines.hasNext()) {
+      var text = nextLine().stripLeading();
       if (isComment(text)) {
         continue;
       }
@@ -70,11 +55,17 @@ public final class EnvFile {
         throw invalid(line, "expected NAME='value'");
       }
       var value = assigned(text.substring(equals + 1));
-      if (text.substring(0, equals).equals(key)) {
-        return Optional.of(value);
+      var name = text.substring(0, equals);
+      if (keys.contains(name)) {
+        values.putIfAbsent(name, value);
       }
     }
-    return Optional.empty();
+    return values;
+  }
+
+  private String nextLine() {
+    line++;
+    return lines.next();
   }
 
   /** Reads a value from the text after {@code =}, and from further lines up to its closing quote. */
@@ -89,11 +80,11 @@ public final class EnvFile {
     var value = new StringBuilder();
     var rest = start.substring(1);
     while (!rest.contains("'")) {
-      if (line == lines.size()) {
+      if (!lines.hasNext()) {
         throw invalid(first, "unclosed single quote");
       }
       value.append(rest).append('\n');
-      rest = lines.get(line++);
+      rest = nextLine();
     }
     int quote = rest.indexOf('\'');
     if (!isComment(rest.substring(quote + 1).stripLeading())) {

@@ -36,7 +36,8 @@ public final class Environment {
   /** The variables of a container, without those of its image. */
   public Map<String, String> of(ObjectNode pod, JsonNode container, Addresses addresses, EnvFile.Reader files)
       throws ConfigFailure, InterruptedException {
-    var variables = new Variables(pod, container, addresses, objects, allocatable, files);
+    var variables = new Variables(pod, container, addresses, objects, allocatable,
+        new KeyReferences(Metadata.namespace(pod), container, objects, files));
     try {
       var all = new LinkedHashMap<>(ServiceLinks.of(known(pod)));
       var budget = new TextBudget();

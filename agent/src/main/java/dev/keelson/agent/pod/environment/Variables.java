@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** Resolves the environment variables of one container. */
 record Variables(ObjectNode pod, JsonNode container, Addresses addresses, ReferencedObjects objects,
-    Map<String, String> allocatable, EnvFile.Reader files) {
+    Map<String, String> allocatable, KeyReferences keys) {
 
   /** Adds what an item of {@code envFrom} brings. */
   void importInto(Map<String, String> all, JsonNode item, TextBudget budget)
@@ -43,40 +43,22 @@ record Variables(ObjectNode pod, JsonNode container, Addresses addresses, Refere
       var named = ResourceFields.container(pod, reference.path("containerName").asText("")).orElse(container);
       return Optional.of(ResourceFields.value(pod, named, reference, allocatable));
     }
-    if (from.has("fileKeyRef")) {
-      return EnvFile.value(from.path("fileKeyRef"), files);
+    if (from.has(KeyReferences.FILE_FIELD)) {
+      return keys.fromFile(from.path(KeyReferences.FILE_FIELD));
     }
     for (var source : Source.values()) {
       var reference = from.path(source.field() + "KeyRef");
       if (reference.isObject()) {
-        return single(source, reference);
+        return keys.fromObject(source, reference);
       }
     }
     return Optional.of(Expansion.expand(item.path("value").asText(""), known));
   }
 
-  private Optional<String> single(Source source, JsonNode reference) throws ConfigFailure, InterruptedException {
-    var key = reference.path("key").asText();
-    var value = contents(source, reference).flatMap(all -> Optional.ofNullable(all.get(key))).map(Variables::text);
-    if (value.isEmpty() && !isOptional(reference)) {
-      throw new ConfigFailure("couldn't find key " + key + " in " + source.kind() + " " + namespace() + "/"
-          + reference.path("name").asText());
-    }
-    return value;
-  }
-
   private Optional<SortedMap<String, byte[]>> contents(Source source, JsonNode reference)
       throws ConfigFailure, InterruptedException {
-    var key = new ObjectKey(namespace(), reference.path("name").asText());
-    return source.contents(objects, key, isOptional(reference));
-  }
-
-  private static boolean isOptional(JsonNode reference) {
-    return reference.path("optional").asBoolean(false);
-  }
-
-  private String namespace() {
-    return Metadata.namespace(pod);
+    var key = new ObjectKey(Metadata.namespace(pod), reference.path("name").asText());
+    return source.contents(objects, key, KeyReferences.isOptional(reference));
   }
 
   private static String text(byte[] bytes) {

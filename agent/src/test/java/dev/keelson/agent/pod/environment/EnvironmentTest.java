@@ -258,4 +258,32 @@ final class EnvironmentTest {
     assertTrue(known.get(references.getFirst()).isPresent());
     assertEquals(32, references.stream().filter(reference -> known.get(reference).isPresent()).count());
   }
+
+  @Test
+  void a_file_or_object_is_read_once_for_all_its_variables() throws ConfigFailure, InterruptedException {
+    var pod = FakeApi.json(POD.formatted("""
+        {'name': 'c', 'env': [{'name': 'A', 'valueFrom': {'configMapKeyRef': {'name': 'm', 'key': 'colour'}}},
+          {'name': 'B', 'valueFrom': {'fileKeyRef': {'volumeName': 'v', 'path': 'f', 'key': 'L'}}},
+          {'name': 'C', 'valueFrom': {'fileKeyRef': {'volumeName': 'v', 'path': 'f', 'key': 'K'}}},
+          {'name': 'D', 'valueFrom': {'configMapKeyRef': {'name': 'm', 'key': 'size'}}},
+          {'name': 'ALL', 'value': '$(A) $(B) $(C) $(D)'}]}"""));
+    files.put("f", "K='1'\nK='again'\nL='2'");
+    EnvFile.Reader deleting = (_, path) -> {
+      api.without(ResourceTypes.CONFIG_MAPS, "ns", "m");
+      return Optional.ofNullable(files.remove(path)).map(text -> text.getBytes(UTF_8));
+    };
+    assertEquals("blue 2 1 3", new Environment(new ReferencedObjects(api), Map.of())
+        .of(pod, pod.at("/spec/containers/0"), Addresses.UNKNOWN, deleting).get("ALL"));
+  }
+
+  @Test
+  void the_env_files_of_a_container_have_a_total_limit() {
+    var large = "K='v'\n" + "#".repeat(1_000_000);
+    IntStream.range(0, 17).forEach(i -> files.put("v/" + i, large));
+    var env = IntStream.range(0, 17).mapToObj(
+        i -> "{'name': 'V', 'valueFrom': {'fileKeyRef': {'volumeName': 'v', 'key': 'K', 'path': '" + i + "'}}}")
+        .toList();
+    var refused = assertThrows(ConfigFailure.class, () -> variables("{'name': 'c', 'env': " + env + "}"));
+    assertTrue(refused.text().contains("more than 16 MiB in total"), refused.text());
+  }
 }
