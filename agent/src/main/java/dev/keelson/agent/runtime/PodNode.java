@@ -18,7 +18,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
@@ -121,10 +120,8 @@ public final class PodNode implements AutoCloseable {
 
   /** Returns when the loop has run a task, or the calling thread is interrupted. */
   public void awaitLoop() {
-    var done = new CountDownLatch(1);
-    loop.post(done::countDown);
     try {
-      done.await();
+      loop.awaitProgress();
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     }

@@ -6,6 +6,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -24,6 +25,10 @@ public final class Loop implements AutoCloseable {
 
   /** Set before the thread starts, and not again. */
   private Runnable afterwards = () -> { };
+  /** Released and replaced after each task. */
+  private volatile CountDownLatch progress = new CountDownLatch(1);
+  /** The interrupt alone is not enough, because a task may clear it. */
+  private volatile boolean closed;
 
   /**
    * The loop starts with {@link #begin}, because objects that it calls may need it in their constructors.
@@ -55,17 +60,31 @@ public final class Loop implements AutoCloseable {
     }
   }
 
+  /** Returns when the loop has finished any task: one with a long backlog is busy, and not hung. */
+  public void awaitProgress() throws InterruptedException {
+    var next = progress;
+    var _ = inbox.offer(() -> { }); // for a loop that is idle
+    next.await();
+  }
+
+  private void runTask(Runnable task) {
+    Worker.attempt("run a task of the pod lifecycle", task);
+    var reached = progress;
+    progress = new CountDownLatch(1);
+    reached.countDown();
+  }
+
   private void run() {
     try {
       var batch = new ArrayList<Runnable>();
-      while (!thread.isInterrupted()) {
+      while (!closed) {
         var first = inbox.poll(untilNext().toNanos(), TimeUnit.NANOSECONDS);
         if (first != null) {
           batch.add(first);
           inbox.drainTo(batch);
         }
         timers.advance(clock.instant());
-        batch.forEach(task -> Worker.attempt("run a task of the pod lifecycle", task));
+        batch.forEach(this::runTask);
         batch.clear();
         timers.advance(clock.instant());
         afterwards.run();
@@ -85,6 +104,7 @@ public final class Loop implements AutoCloseable {
   /** Returns when the work that is being done is done; what waits is not begun. */
   @Override
   public void close() {
+    closed = true;
     thread.interrupt();
     try {
       thread.join();

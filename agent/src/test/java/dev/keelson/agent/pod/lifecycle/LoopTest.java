@@ -1,0 +1,52 @@
+package dev.keelson.agent.pod.lifecycle;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+final class LoopTest {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  private final Loop loop = new Loop(new Timers(Instant.EPOCH), () -> Instant.EPOCH, _ -> { });
+
+  @Test
+  void a_loop_with_a_backlog_shows_progress() throws Exception {
+    int backlog = 4_000;
+    var steps = new Semaphore(0);
+    for (int i = 0; i < backlog; i++) {
+      loop.post(steps::acquireUninterruptibly);
+    }
+    loop.begin(() -> { });
+    var check = Thread.startVirtualThread(new FutureTask<>(() -> {
+      loop.awaitProgress();
+      return true;
+    }));
+    try {
+      for (int done = 0; !check.join(Duration.ofMillis(20)); done++) {
+        assertTrue(done < backlog / 2, "the check waits for the whole backlog");
+        steps.release();
+      }
+    } finally {
+      steps.release(backlog);
+      loop.close();
+    }
+  }
+
+  @Test
+  void a_task_that_swallows_the_interrupt_does_not_keep_the_loop_open() throws InterruptedException {
+    var running = new CountDownLatch(1);
+    loop.post(new FutureTask<>(() -> {
+      running.countDown();
+      return new CountDownLatch(1).await(1, TimeUnit.HOURS);
+    }));
+    loop.begin(() -> { });
+    running.await();
+    assertTrue(Thread.startVirtualThread(loop::close).join(PATIENCE));
+  }
+}
