@@ -26,6 +26,8 @@ final class AgentLife {
   private static final Duration START_MAX = Duration.ofSeconds(10);
   /** Less than the time that the health port gives a request. */
   private static final Duration HEALTH_MAX = Duration.ofSeconds(4);
+  /** Includes the ten seconds that containerd gets to exit. */
+  private static final Duration CLOSE_MAX = Duration.ofSeconds(20);
   private static final List<String> HEALTH_PATHS = List.of("/healthz", "/healthz/ping", "/healthz/syncloop");
 
   /** The launcher moves systemd's variables to properties, so that no child process inherits them. */
@@ -127,7 +129,7 @@ final class AgentLife {
       }
     } finally {
       watchdog.close();
-      parts.close();
+      StopStep.run("closing the agent", CLOSE_MAX, parts::close);
     }
     if (requested) {
       Runtime.getRuntime().halt(0); // Java would exit with 143, which systemd counts as a failure.
@@ -139,9 +141,10 @@ final class AgentLife {
     var node = shutdown;
     if (periods.isPresent() && node.isPresent() && SystemState.isShuttingDown()) {
       shuttingDown = true;
+      var limit = NodeShutdown.limit(periods.get());
       // TimeoutStopSec need not follow the flags. The extra time is for closing the parts.
-      send("EXTEND_TIMEOUT_USEC=" + TimeUnit.MICROSECONDS.convert(NodeShutdown.limit(periods.get()).plusSeconds(30)));
-      node.get().run(periods.get());
+      send("EXTEND_TIMEOUT_USEC=" + TimeUnit.MICROSECONDS.convert(limit.plus(CLOSE_MAX).plusSeconds(10)));
+      StopStep.run("stopping the pods", limit, () -> node.get().run(periods.get()));
     }
   }
 }

@@ -5,12 +5,15 @@ import dev.keelson.agent.linux.tool.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Whether systemd manages this machine, and whether it is shutting the machine down. */
 public final class SystemState {
   private static final Logger LOG = LoggerFactory.getLogger(SystemState.class);
+  /** Well below the 90 s after which systemd kills an agent that is stopping. */
+  private static final Duration QUERY_MAX = Duration.ofSeconds(25);
 
   private SystemState() {}
 
@@ -27,8 +30,8 @@ public final class SystemState {
   /** True from the moment that a reboot or power-off is queued, which is before any unit is stopped for it. */
   public static boolean isShuttingDown() throws InterruptedException {
     try {
-      return hasSystemd()
-          && Tools.HERE.run("systemctl", "show", "--property=SystemState").contains("SystemState=stopping");
+      return hasSystemd() && Tools.HERE.withTimeout(QUERY_MAX)
+          .run("systemctl", "show", "--property=SystemState").contains("SystemState=stopping");
     } catch (ToolFailure failed) {
       LOG.warn("Failed to query whether the machine is shutting down; pods keep running: {}", failed.getMessage());
       return false;

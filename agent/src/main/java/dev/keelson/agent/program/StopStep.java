@@ -1,0 +1,39 @@
+package dev.keelson.agent.program;
+
+import java.time.Duration;
+import java.util.Arrays;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Limits the time of a step of the agent's exit. Giving up is safe, because the agent may be killed at any moment. */
+final class StopStep {
+  private static final Logger LOG = LoggerFactory.getLogger(StopStep.class);
+
+  /** May block, even uninterruptibly. */
+  @FunctionalInterface
+  interface Work {
+    void run() throws InterruptedException;
+  }
+
+  private StopStep() {}
+
+  /**
+   * Returns when the work has finished or its time is over. In that case, the log shows where it waits.
+   *
+   * @param what completes "Timed out while ..."
+   */
+  static void run(String what, Duration limit, Work work) throws InterruptedException {
+    var thread = Thread.ofPlatform().daemon().name(what).start(() -> {
+      try {
+        work.run();
+      } catch (InterruptedException late) {
+        Thread.currentThread().interrupt();
+      }
+    });
+    if (!thread.join(limit)) {
+      LOG.warn("Timed out after {} s while {}; exiting anyway. It waits at {}", limit.toSeconds(), what,
+          Arrays.toString(thread.getStackTrace()));
+      thread.interrupt();
+    }
+  }
+}
