@@ -42,9 +42,17 @@ final class Leftovers {
     this.threads = threads;
   }
 
-  /** @param known the uids of the pods that still exist */
-  void remove(List<String> known) throws InterruptedException {
-    var byPod = before.sandboxes().stream().collect(Collectors.groupingBy(Inventory::podUid));
+  /**
+   * Keeps the sandboxes of adopted containers. Their pods remove them, after they have read the exit codes.
+   *
+   * @param known the uids of the pods that still exist
+   * @param adopted the ids of the containers whose exit these pods have not seen yet
+   */
+  void remove(List<String> known, List<String> adopted) throws InterruptedException {
+    var needed = before.containerById().values().stream().filter(each -> adopted.contains(each.getId()))
+        .map(each -> each.getPodSandboxId()).collect(Collectors.toSet());
+    var byPod = before.sandboxes().stream().filter(each -> !needed.contains(each.getId()))
+        .collect(Collectors.groupingBy(Inventory::podUid));
     threads.runAll(byPod.entrySet().stream()
         .<Work>map(pod -> () -> remove(pod.getKey(), pod.getValue(), known.contains(pod.getKey()))).toList());
     podDependencies.volumes().removeOthers(known);

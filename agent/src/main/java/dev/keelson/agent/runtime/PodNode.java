@@ -92,7 +92,9 @@ public final class PodNode implements AutoCloseable {
     loop.post(() -> {
       lifecycle.complete();
       var known = lifecycle.pods().stream().map(RuntimePod::uid).toList();
-      threads.start(() -> leftovers.remove(known));
+      var adopted = lifecycle.pods().stream().flatMap(pod -> pod.running().stream())
+          .map(RuntimeContainer.Running::id).toList();
+      threads.start(() -> leftovers.remove(known, adopted));
     });
   }
 

@@ -751,4 +751,29 @@ final class PodNodeTest {
       assertEquals("", runtime.awaitEmpty(PATIENCE));
     }
   }
+
+  @Test
+  void after_a_reboot_exit_codes_are_read_before_the_old_sandbox_is_removed() throws Exception {
+    var pod = pod(1);
+    pod.withObject("/spec").put("restartPolicy", "Never");
+    pod.withArray("/spec/containers").remove(1);
+    var statuses = new LinkedBlockingQueue<ObjectNode>();
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock"))) {
+      var reported = pod.deepCopy();
+      try (var node = node(cri, (_, report) -> statuses.add(report.status()))) {
+        node.podChanged(Optional.empty(), Optional.of(pod));
+        reported.set("status", until(statuses, "/containerStatuses/0/state/running"));
+      }
+      runtime.loseSandboxes();
+      runtime.breakStop(true); // delays the reading of the exit code
+      try (var node = node(cri, (_, report) -> statuses.add(report.status()))) {
+        node.podChanged(Optional.empty(), Optional.of(reported));
+        node.complete();
+        var ended = "/containerStatuses/0/state/terminated";
+        assertEquals(1, until(statuses, ended).at(ended + "/exitCode").asInt());
+        assertEquals("", runtime.awaitEmpty(PATIENCE));
+      }
+    }
+  }
 }
