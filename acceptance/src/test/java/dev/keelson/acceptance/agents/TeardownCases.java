@@ -84,13 +84,28 @@ abstract class TeardownCases {
   /** After all others, which need the nodes. Each moment is known by something that {@code up} has just made. */
   @Order(2)
   @Test
-  void down_leaves_nothing_also_after_an_up_that_was_killed() {
+  void down_stops_pods_gracefully_and_leaves_nothing_also_after_an_up_that_was_killed() {
     // All that the kernel has for the nodes is named after this machine's interface to them.
     var name = nodes.succeeds("ip -o route show $KEELSON_NETWORK.0.0/24 | cut -d' ' -f3").strip();
     var left = "{ ip netns list; ip -o link; ls -d /sys/fs/cgroup/* /sys/fs/cgroup/*/*; } | grep " + name
         + "; pgrep -af $KEELSON_RUN/";
     assertNotEquals("", nodes.run(left).out());
+    nodes.succeeds("""
+        kubectl apply -f - <<'END'
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: graceful}
+        spec:
+          nodeName: node2
+          containers:
+          - {name: c, image: busybox, volumeMounts: [{name: notes, mountPath: /notes}],
+             lifecycle: {preStop: {exec: {command: [sh, -c, "echo hook >>/notes/stop"]}}},
+             command: [sh, -c, "trap 'echo signal >>/notes/stop; exit' TERM; echo runs; sleep 3600 & wait"]}
+          volumes: [{name: notes, hostPath: {path: /var/log/graceful, type: DirectoryOrCreate}}]
+        END""");
+    nodes.until("runs", "kubectl logs graceful");
     nodes.succeeds("./dev down");
+    assertEquals("hook\nsignal", nodes.succeeds("cat $KEELSON_RUN/node2/log/graceful/stop").strip());
     assertEquals("", nodes.run(left).out());
     for (var made : List.of("/run/netns/" + name + "-hub", "$KEELSON_RUN/node2.pid")) {
       nodes.succeeds("./dev up & until [ -e " + made + " ]; do kill -0 $! || exit; sleep 0.01; done;"

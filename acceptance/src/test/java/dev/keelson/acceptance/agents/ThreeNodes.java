@@ -172,6 +172,8 @@ final class ThreeNodes implements AutoCloseable {
   /** Ends everything, whatever became of it. The disk goes even if somebody still looks at it. */
   @Override
   public void close() {
+    // Like --wipe, which cannot come first, this does not wait for the pods.
+    run("for node in ${KEELSON_RUN:?}/node[123]; do touch $node/discard-pods; done");
     run("./dev down; umount -l " + SMALL_DISK + "; ./dev down --wipe");
   }
 

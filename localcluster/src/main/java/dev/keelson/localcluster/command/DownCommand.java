@@ -51,8 +51,12 @@ public final class DownCommand implements Callable<Integer> {
       return 0;
     }
     try (var lock = target.lock(executor)) {
+      boolean deletes = wipes && (SavedSettings.exist(layout.directory()) || target.caller().isCheckout());
+      if (deletes) {
+        executor.execute(DownPlan.discardPods(layout));
+      }
       stop(layout, executor);
-      if (wipes && (SavedSettings.exist(layout.directory()) || target.caller().isCheckout())) {
+      if (deletes) {
         new UserContext(layout, executor).remove();
         executor.execute(DownPlan.wipe(layout));
         lock.removeDirectory();

@@ -25,6 +25,8 @@ import java.util.stream.Stream;
 /** Executes the steps of a plan, in their order. */
 public final class Executor {
   private static final Duration STOP_MAX = Duration.ofSeconds(10);
+  /** More than an agent takes at most to stop its pods and exit. */
+  private static final Duration NODE_STOP_MAX = Duration.ofSeconds(80);
   private static final Duration START_MAX = Duration.ofMinutes(1);
   private static final Duration PAUSE = Duration.ofMillis(20);
 
@@ -143,9 +145,10 @@ public final class Executor {
         throw new UserError("process " + handle.pid() + " belongs to another account: run this command with sudo");
       }
     }
-    if (!SystemTime.await(STOP_MAX, PAUSE, () -> handles.stream().allMatch(Processes::hasExited))) {
+    var limit = Running.NODES.containsAll(processes) ? NODE_STOP_MAX : STOP_MAX;
+    if (!SystemTime.await(limit, PAUSE, () -> handles.stream().allMatch(Processes::hasExited))) {
       handles.stream().filter(handle -> !Processes.hasExited(handle)).forEach(handle -> {
-        say("process " + handle.pid() + " did not exit within " + STOP_MAX.toSeconds() + " s: killing it");
+        say("process " + handle.pid() + " did not exit within " + limit.toSeconds() + " s: killing it");
         handle.destroyForcibly();
       });
       SystemTime.await(STOP_MAX, PAUSE, () -> handles.stream().allMatch(Processes::hasExited));

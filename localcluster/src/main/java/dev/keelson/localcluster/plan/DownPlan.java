@@ -46,6 +46,11 @@ public final class DownPlan {
     return steps;
   }
 
+  /** Before {@link #stop}: makes the nodes kill their pods, whose data is about to be deleted. */
+  public static List<Step> discardPods(Layout layout) {
+    return Running.NODES.stream().map(node -> mark(layout, node + "/discard-pods")).toList();
+  }
+
   /** A full disk must not prevent {@code down}. */
   private static Step mark(Layout layout, String file) {
     return Run.of("touch", layout.file(file).toString()).optional();

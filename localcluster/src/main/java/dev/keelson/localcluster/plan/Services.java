@@ -59,7 +59,7 @@ final class Services {
         exec %5$s agent --data-dir /var/lib/keelson-agent \\
           --node-ip %6$s --proxy-mode %7$s \\
           --registry-mirror http://%8$s --oci-runtime %9$s --cluster-dns %10$s \\
-          --pod-manifest-path /etc/kubernetes/manifests \\
+          --pod-manifest-path /etc/kubernetes/manifests --shutdown-grace-period 20s \\
           --eviction-hard 'memory.available<100Mi,nodefs.available<1Gi,imagefs.available<1Gi,pid.available<5%%'
         """.formatted(word(layout.file("join")), word(layout.file("registry.key")),
         four.machine() + ":" + layout.proxyPort(), String.join(",", four.nodes(), four.pods(), four.services()),

@@ -8,6 +8,7 @@ name=$1 own=$2 address=$3
 shift 3
 trap exit TERM # a process 1 ignores what it has no trap for, and the cluster may be stopped at any moment
 umask 022
+rm -f "${own:?}/discard-pods"
 
 mount -t proc proc /proc
 hostname "$name"
@@ -79,6 +80,7 @@ keep() {
   until [[ -n $stopping ]]; do
     "$1" </dev/null >>"$own/log/$(basename "$1").log" 2>&1 &
     child=$!
+    [[ -z $stopping ]] || kill "$child" 2>/dev/null || true
     while kill -0 "$child" 2>/dev/null; do wait "$child" || true; done
     [[ -n $stopping ]] || {
       echo "$(date -Is) $(basename "$1") has ended, see $own/log; restarting it"
@@ -87,12 +89,23 @@ keep() {
   done
 }
 
-keepers=()
+# The agent goes first: it stops the pods as at the shutdown of a machine, and reports that to the server.
+shut_down() {
+  if [[ ! -e $own/discard-pods ]]; then
+    touch /run/keelson-local-shutdown || true
+    kill "$agent" 2>/dev/null || true
+    while kill -0 "$agent" 2>/dev/null; do sleep 0.1 || true; done
+  fi
+  kill "${keepers[@]}" 2>/dev/null || true
+}
+
+keepers=() agent=''
 for service in "$own"/services/*; do
   keep "$service" &
   keepers+=($!)
+  [[ $service != */agent ]] || agent=$!
 done
-trap 'kill "${keepers[@]}" 2>/dev/null || true' TERM
+trap shut_down TERM
 for keeper in "${keepers[@]}"; do
   while kill -0 "$keeper" 2>/dev/null; do wait "$keeper" || true; done
 done

@@ -12,6 +12,8 @@ import org.slf4j.LoggerFactory;
 /** Whether systemd manages this machine, and whether it is shutting the machine down. */
 public final class SystemState {
   private static final Logger LOG = LoggerFactory.getLogger(SystemState.class);
+  /** Created by process 1 of a node of a local cluster. */
+  private static final Path LOCAL_SHUTDOWN = Path.of("/run/keelson-local-shutdown");
   /** Well below the 90 s after which systemd kills an agent that is stopping. */
   private static final Duration QUERY_MAX = Duration.ofSeconds(25);
 
@@ -29,6 +31,9 @@ public final class SystemState {
 
   /** True from the moment that a reboot or power-off is queued, which is before any unit is stopped for it. */
   public static boolean isShuttingDown() throws InterruptedException {
+    if (Files.exists(LOCAL_SHUTDOWN)) {
+      return true;
+    }
     try {
       return hasSystemd() && Tools.HERE.withTimeout(QUERY_MAX)
           .run("systemctl", "show", "--property=SystemState").contains("SystemState=stopping");
