@@ -157,4 +157,14 @@ final class UpPlanTest {
     assertEquals(List.of(plan.layout().file("up.conf"), plan.layout().file(".wiping")),
         deleted.subList(deleted.size() - 2, deleted.size()));
   }
+
+  @Test
+  void nodes_have_separate_ids_for_user_namespaces() {
+    var steps = USUAL.start(NOTHING, SECRETS);
+    for (var file : List.of("/etc/subuid", "/etc/subgid")) {
+      assertEquals(
+          List.of("kubelet:1879048192:16777216\n", "kubelet:1895825408:16777216\n", "kubelet:1912602624:16777216\n"),
+          Running.NODES.stream().map(node -> written(node + file, steps).text()).toList());
+    }
+  }
 }
