@@ -7,6 +7,7 @@ import dev.keelson.agent.network.firewall.TableWatch;
 import dev.keelson.orchestrator.value.ClusterNetwork.Mode;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The nftables table of the pod network: {@link Masquerade}, and the rules that guard tunnels. One thread. */
 final class NetworkTable {
@@ -18,19 +19,25 @@ final class NetworkTable {
     this.watch = new TableWatch(tools);
   }
 
-  /** @param direct whether packets with the address of a pod get to that address of a node */
-  void write(Topology topology, Predicate<String> direct) throws ToolFailure, InterruptedException {
+  /**
+   * Replaces the table.
+   *
+   * @param direct whether packets with the address of a pod get to that address of a node
+   * @param translated further addresses from which the tunnels of other nodes arrive
+   */
+  void write(Topology topology, Predicate<String> direct, List<String> translated)
+      throws ToolFailure, InterruptedException {
     var families = topology.self().podNetworks().stream().map(Family::of).toList();
     if (families.isEmpty()) {
       return;
     }
     var text = new StringBuilder(Masquerade.rules(topology.peers(), topology.self().name(), direct));
-    families.forEach(family -> text.append(guard(topology, family)));
+    families.forEach(family -> text.append(guard(topology, family, translated)));
     tools.feed(text.toString(), "nft", "-f", "-");
     families.forEach(family -> watch.written(family, Masquerade.TABLE, List.of("postrouting")));
   }
 
-  private static String guard(Topology topology, Family family) {
+  private static String guard(Topology topology, Family family, List<String> translated) {
     var pods = topology.others().stream().flatMap(peer -> peer.podNetworks().stream())
         .filter(network -> Family.of(network) == family).toList();
     var nodes = topology.others().stream().flatMap(peer -> peer.addresses().stream())
@@ -41,13 +48,24 @@ final class NetworkTable {
       return chain(family, "encrypted-in", "prerouting", "saddr" + set + "iifname != " + WireGuard.DEVICE)
           + chain(family, "encrypted-out", "postrouting", "daddr" + set + "oifname != " + WireGuard.DEVICE);
     }
-    // VXLAN has no authentication, and its device outlives the last peer. A router may translate the source address.
-    var allowed = nodes.isEmpty()
-        ? topology.self().addresses().stream().filter(address -> Family.of(address) == family).toList() : nodes;
-    boolean tunnels = topology.mode() == Mode.AUTO || topology.mode() == Mode.VXLAN;
-    return tunnels && !allowed.isEmpty() && nodes.stream().allMatch(topology::isNear)
-        ? chain(family, "tunnel", "input", "saddr != { " + String.join(", ", allowed) + " } udp dport " + Tunnel.PORT)
-        : "";
+    if (topology.mode() != Mode.AUTO && topology.mode() != Mode.VXLAN) {
+      return "";
+    }
+    // VXLAN has no authentication, and its device outlives the last peer.
+    var allowed = Stream.concat((nodes.isEmpty() ? topology.self().addresses() : nodes).stream(), translated.stream())
+        .filter(address -> Family.of(address) == family).distinct().toList();
+    var match = "{ " + String.join(", ", allowed) + " } udp dport " + Tunnel.PORT;
+    // Masquerading would give the packets of this node's pods an address that the others accept.
+    return allowed.isEmpty() ? "" : chain(family, "tunnel", "input", "saddr != " + match)
+        + chain(family, "tunnel-from-pods", "forward", "daddr " + match + " iifname " + CniConfiguration.BRIDGE)
+        + otherDestinations(topology.self(), family);
+  }
+
+  /** Pods of other nodes reach a virtual address of this one masqueraded too, and no tunnel ends there. */
+  private static String otherDestinations(Peer self, Family family) {
+    var own = self.addresses().stream().filter(address -> Family.of(address) == family).toList();
+    return own.isEmpty() ? "" : chain(family, "tunnel-elsewhere", "input",
+        "daddr != { " + String.join(", ", own) + " } udp dport " + Tunnel.PORT);
   }
 
   private static String chain(Family family, String name, String hook, String match) {

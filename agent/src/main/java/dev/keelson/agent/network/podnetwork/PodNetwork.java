@@ -79,7 +79,7 @@ public final class PodNetwork implements AutoCloseable {
   /** The fields of a node that a round depends on. */
   private static List<Object> inputs(ObjectNode node) {
     return List.of(PodRanges.Claim.of(node), ClusterNetwork.of(node), ClusterNetwork.unknownMode(node),
-        WireGuard.publicKey(node), agentPort(node));
+        WireGuard.publicKey(node), agentPort(node), Tunnel.translatedSources(node));
   }
 
   private static int agentPort(ObjectNode node) {
@@ -158,7 +158,8 @@ public final class PodNetwork implements AutoCloseable {
     foreign = false;
     reportForeignFiles(node);
     var plan = routing.plan(topology);
-    table.write(topology, plan.direct());
+    var translated = all.stream().flatMap(each -> Tunnel.translatedSources(each).stream()).toList();
+    table.write(topology, plan.direct(), translated);
     openFirewall(openings(topology, node), node);
     var causes = new TreeMap<>(ranges.refusals());
     if (topology.mode() == Mode.WIREGUARD && !topology.self().podNetworks().isEmpty()) {

@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Carries packets between pods inside packets between their nodes (VXLAN), where direct routes do not work. Nobody has
@@ -24,11 +25,18 @@ final class Tunnel {
 
   /** Linux' default, which is older than IANA's port. */
   static final int PORT = 8472;
+  static final String SOURCE = "keelson.dev/vxlan-source";
 
   /** Of a hop, where the digest of the node's address begins. */
   private static final int DIGEST_FROM = 11;
 
   private Tunnel() {}
+
+  /** The addresses to which routers translate that of the node, according to its annotation. */
+  static List<String> translatedSources(JsonNode node) {
+    return Stream.of(node.at("/metadata/annotations").path(SOURCE).asText("").split(",", -1))
+        .flatMap(text -> IpSyntax.parse(text.strip()).stream()).map(IpSyntax::text).toList();
+  }
 
   static boolean is(String device) {
     return device.equals(DEVICE) || device.equals(DEVICE_OF_SIX);

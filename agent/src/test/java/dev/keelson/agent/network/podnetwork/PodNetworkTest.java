@@ -118,6 +118,34 @@ class PodNetworkTest {
   }
 
   @Test
+  void behind_a_router_the_tunnel_accepts_only_known_addresses() throws Exception {
+    api.put(NODES, node(1, "10.99.1.2"));
+    api.put(NODES, node(2, "10.99.2.2"));
+    try (var network = new TestNetwork().build(2, 1).separate();
+        var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
+        var one = start(network, nodes, 1);
+        var two = start(network, nodes, 2);
+        var _ = Answerer.start(network.pod(2, 2), "pod", 8080)) {
+      one.ready().get();
+      two.ready().get();
+      var first = network.machine(1).tools();
+      first.run("ip", "addr", "add", "10.99.1.9/24", "dev", "eth0");
+      first.feed("table ip other { chain c { type nat hook postrouting priority 90;"
+          + " udp dport 8472 snat to 10.99.1.9; }; }", "nft", "-f", "-");
+      assertEquals("silence", Answerer.askInVain(network.pod(1, 2), "10.244.2.2", 8080));
+
+      var annotated = node(1, "10.99.1.2");
+      annotated.withObject("/metadata/annotations").put(Tunnel.SOURCE, "no address, 10.99.1.9");
+      api.put(NODES, annotated);
+      Answerer.awaitAnswer("pod to 10.244.1.2", network.pod(1, 2), "10.244.2.2", 8080);
+      var rules = first.run("nft", "list", "chain", "ip", Masquerade.TABLE, "tunnel-from-pods");
+      assertTrue(rules.contains("10.99.2.2") && rules.contains("udp dport 8472"), rules);
+      rules = first.run("nft", "list", "chain", "ip", Masquerade.TABLE, "tunnel-elsewhere");
+      assertTrue(rules.contains("ip daddr != 10.99.1.2 udp dport 8472 drop"), rules);
+    }
+  }
+
+  @Test
   void such_a_router_may_know_ipv6_alone() throws Exception {
     for (int i = 1; i <= 3; i++) {
       api.put(NODES, node(i, "fd00:0:" + i + "::/64", "fd99:" + i + "::2"));
