@@ -76,7 +76,10 @@ final class Connections {
     if (connected) { // Pods would start at once, and a machine that was off has no rules.
       policies.ready().join();
     }
-    return (before, after) -> after.filter(_ -> before.isEmpty()).ifPresent(proxy::checkHostPorts);
+    return (before, after) -> {
+      network.podChanged(before, after);
+      after.filter(_ -> before.isEmpty()).ifPresent(proxy::checkHostPorts);
+    };
   }
 
   private RuleReporter reporter(String part) {

@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The nftables table of the pod network: {@link Masquerade}, and the rules that guard tunnels. One thread. */
+/** The nftables table of the pod network: {@link Masquerade}, {@link HostPorts}, and guards for tunnels. One thread. */
 final class NetworkTable {
   private final Tools tools;
   private final TableWatch watch;
+  private final HostPorts hostPorts;
 
-  NetworkTable(Tools tools) {
+  NetworkTable(Tools tools, HostPorts hostPorts) {
+    this.hostPorts = hostPorts;
     this.tools = tools;
     this.watch = new TableWatch(tools);
   }
@@ -33,6 +35,7 @@ final class NetworkTable {
     }
     var text = new StringBuilder(Masquerade.rules(topology.peers(), topology.self().name(), direct));
     families.forEach(family -> text.append(guard(topology, family, translated)));
+    topology.self().podNetworks().forEach(network -> text.append(hostPorts.rules(network)));
     tools.feed(text.toString(), "nft", "-f", "-");
     families.forEach(family -> watch.written(family, Masquerade.TABLE, List.of("postrouting")));
   }

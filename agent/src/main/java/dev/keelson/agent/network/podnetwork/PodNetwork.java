@@ -47,6 +47,7 @@ public final class PodNetwork implements AutoCloseable {
   private Map<String, String> unrouted = Map.of();
   private final Routing routing;
   private final WireGuard wireGuard;
+  private final HostPorts hostPorts = new HostPorts();
   private final NetworkTable table;
   private final HostFirewall firewall;
   private List<String> firewallErrors = List.of();
@@ -65,7 +66,7 @@ public final class PodNetwork implements AutoCloseable {
     this.rounds = new RuleSync("the pod network", new Writing(), ROUND, clock, reporter);
     this.routing = new Routing(tools, clock, rounds::news);
     this.wireGuard = new WireGuard(tools, settings.client());
-    this.table = new NetworkTable(tools);
+    this.table = new NetworkTable(tools, hostPorts);
     this.firewall = new HostFirewall(tools, settings.state());
     this.guarded = guarded;
     var _ = guarded.thenRun(rounds::news);
@@ -113,6 +114,13 @@ public final class PodNetwork implements AutoCloseable {
   /** Completes when pods can be connected: the runtime is configured, or another plugin has to do that. */
   public CompletableFuture<Void> ready() {
     return ready;
+  }
+
+  /** For an informer of this node's pods. */
+  public void podChanged(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+    if (hostPorts.podChanged(before, after)) {
+      rounds.news();
+    }
   }
 
   private final class Writing implements RuleSync.Work {

@@ -90,6 +90,28 @@ class PodNetworkTest {
   }
 
   @Test
+  void a_host_port_survives_a_flush_of_the_firewall_and_ends_with_its_pod() throws Exception {
+    var pod = Optional.of((ObjectNode) new ObjectMapper().readTree("""
+        {"metadata": {"uid": "u"}, "status": {"podIPs": [{"ip": "10.244.1.2"}, {"ip": "fd00:0:1::2"}]},
+         "spec": {"containers": [{"ports": [{"hostPort": 9090, "containerPort": 8080},
+           {"hostPort": 81, "containerPort": 8080, "hostIP": "10.99.0.1"},
+           {"hostPort": 82, "containerPort": 8080, "hostIP": "no address"}]}]}}"""));
+    try (var nodes = new SampleNodes(directory)) {
+      var network = nodes.build().network;
+      var agent = nodes.start(1);
+      agent.podChanged(Optional.empty(), pod);
+      agent.ready().get();
+      Answerer.awaitAnswer("pod to 10.99.0.3", network.machine(3), "10.99.0.1", 81);
+      network.machine(1).tools().run("nft", "flush", "ruleset");
+      Answerer.awaitAnswer("pod to 10.99.0.3", network.machine(3), "10.99.0.1", 9090);
+      Answerer.awaitAnswer("pod to fd99:0:0:0:0:0:0:3", network.machine(3), "fd99::1", 9090);
+      Answerer.awaitAnswer("pod to 10.244.1.1", network.machine(1), "127.0.0.1", 9090);
+      agent.podChanged(pod, Optional.empty());
+      Answerer.awaitAnswer("machine to 10.99.0.3", network.machine(3), "10.99.0.1", 9090);
+    }
+  }
+
+  @Test
   void a_router_that_knows_no_pods_may_be_between_the_nodes() throws Exception {
     for (int i = 1; i <= 3; i++) {
       api.put(NODES, node(i, "10.99." + i + ".2"));
